@@ -14,16 +14,19 @@ public sealed record Consent(string Allowed, string Change)
     public const string Always = "always";
 
     /// <summary>The beginning of the codes that decide about existing data folders.</summary>
-    internal const string AdoptPrefix = "adopt-", DiscardPrefix = "discard-";
+    internal const string AdoptPrefix = "adopt-";
+    internal const string DiscardPrefix = "discard-";
 
     private const string Prefix = "change-";
-    private const int Length = 8;
+    private const int HashLength = 8;
+
+    private static readonly string[] s_prefixes = [Prefix, AdoptPrefix, DiscardPrefix];
 
     /// <summary>
     /// The id of a change. It depends on the one before, so the same change has another id when it is made again.
     /// </summary>
     /// <param name="previous">The id of the last change; "" for none.</param>
-    /// <param name="declared">Texts that differ when the declaration does.</param>
+    /// <param name="declared">Strings that differ when the declaration does.</param>
     public static string Next(string previous, IEnumerable<string> declared) => Hash([previous, .. declared]);
 
     /// <summary>The words in a value of AllowDataLoss that mean nothing.</summary>
@@ -62,9 +65,12 @@ public sealed record Consent(string Allowed, string Change)
     internal static string[] Words(string allowed) =>
         allowed.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
-    internal static string Hash(string[] parts) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))))[..Length];
+    internal static string Hash(string[] parts)
+    {
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts)));
+        return Convert.ToHexStringLower(digest)[..HashLength];
+    }
 
-    private static bool IsCode(string word) => ((string[])[Prefix, AdoptPrefix, DiscardPrefix]).Any(
-        prefix => word.Length == prefix.Length + Length && word.StartsWith(prefix, StringComparison.Ordinal));
+    private static bool IsCode(string word) => s_prefixes.Any(
+        prefix => word.Length == prefix.Length + HashLength && word.StartsWith(prefix, StringComparison.Ordinal));
 }

@@ -25,37 +25,55 @@ public static class DataRules
             || server.Pod is { IsEphemeral: false, Server: RedisServer { IsSaved: true } }).ToList();
         Risk?[] risks =
         [
-            Emptied(subject, declared, emptied), Memory(subject, declared, loading, servers),
-            Unmeasured(subject, declared, loading), Format(subject, declared, loading),
-            Databases(subject, declared, loading), Modules(subject, declared, loading),
-            Folder(subject, declared, loading), OldSnapshot(subject, declared, restarting),
+            CheckEmptyRestart(subject, declared, emptied),
+            MemoryRules.Check(subject, declared, loading, servers),
+            MemoryRules.CheckUnmeasured(subject, declared, loading),
+            CheckFormat(subject, declared, loading),
+            CheckDatabases(subject, declared, loading),
+            CheckModules(subject, declared, loading),
+            CheckFolderSize(subject, declared, loading),
+            CheckOldSnapshot(subject, declared, restarting),
         ];
         return [.. risks.OfType<Risk>()];
     }
 
-    /// <summary>What a change of the engine, or one that can't be rolled back, does; null for any other.</summary>
-    public static string? Conversion(DeclaredServers declared, IEnumerable<RunningServer> servers) => (
-        from one in Answered(servers)
-        where one.Server.Restarts && !StartsEmpty(declared, one.Server)
-        let versions = (Now: one.Holds.Version, Next: declared.Version)
-        where versions is ({ } now, { } next) && next.CanRead(now)
-            && (next.IsValkey != now.IsValkey || !now.CanRead(next))
-        select $"{versions.Now} becomes {versions.Next}, with its keys" + (versions.Now.CanRead(versions.Next) ? ""
-            : $". That can't be rolled back: {versions.Now} can't read the new files")).FirstOrDefault();
+    /// <summary>Describes a change of the engine, or an upgrade that can't be rolled back; null otherwise.</summary>
+    public static string? Conversion(DeclaredServers declared, IEnumerable<RunningServer> servers)
+    {
+        foreach (var answer in ServerAnswer.From(servers))
+        {
+            var reloadsKeys = answer.Server.Restarts && !StartsEmpty(declared, answer.Server);
+            if (!reloadsKeys || answer.Summary.Version is not { } current || declared.Version is not { } next)
+                continue;
+            if (!next.CanRead(current))
+                continue;
+
+            var conversion = $"{current} becomes {next}, with its keys";
+            if (!current.CanRead(next))
+                return $"{conversion}. That can't be rolled back: {current} can't read the new files";
+            if (next.IsValkey != current.IsValkey)
+                return conversion;
+        }
+
+        return null;
+    }
 
     /// <summary>The servers that restart although they don't say what they hold, with the reason.</summary>
-    public static IEnumerable<(string Name, string Why)> Unasked(IEnumerable<RunningServer> servers) =>
-        from server in servers
-        let why = server.Pod.Server switch
+    public static IEnumerable<(string Name, string Why)> Unasked(IEnumerable<RunningServer> servers)
+    {
+        foreach (var server in servers.Where(server => server.Restarts).OrderBy(server => server.Pod.Name))
         {
-            Unreachable silent => silent.Reason,
-            Stopped => "its server doesn't run",
-            RedisServer { IsLoading: true } => "its server is loading its files",
-            _ => null,
+            var reason = server.Pod.Server switch
+            {
+                Unreachable unreachable => unreachable.Reason,
+                Stopped => "its server doesn't run",
+                RedisServer { IsLoading: true } => "its server is loading its files",
+                _ => null,
+            };
+            if (reason is not null)
+                yield return (server.Pod.Name, reason);
         }
-        where server.Restarts && why is not null
-        orderby server.Pod.Name
-        select (server.Pod.Name, why);
+    }
 
     /// <summary>
     /// The servers that must write a new append-only file before they restart: because they save nothing yet, because
@@ -63,24 +81,35 @@ public static class DataRules
     /// another way.
     /// </summary>
     public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
-        from one in Answered(servers)
-        where one.Server is { Restarts: true, Pod.IsEphemeral: false }
-            && (one.Data.WritesAof ? CannotReplay(declared, one) : NeedsFirstAof(declared, one))
-        select one.Server.Pod.Name;
+        ServerAnswer.From(servers)
+            .Where(answer => answer.Server is { Restarts: true, Pod.IsEphemeral: false })
+            .Where(answer => answer.Data.WritesAof ? CannotReplay(declared, answer) : NeedsFirstAof(declared, answer))
+            .Select(answer => answer.Server.Pod.Name);
 
-    private static bool NeedsFirstAof(DeclaredServers declared, Answer answer)
+    private static bool NeedsFirstAof(DeclaredServers declared, ServerAnswer answer)
     {
         var reliesOnSlowSave = !declared.HasReplicas && FinalSave.MayBeTooSlow(answer.Server.Pod);
         return declared.IsOnVolume && (!answer.Data.IsSaved || reliesOnSlowSave);
     }
 
-    /// <summary>The history has deleted keys, databases that are empty now, and commands of this version.</summary>
-    private static bool CannotReplay(DeclaredServers declared, Answer one) =>
-        (declared.Limit < one.Server.Limit && one.Holds.PeakBytes > MemoryBudget.Create(declared.Limit).Data)
-        || declared.Databases < one.Holds.Databases
-        || (declared.Modules is { } kept && one.Holds.Modules.Except(kept).Any())
-        || ((declared.Version, one.Holds.Version) is ({ } next, { } now)
-            && (next.IsValkey != now.IsValkey || !next.IsAtLeast(now.Major, now.Minor)));
+    /// <summary>An AOF also has deleted keys, databases that are empty now, and commands of the old version.</summary>
+    private static bool CannotReplay(DeclaredServers declared, ServerAnswer answer)
+    {
+        var summary = answer.Summary;
+        var peakDoesNotFit =
+            declared.Limit < answer.Server.Limit && summary.PeakBytes > MemoryBudget.Create(declared.Limit).Data;
+        var losesDatabases = declared.Databases < summary.Databases;
+        var losesModules = declared.Modules is { } kept && summary.Modules.Except(kept).Any();
+        return peakDoesNotFit || losesDatabases || losesModules || MayLackCommands(declared.Version, summary.Version);
+    }
+
+    private static bool MayLackCommands(ServerVersion? next, ServerVersion? current)
+    {
+        if (next is null || current is null)
+            return false;
+
+        return next.IsValkey != current.IsValkey || !next.IsAtLeast(current.Major, current.Minor);
+    }
 
     /// <summary>Whether neither its files nor another pod give a server its data back.</summary>
     private static bool StartsEmpty(DeclaredServers declared, RunningServer server)
@@ -96,14 +125,14 @@ public static class DataRules
             : !(declared.IsOnVolume && isSaved);
     }
 
-    private static Risk? Emptied(string subject, DeclaredServers declared, IEnumerable<RunningServer> emptied)
+    private static Risk? CheckEmptyRestart(string subject, DeclaredServers declared, IEnumerable<RunningServer> emptied)
     {
-        var pods = emptied.Select(server => server.Pod)
-            .Where(pod => pod.Server is not (Stopped or RedisServer { IsEmpty: true, IsLoading: false })).ToList();
+        var pods = emptied.Select(server => server.Pod).Where(MayHaveData).ToList();
         if (pods.Count == 0)
             return null;
         var amount = pods.All(pod => pod.Server is RedisServer { IsLoading: false })
-            ? Keys([.. pods.Select(pod => (RedisServer)pod.Server)]) : "all data";
+            ? FormatKeys([.. pods.Select(pod => (RedisServer)pod.Server)])
+            : "all data";
         var text = $"{Names(pods)} must restart, and {amount} would be lost.";
         if (declared.HasReplicas)
             return new(RiskKind.Outage, DataErrors.RestartBeforeReplicas.At(subject, text));
@@ -125,86 +154,22 @@ public static class DataRules
         };
     }
 
-    private static Risk? Memory(
-        string subject, DeclaredServers declared, IEnumerable<RunningServer> loading, IEnumerable<RunningServer> all)
-    {
-        // With fewer shards, each gets a part of the others' keys before it restarts.
-        var masters = Answered(all).Where(one => one.Data.IsMaster).ToList();
-        var share = masters.Count > declared.Masters ? masters.Sum(one => one.Holds.Bytes) / declared.Masters : 0;
-        var servers = Answered(loading).Select(one => one with { Bytes = Math.Max(one.Holds.Bytes, share) })
-            .OrderByDescending(one => one.Bytes).ToList();
-        var room = MemoryBudget.Loadable(declared.Limit);
-        if (servers.Find(one => declared.Limit < one.Server.Limit && one.Bytes > room) is { } largest)
-        {
-            return new(RiskKind.Outage, DataErrors.TooLittleMemory.At(
-                subject, Uses(largest),
-                cause: $"A server with {Amounts.Bytes(declared.Limit)} of memory can only load {Amounts.Bytes(room)}, "
-                    + "so it would be killed at every start.",
-                remedy: "Keep the memory, or store less data first. A cache can evict keys: lower maxMemoryPercent in "
-                    + "an up of its own."));
-        }
-
-        // A server that is full already may restart with the same room.
-        var backlog = declared.HasReplicas ? declared.Backlog ?? MemoryBudget.Backlog(declared.MaxMemory) : 0;
-        var full = servers.Where(one => one.Bytes > declared.MaxMemory - backlog && !one.Data.IsEmpty
-            && (one.Holds.MaxMemory == 0 || declared.MaxMemory < one.Holds.MaxMemory
-                || declared.MaxMemory - backlog < one.Holds.MaxMemory - one.Holds.Backlog)).ToList();
-        if (full.Count == 0)
-            return null;
-        var limit = $"The new maxmemory is {Amounts.Bytes(declared.MaxMemory)}"
-            + (backlog == 0 ? "" : $", with {Amounts.Bytes(backlog)} for the replication backlog");
-        const string Remedy = "Declare more memory or a higher maxMemoryPercent, or store less data first.";
-        if (full.Any(server => Evictable(server) < Excess(server)))
-        {
-            return new(RiskKind.Outage, DataErrors.TooLittleMemory.At(
-                subject, Uses(full[0]), $"{limit}, so it would refuse writes.", Remedy));
-        }
-
-        var counted = full.Any(one => one.Data.IsMaster) ? full.Where(one => one.Data.IsMaster) : full;
-        var evicted = $"about {Amounts.Count(counted.Sum(Excess), "key")}";
-        return new(RiskKind.Loss, DataErrors.KeysEvicted.At(
-            subject, Uses(full[0]), $"{limit}, so {declared.Policy} would evict {evicted}.", Remedy))
-        {
-            Loss = evicted,
-        };
-
-        long Excess(Answer one) => Math.Max(
-            1, (long)Math.Ceiling(one.Holds.Keys * (1 - ((double)(declared.MaxMemory - backlog) / one.Bytes))));
-
-        long Evictable(Answer one) => !declared.Evicts ? 0
-            : declared.Policy.StartsWith("volatile", StringComparison.Ordinal) ? one.Holds.ExpiringKeys
-            : one.Holds.Keys;
-
-        static string Uses(Answer one) => one.Bytes > one.Holds.Bytes
-            ? $"Each remaining shard would hold about {Amounts.Bytes(one.Bytes)}."
-            : $"{one.Server.Pod.Name} holds {Amounts.Count(one.Holds.Keys, "key")} in {Amounts.Bytes(one.Bytes)}.";
-    }
-
-    /// <summary>Other changes leave the files as they are, so they may repair a server that doesn't answer.</summary>
-    private static Risk? Unmeasured(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
-    {
-        string[] names = [.. Unasked(loading.Where(one => declared.MaxMemory < one.MaxMemory)).Select(one => one.Name)];
-        return names.Length == 0 || !declared.Evicts ? null : new(RiskKind.Loss, DataErrors.UnmeasuredEviction.At(
-            subject, $"The new maxmemory is only {Amounts.Bytes(declared.MaxMemory)}.",
-            cause: $"The data of {Amounts.List(names)} can't be measured, so {declared.Policy} may evict keys."))
-        {
-            Loss = $"all keys on {Amounts.List(names)} that don't fit",
-        };
-    }
+    private static bool MayHaveData(PodData pod) =>
+        pod.Server is not (Stopped or RedisServer { IsEmpty: true, IsLoading: false });
 
     /// <summary>A replica that can't read its files copies the data again, so only masters count.</summary>
-    private static Risk? Format(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    private static Risk? CheckFormat(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
         if (declared.Version is not { } next)
             return null;
-        var master = Answered(loading).FirstOrDefault(
-            answer => answer is { Data.IsMaster: true, Holds.Version: { } writer } && !next.CanRead(writer));
+        var master = ServerAnswer.From(loading).FirstOrDefault(
+            answer => answer is { Data.IsMaster: true, Summary.Version: { } writer } && !next.CanRead(writer));
         if (master is null)
             return null;
 
-        var current = master.Holds.Version!;
+        var current = master.Summary.Version!;
         return new(RiskKind.Outage, DataErrors.UnreadableFormat.At(
-            subject, $"{master.Server.Pod.Name} runs {current}, with {Amounts.Count(master.Holds.Keys, "key")}.",
+            subject, $"{master.Server.Pod.Name} runs {current}, with {Amounts.Count(master.Summary.Keys, "key")}.",
             cause: $"The new image has {next}, which can neither read its files nor be its replica (RDB format "
                 + $"{current.Format}).",
             remedy: $"Keep {current}, or use a newer version of it. For {next}, declare another deployment, stop the "
@@ -212,23 +177,24 @@ public static class DataRules
                 + "image."));
     }
 
-    private static Risk? Databases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    private static Risk? CheckDatabases(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
-        var found = Answered(loading).MaxBy(answer => answer.Holds.LastDatabase);
-        if (found is null || found.Holds.LastDatabase < declared.Databases)
+        var highest = ServerAnswer.From(loading).MaxBy(answer => answer.Summary.LastDatabase);
+        if (highest is null || highest.Summary.LastDatabase < declared.Databases)
             return null;
         return new(RiskKind.Outage, DataErrors.TooFewDatabases.At(
-            subject, $"{found.Server.Pod.Name} has keys in database {found.Holds.LastDatabase}.",
+            subject, $"{highest.Server.Pod.Name} has keys in database {highest.Summary.LastDatabase}.",
             cause: $"The server would only have {Amounts.Count(declared.Databases, "database")}, and wouldn't start.",
-            remedy: $"Set databases to at least {found.Holds.LastDatabase + 1}."));
+            remedy: $"Set databases to at least {highest.Summary.LastDatabase + 1}."));
     }
 
     /// <summary>Whether files need a module can't be seen from outside: some write into them without any key.</summary>
-    private static Risk? Modules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    private static Risk? CheckModules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
         if (declared.Modules is not { } kept)
             return null;
-        var missing = Answered(loading).SelectMany(answer => answer.Holds.Modules).Except(kept).Order().ToList();
+        var loaded = ServerAnswer.From(loading).SelectMany(answer => answer.Summary.Modules);
+        var missing = loaded.Except(kept).Order().ToList();
         if (missing.Count == 0)
             return null;
         return new(RiskKind.Doubt, DataErrors.ModuleMissing.At(
@@ -236,52 +202,66 @@ public static class DataRules
     }
 
     /// <summary>Kubernetes evicts a pod whose folder is too large, and all copies are of about the same size.</summary>
-    private static Risk? Folder(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading) => (
-        from server in loading
-        let redis = server.Pod.Server is RedisServer { IsLoading: false } answer ? answer : null
-        where declared.Folder < server.Folder || (declared.Persists && redis is { IsSaved: false })
-        let needed = MemoryBudget.Files(redis?.Summary.Bytes ?? server.Limit, declared.Persists)
-        where needed > declared.Folder
-        select new Risk(RiskKind.Doubt, DataErrors.SizeLimitTooLow.At(
-            subject,
-            $"The files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}, and sizeLimit is "
-            + $"{Amounts.Bytes(declared.Folder!.Value)}."))
+    private static Risk? CheckFolderSize(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
+    {
+        foreach (var server in loading)
         {
-            Loss = "all keys",
-        }).FirstOrDefault();
+            var redis = server.Pod.Server is RedisServer { IsLoading: false } answer ? answer : null;
+            var shrinks = declared.Folder < server.Folder;
+            var beginsToPersist = declared.Persists && redis is { IsSaved: false };
+            if (!shrinks && !beginsToPersist)
+                continue;
+
+            var needed = MemoryBudget.Files(redis?.Summary.Bytes ?? server.Limit, declared.Persists);
+            if (declared.Folder is not { } sizeLimit || needed <= sizeLimit)
+                continue;
+
+            var finding = DataErrors.SizeLimitTooLow.At(
+                subject,
+                $"The files of {server.Pod.Name} can take up to {Amounts.Bytes(needed)}, and sizeLimit is "
+                + $"{Amounts.Bytes(sizeLimit)}.");
+            return new(RiskKind.Doubt, finding) { Loss = "all keys" };
+        }
+
+        return null;
+    }
 
     /// <summary>A server without persistence loads the same snapshot at every start, whatever it holds now.</summary>
-    private static Risk? OldSnapshot(string subject, DeclaredServers declared, IEnumerable<RunningServer> servers) => (
-        from one in Answered(servers)
-        where !declared.Persists
-            && one is { Server.Pod.IsEphemeral: false, Data.IsSaved: false, Holds.HasSnapshot: true }
-        let room = declared.HasReplicas ? MemoryBudget.Loadable(declared.Limit) : declared.MaxMemory
-        where (declared.MaxMemory < one.Holds.MaxMemory && one.Holds.PeakBytes > room)
-            || (one.Holds.Version is { } writer && declared.Version?.CanRead(writer) is false)
-        select new Risk(RiskKind.Doubt, DataErrors.OldSnapshot.At(
-            subject, $"{one.Server.Pod.Name} would load an old snapshot of up to {Amounts.Bytes(one.Holds.PeakBytes)}.",
-            remedy: $"{DestructiveAdvice.DeleteSnapshot(one.Server.Pod.Name)}."))).FirstOrDefault();
-
-    private static string Keys(RedisServer[] servers)
+    private static Risk? CheckOldSnapshot(string subject, DeclaredServers declared, IEnumerable<RunningServer> servers)
     {
-        var holdings = (servers.Any(one => one.IsMaster) ? servers.Where(one => one.IsMaster) : servers)
-            .Select(one => one.Summary).ToList();
-        return $"{Amounts.Count(holdings.Sum(one => one.Keys), "key")} "
-            + $"({Amounts.Bytes(holdings.Sum(one => one.Bytes))})";
+        if (declared.Persists)
+            return null;
+
+        var room = declared.HasReplicas ? MemoryBudget.Loadable(declared.Limit) : declared.MaxMemory;
+        foreach (var answer in ServerAnswer.From(servers))
+        {
+            if (answer is not { Server.Pod.IsEphemeral: false, Data.IsSaved: false, Summary.HasSnapshot: true })
+                continue;
+
+            var summary = answer.Summary;
+            var mayNotFit = declared.MaxMemory < summary.MaxMemory && summary.PeakBytes > room;
+            var isUnreadable = summary.Version is { } writer && declared.Version?.CanRead(writer) is false;
+            if (!mayNotFit && !isUnreadable)
+                continue;
+
+            var pod = answer.Server.Pod.Name;
+            return new(RiskKind.Doubt, DataErrors.OldSnapshot.At(
+                subject, $"{pod} would load an old snapshot of up to {Amounts.Bytes(summary.PeakBytes)}.",
+                remedy: $"{DestructiveAdvice.DeleteSnapshot(pod)}."));
+        }
+
+        return null;
+    }
+
+    /// <summary>Replicas only count if there is no master, because they would count the same keys again.</summary>
+    private static string FormatKeys(RedisServer[] servers)
+    {
+        var masters = Array.FindAll(servers, server => server.IsMaster);
+        var counted = masters.Length > 0 ? masters : servers;
+        var keys = counted.Sum(server => server.Summary.Keys);
+        var bytes = counted.Sum(server => server.Summary.Bytes);
+        return $"{Amounts.Count(keys, "key")} ({Amounts.Bytes(bytes)})";
     }
 
     private static string Names(IEnumerable<PodData> pods) => Amounts.List(pods.Select(pod => pod.Name));
-
-    private static IEnumerable<Answer> Answered(IEnumerable<RunningServer> servers) =>
-        from server in servers
-        where server.Pod.Server is RedisServer { IsLoading: false }
-        select new Answer(server, (RedisServer)server.Pod.Server);
-
-    private sealed record Answer(RunningServer Server, RedisServer Data)
-    {
-        public DataSummary Holds => Data.Summary;
-
-        /// <summary>The bytes that it has when it restarts.</summary>
-        public long Bytes { get; init; }
-    }
 }

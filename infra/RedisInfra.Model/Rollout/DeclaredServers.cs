@@ -9,16 +9,16 @@ public sealed record DeclaredServers
     /// <summary>The default of the directive databases.</summary>
     public const int UsualDatabases = 16;
 
-    /// <summary>The memory limit of each, in bytes.</summary>
+    /// <summary>The memory limit of each server, in bytes.</summary>
     public long Limit { get; init; }
 
-    /// <summary>Their maxmemory in bytes; 0 for servers that aren't Redis.</summary>
+    /// <summary>The servers' maxmemory in bytes; 0 for servers that aren't Redis.</summary>
     public long MaxMemory { get; init; }
 
-    /// <summary>Their repl-backlog-size in bytes; null for that of the <see cref="MemoryBudget"/>.</summary>
+    /// <summary>The servers' repl-backlog-size in bytes; null for the size in the <see cref="MemoryBudget"/>.</summary>
     public long? Backlog { get; init; }
 
-    /// <summary>Their maxmemory-policy.</summary>
+    /// <summary>The servers' maxmemory-policy.</summary>
     public string Policy { get; init; } = "noeviction";
 
     /// <summary>The number of their databases.</summary>
@@ -27,7 +27,7 @@ public sealed record DeclaredServers
     /// <summary>The number of masters that share the keys.</summary>
     public int Masters { get; init; } = 1;
 
-    /// <summary>Whether they write their data to files.</summary>
+    /// <summary>Whether the servers write their data to files.</summary>
     public bool Persists { get; init; }
 
     /// <summary>
@@ -36,16 +36,16 @@ public sealed record DeclaredServers
     /// </summary>
     public long? Folder { get; init; }
 
-    /// <summary>Whether they write their data to volumes that outlive the pods.</summary>
+    /// <summary>Whether the servers write their data to volumes that outlive the pods.</summary>
     public bool IsOnVolume => Persists && Folder is null;
 
     /// <summary>Whether each master has replicas.</summary>
     public bool HasReplicas { get; init; }
 
-    /// <summary>Their version; null if it isn't known.</summary>
+    /// <summary>The servers' version; null if it isn't known.</summary>
     public ServerVersion? Version { get; init; }
 
-    /// <summary>The names of their modules; null unless a server was tried.</summary>
+    /// <summary>The names of their modules; null unless a test pod has run.</summary>
     public ImmutableArray<string>? Modules { get; init; }
 
     /// <summary>Whether the policy evicts any key.</summary>
@@ -57,8 +57,11 @@ public sealed record DeclaredServers
         var text = value.Trim(' ', '"', '\'').ToLowerInvariant();
         var digits = text.TrimEnd('k', 'm', 'g', 'b');
         var unit = text[digits.Length..];
+        if (!long.TryParse(digits, out var number))
+            return null;
+
         var power = unit == "" ? 0 : "bkmg".IndexOf(unit[0]);
-        return long.TryParse(digits, out var number) ? (long)(number * Math.Pow(unit.Length == 2 ? 1024 : 1000, power))
-            : null;
+        var factor = unit.Length == 2 ? 1024 : 1000;
+        return (long)(number * Math.Pow(factor, power));
     }
 }

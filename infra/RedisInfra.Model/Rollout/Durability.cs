@@ -9,6 +9,6 @@ public enum Durability
     /// <summary>Only the copies in other pods.</summary>
     Replicas,
 
-    /// <summary>Files on a claim or on NFS.</summary>
+    /// <summary>Files on a PVC or on NFS.</summary>
     Volume,
 }

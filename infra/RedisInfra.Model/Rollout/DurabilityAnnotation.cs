@@ -6,14 +6,18 @@ namespace RedisInfra.Model.Rollout;
 /// </summary>
 public static class DurabilityAnnotation
 {
-    /// <summary>The key of the annotation.</summary>
     public const string Key = "redisinfra.io/durability";
 
-    /// <summary>Its value: "volume", "replicas" or "none".</summary>
+    /// <summary>The annotation's value: "volume", "replicas" or "none".</summary>
     /// <param name="isOnVolume">Whether the servers write their data to volumes that outlive the pods.</param>
     /// <param name="hasReplicas">Whether other pods have copies.</param>
-    public static string Format(bool isOnVolume, bool hasReplicas) =>
-        $"{(isOnVolume ? Durability.Volume : hasReplicas ? Durability.Replicas : Durability.None)}".ToLowerInvariant();
+    public static string Format(bool isOnVolume, bool hasReplicas)
+    {
+        if (isOnVolume)
+            return "volume";
+
+        return hasReplicas ? "replicas" : "none";
+    }
 
     /// <summary>Reads a value; null if it is none of the three.</summary>
     public static Durability? Parse(string? value) =>

@@ -3,9 +3,8 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>
 /// What a change does to data or pods. It travels from the provider to the command line as a message that names its
 /// kind: "4,096 slots move [effect: data]". An output couldn't carry it, because Check and Diff find effects too, and
-/// have no outputs. Users of plain <c>pulumi</c> also read the mark. Only this type writes and reads it.
+/// have no outputs. Users of plain <c>pulumi</c> also read the marker. Only this type writes and reads it.
 /// </summary>
-/// <param name="Kind">Its kind.</param>
 /// <param name="Text">What happens. Lines after the first are details.</param>
 public sealed record Effect(EffectKind Kind, string Text)
 {
@@ -16,13 +15,19 @@ public sealed record Effect(EffectKind Kind, string Text)
     /// <summary>The effect in a message, without its details; null if the message is none.</summary>
     public static Effect? In(string message)
     {
-        var first = message.Split('\n')[0];
-        return Enum.GetValues<EffectKind>().Where(kind => first.EndsWith(MarkOf(kind), StringComparison.Ordinal))
-            .Select(kind => new Effect(kind, first[..^MarkOf(kind).Length])).FirstOrDefault();
+        var firstLine = message.Split('\n')[0];
+        foreach (var kind in Enum.GetValues<EffectKind>())
+        {
+            var marker = MarkerOf(kind);
+            if (firstLine.EndsWith(marker, StringComparison.Ordinal))
+                return new Effect(kind, firstLine[..^marker.Length]);
+        }
+
+        return null;
     }
 
-    /// <summary>The message.</summary>
-    public override string ToString() => Text.Insert(Text.Split('\n')[0].Length, MarkOf(Kind));
+    /// <summary>The message, with the marker at the end of its first line.</summary>
+    public override string ToString() => Text.Insert(Text.Split('\n')[0].Length, MarkerOf(Kind));
 
-    private static string MarkOf(EffectKind kind) => $" [effect: {WordOf(kind)}]";
+    private static string MarkerOf(EffectKind kind) => $" [effect: {WordOf(kind)}]";
 }

@@ -23,10 +23,14 @@ public static class FinalSave
     }
 
     /// <summary>The warning for a pod for which <see cref="MayBeTooSlow"/> is true.</summary>
-    public static Diagnostic Warning(PodData pod) => RolloutErrors.SlowFinalSave.At(
-        pod.Name,
-        $"Saving a snapshot may take {Estimate((ServerData.RedisServer)pod.Server).TotalSeconds:0} s, and the server is "
-        + $"killed {pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin.");
+    public static Diagnostic Warning(PodData pod)
+    {
+        var estimate = Estimate((ServerData.RedisServer)pod.Server);
+        return RolloutErrors.SlowFinalSave.At(
+            pod.Name,
+            $"Saving a snapshot may take {estimate.TotalSeconds:0} s, and the server is killed "
+            + $"{pod.GracePeriod.TotalSeconds:0} s after it is told to stop, which leaves little margin.");
+    }
 
     private static TimeSpan Estimate(ServerData.RedisServer server) => TimeSpan.FromSeconds(
         Math.Max(server.LastSaveDuration.TotalSeconds, server.Summary.Bytes / BytesPerSecond));

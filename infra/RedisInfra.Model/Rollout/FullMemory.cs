@@ -8,11 +8,12 @@ namespace RedisInfra.Model.Rollout;
 public static class FullMemory
 {
     /// <summary>A full server falls a little below maxmemory whenever a client leaves.</summary>
-    private const int FullPercent = 99, NearlyPercent = 90;
+    private const int FullPercent = 99;
+    private const int NearlyPercent = 90;
 
     /// <summary>An error, a warning, or null if there is room or the server can evict keys.</summary>
     /// <param name="name">The server in messages.</param>
-    /// <param name="info">Its answer to INFO.</param>
+    /// <param name="info">The server's answer to INFO.</param>
     public static Diagnostic? Check(string name, InfoText info)
     {
         var maxMemory = info.Number("maxmemory");

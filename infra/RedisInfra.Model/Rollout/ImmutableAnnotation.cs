@@ -3,16 +3,19 @@ using System.Collections.Immutable;
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>
-/// The arguments of a deployment that can't change, as an annotation of its mark. It outlives a lost state.
+/// The arguments of a deployment that can't change, as an annotation of its ConfigMap NAME-mark. The annotation
+/// outlives a lost state.
 /// </summary>
 public static class ImmutableAnnotation
 {
-    /// <summary>The key of the annotation.</summary>
     public const string Key = "redisinfra.io/immutable";
 
     /// <summary>A line for each argument: "Storage: claims".</summary>
-    public static string Format(ImmutableDictionary<string, string> arguments) => string.Join(
-        '\n', arguments.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => $"{one.Key}: {one.Value}"));
+    public static string Format(ImmutableDictionary<string, string> arguments)
+    {
+        var sorted = arguments.OrderBy(argument => argument.Key, StringComparer.Ordinal);
+        return string.Join('\n', sorted.Select(argument => $"{argument.Key}: {argument.Value}"));
+    }
 
     /// <summary>The arguments by their names; none for null.</summary>
     public static ImmutableDictionary<string, string> Parse(string? text) =>

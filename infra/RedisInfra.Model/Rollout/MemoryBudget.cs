@@ -28,8 +28,9 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     public static MemoryBudget Create(long limit, int? percent = null)
     {
         var buffers = limit / 10;
-        var data = (long)(percent is { } share
-            ? (Int128)limit * share / 100 : (Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
+        var data = percent is { } share
+            ? (long)((Int128)limit * share / 100)
+            : (long)((Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
         // A key that moves passes through the buffer of a client.
         return new(data, Math.Max(buffers, data / 4), buffers);
     }

@@ -2,12 +2,12 @@ namespace RedisInfra.Model.Rollout;
 
 /// <summary>What a pod of a workload with data holds now.</summary>
 /// <param name="Name">The name of the pod.</param>
-/// <param name="IsEphemeral">Whether its files are deleted with it.</param>
-/// <param name="WasReady">Whether it is ready or has ever been, so that clients could write to it.</param>
-/// <param name="Server">What its server has in memory.</param>
+/// <param name="IsEphemeral">Whether the pod's files are deleted with it.</param>
+/// <param name="WasReady">Whether the pod is ready or has ever been, so that clients could write to it.</param>
+/// <param name="Server">What the pod's server has in memory.</param>
 public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, ServerData Server)
 {
-    /// <summary>Whether it is ready now.</summary>
+    /// <summary>Whether the pod is ready now.</summary>
     public bool IsReady { get; init; }
 
     /// <summary>The time that its server gets to stop before it is killed; 30 s unless set, as in Kubernetes.</summary>

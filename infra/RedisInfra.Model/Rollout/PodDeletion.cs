@@ -15,7 +15,6 @@ public static class PodDeletion
     /// <summary>Whether the pod may be deleted. More other pods never turn a yes into a no.</summary>
     /// <param name="declared">What its workload declares. With <see cref="Durability.None"/>, every restart loses data,
     /// which needs consent. Even then, a server that runs but isn't ready keeps what it has.</param>
-    /// <param name="pod">The pod.</param>
     /// <param name="others">Servers of the same cluster, set or ensemble in pods that are ready. They must be asked
     /// after the pod, so that a master's offset isn't behind that of its replica.</param>
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
@@ -24,7 +23,8 @@ public static class PodDeletion
             RedisServer { IsEmpty: true, IsLoading: false } => true,
             RedisServer { IsLoading: true } when !pod.IsEphemeral => true,
             RedisServer { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
-            RedisServer { IsLoading: false } server => others.OfType<RedisServer>().Any(other => HasCopy(other, server)),
+            RedisServer { IsLoading: false } server =>
+                others.OfType<RedisServer>().Any(other => HasCopy(other, server)),
             RedisServer => ServeEverything(others),
             Stopped => !pod.IsEphemeral || !pod.WasReady || ServeEverything(others),
             // A ZooKeeper server is only ready in a majority, which has every confirmed change.
@@ -35,8 +35,8 @@ public static class PodDeletion
     /// <summary>The reason why a pod stays for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {
-        var cause = pod.Server is Unreachable silent
-            ? $"It may have the last copy of some data, and its server doesn't say ({silent.Reason.TrimEnd('.')})."
+        var cause = pod.Server is Unreachable unreachable
+            ? $"It may have the last copy of some data, and its server doesn't say ({unreachable.Reason.TrimEnd('.')})."
             : $"Its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy.";
         return RolloutErrors.LastCopy.At(
             pod.Name, NotDeleted, cause,

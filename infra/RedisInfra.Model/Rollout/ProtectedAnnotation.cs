@@ -1,8 +1,9 @@
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>
-/// The annotation of a deployment's mark which says that the deployment is protected. The mark is the first object that
-/// an update changes, so the protection also holds if the update fails before Pulumi has protected the other resources.
+/// The annotation of the ConfigMap NAME-mark which says that the deployment is protected. That ConfigMap is the first
+/// object that an update changes, so the protection also holds if the update fails before Pulumi has protected the
+/// other resources.
 /// </summary>
 public static class ProtectedAnnotation
 {

@@ -6,15 +6,16 @@ namespace RedisInfra.Model.Rollout;
 public static class RolloutPlan
 {
     /// <summary>Rough times for pods with little data, whose image is on the node.</summary>
-    private static readonly TimeSpan s_round = TimeSpan.FromSeconds(20), s_handover = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_round = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_switchover = TimeSpan.FromSeconds(2);
 
     /// <summary>The most masters without which the others are still a majority.</summary>
     public static int MinorityOf(int masters) => (masters - 1) / 2;
 
     /// <summary>
     /// Pods that aren't ready are first, because they serve nobody, and the new settings may correct them. Then one
-    /// workload follows another. A master is the last one of its workload, so it hands over only once, and to a replica
-    /// that already has the new settings.
+    /// workload follows another. A master is the last pod of its workload, so there is only one switchover, to a
+    /// replica that already has the new settings.
     /// </summary>
     public static ImmutableArray<RolloutPod> Order(IEnumerable<RolloutPod> pods) =>
     [
@@ -23,24 +24,26 @@ public static class RolloutPlan
     ];
 
     /// <summary>The pods among which <see cref="NextRound"/> chooses. Only their roles are needed.</summary>
-    public static ImmutableArray<RolloutPod> Candidates(IEnumerable<RolloutPod> left, int limit)
+    public static ImmutableArray<RolloutPod> Candidates(IEnumerable<RolloutPod> remaining, int limit)
     {
-        var order = Order(left);
-        return order is [{ IsReady: false } broken, ..] ? [broken]
-            : [.. order.GroupBy(pod => pod.Workload).Take(limit).SelectMany(pods => pods)];
+        var order = Order(remaining);
+        if (order is [{ IsReady: false } broken, ..])
+            return [broken];
+
+        return [.. order.GroupBy(pod => pod.Workload).Take(limit).SelectMany(pods => pods)];
     }
 
     /// <summary>
     /// The pods that restart together once all pods are ready: the next one of each of the first shards. Each counts as
     /// a lost vote, because a replica may become a master at any time. A pod that hasn't answered restarts alone.
     /// </summary>
-    /// <param name="left">The pods that have to restart.</param>
+    /// <param name="remaining">The pods that have to restart.</param>
     /// <param name="limit">The most shards.</param>
-    public static ImmutableArray<RolloutPod> NextRound(IEnumerable<RolloutPod> left, int limit)
+    public static ImmutableArray<RolloutPod> NextRound(IEnumerable<RolloutPod> remaining, int limit)
     {
         var round = new List<RolloutPod>();
         // Somebody may have made a pod the replica of another workload's master.
-        var next = Candidates(left, limit).DistinctBy(pod => pod.Workload).DistinctBy(pod => pod.ReplicationId);
+        var next = Candidates(remaining, limit).DistinctBy(pod => pod.Workload).DistinctBy(pod => pod.ReplicationId);
         foreach (var pod in next)
         {
             limit = Math.Min(limit, pod.SpareVotes);
@@ -53,8 +56,8 @@ public static class RolloutPlan
     }
 
     /// <summary>
-    /// The pods of a round, grouped by when they are deleted. A master waits until the one before it has handed over:
-    /// masters vote once in an epoch, and a shard whose replica loses the election accepts no writes for 5 s.
+    /// The pods of a round, grouped by when they are deleted. A master waits for the switchover of the master before
+    /// it: masters vote once in an epoch, and a shard whose replica loses the election accepts no writes for 5 s.
     /// </summary>
     public static ImmutableArray<ImmutableArray<RolloutPod>> Steps(IEnumerable<RolloutPod> round) =>
         [.. round.GroupBy(pod => pod.IsMaster ? pod.Name : "").Select(pods => pods.ToImmutableArray())];
@@ -63,12 +66,17 @@ public static class RolloutPlan
     public static ImmutableArray<ImmutableArray<RolloutPod>> Rounds(IEnumerable<RolloutPod> outdated, int limit)
     {
         var rounds = new List<ImmutableArray<RolloutPod>>();
-        for (var left = outdated.ToList(); left.Count > 0; left.RemoveAll(rounds[^1].Contains))
-            rounds.Add(NextRound(left, rounds.Count == 0 ? 1 : limit));
+        var remaining = outdated.ToList();
+        while (remaining.Count > 0)
+        {
+            var round = NextRound(remaining, rounds.Count == 0 ? 1 : limit);
+            rounds.Add(round);
+            remaining.RemoveAll(round.Contains);
+        }
         return [.. rounds];
     }
 
-    /// <summary>About how long they take, without the time in which servers load or copy their data.</summary>
+    /// <summary>About how long the rounds take, without the time in which servers load or copy their data.</summary>
     public static TimeSpan Duration(ImmutableArray<ImmutableArray<RolloutPod>> rounds) =>
-        rounds.Length * s_round + rounds.Sum(round => round.Count(pod => pod.IsMaster)) * s_handover;
+        rounds.Length * s_round + rounds.Sum(round => round.Count(pod => pod.IsMaster)) * s_switchover;
 }

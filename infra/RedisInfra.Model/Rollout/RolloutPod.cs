@@ -4,13 +4,15 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>A pod that has to restart.</summary>
-/// <param name="Name">Its name, which ends with its number in the workload.</param>
-/// <param name="Workload">The place of its workload among the component's workloads.</param>
-/// <param name="IsReady">Whether it is ready.</param>
+/// <param name="Name">The pod's name, which ends with its number in the workload.</param>
+/// <param name="Workload">The position of the pod's workload among the component's workloads.</param>
+/// <param name="IsReady">Whether the pod is ready.</param>
 /// <param name="IsMaster">Whether others depend on it: a master with replicas, or the leader of an ensemble.</param>
 public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool IsMaster)
 {
-    /// <summary>The history of its data, which all members of a shard have in common; "" if it isn't known.</summary>
+    /// <summary>
+    /// The history of the pod's data, which all members of a shard have in common; "" if it isn't known.
+    /// </summary>
     public string ReplicationId { get; init; } = "";
 
     /// <summary>How many more masters its cluster can lose and still elect; 0 if that isn't known.</summary>

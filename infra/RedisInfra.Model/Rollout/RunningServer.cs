@@ -1,9 +1,9 @@
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>A server before a change.</summary>
-/// <param name="Pod">Its pod, and what it has.</param>
+/// <param name="Pod">The server's pod, and what it has.</param>
 /// <param name="Durability">What keeps its data now, as its workload says.</param>
-/// <param name="Limit">Its memory limit in bytes.</param>
+/// <param name="Limit">The server's memory limit in bytes.</param>
 /// <param name="MaxMemory">The maxmemory that was declared for it, in bytes; 0 if that isn't known.</param>
 public sealed record RunningServer(PodData Pod, Durability Durability, long Limit, long MaxMemory)
 {

@@ -44,45 +44,49 @@ public abstract record ServerData
     public sealed record Stopped : ServerData;
 
     /// <summary>A Redis server may run, but it doesn't say what it has.</summary>
-    /// <param name="Reason">Its answer, or why there is none.</param>
+    /// <param name="Reason">The server's answer, or why there is none.</param>
     public sealed record Unreachable(string Reason) : ServerData;
 
     /// <summary>A ZooKeeper server. It writes each change to its log before it confirms it.</summary>
     public sealed record Zookeeper : ServerData;
 
     /// <summary>A Redis server that has answered.</summary>
-    /// <param name="ReplicationId">The history of its data. A master and its replicas have the same.</param>
+    /// <param name="ReplicationId">The history of the server's data. A master and its replicas have the same.</param>
     /// <param name="Offset">How much of this history it has, in bytes.</param>
     public sealed record RedisServer(string ReplicationId, long Offset) : ServerData
     {
-        /// <summary>The history that it continues, if it was promoted.</summary>
+        /// <summary>The history that the server continues, if it was promoted.</summary>
         public string FormerReplicationId { get; init; } = "";
 
-        /// <summary>Its keys, their size, and what they need of a server.</summary>
+        /// <summary>The server's keys, their size, and what they need of a server.</summary>
         public DataSummary Summary { get; init; } = new();
 
-        /// <summary>Whether it is a master.</summary>
+        /// <summary>Whether the server is a master.</summary>
         public bool IsMaster { get; init; }
 
-        /// <summary>Whether it is a replica whose link to its master is up.</summary>
+        /// <summary>Whether the server is a replica whose link to its master is up.</summary>
         public bool IsLinked { get; init; }
 
-        /// <summary>Whether it is loading files, so that it has more than it reports.</summary>
+        /// <summary>Whether the server is loading files, so that it has more than it reports.</summary>
         public bool IsLoading { get; init; }
 
         /// <summary>The opposite of <see cref="ServerContents.HasData"/>.</summary>
         public bool IsEmpty { get; init; }
 
-        /// <summary>Whether it writes an append-only file.</summary>
+        /// <summary>Whether the server writes an append-only file.</summary>
         public bool WritesAof { get; init; }
 
-        /// <summary>Whether its files have all data once it has stopped: persistence is on, and it works.</summary>
+        /// <summary>
+        /// Whether the server's files have all data once it has stopped: persistence is on, and it works.
+        /// </summary>
         public bool IsSaved { get; init; }
 
-        /// <summary>How long its last snapshot took, or the running one if that is longer; zero without any.</summary>
+        /// <summary>
+        /// How long the server's last snapshot took, or the running one if that is longer; zero without any.
+        /// </summary>
         public TimeSpan LastSaveDuration { get; init; }
 
-        /// <summary>The slots that it is the master of. A master outside of a Redis Cluster has all.</summary>
+        /// <summary>The slots that the server is the master of. A master outside of a Redis Cluster has all.</summary>
         public SlotSet Slots { get; init; } = SlotSet.Empty;
     }
 }

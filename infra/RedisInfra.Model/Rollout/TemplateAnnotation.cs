@@ -3,9 +3,9 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>The annotations by which a check sees whether pods will restart, and with what.</summary>
 public static class TemplateAnnotation
 {
-    /// <summary>Of a workload: "name@digest" of the pod template that was applied.</summary>
+    /// <summary>On a workload: "name@digest" of the pod template that was applied.</summary>
     public const string Key = "redisinfra.io/template";
 
-    /// <summary>Of a pod: the digest of its configuration and scripts.</summary>
+    /// <summary>On a pod: the digest of its configuration and scripts.</summary>
     public const string FilesKey = "redisinfra.io/config-digest";
 }

@@ -3,15 +3,15 @@ namespace RedisInfra.Model.Storage;
 /// <summary>What an agent does with a data folder before its server starts.</summary>
 public enum FolderAction
 {
-    /// <summary>It starts no server, and changes nothing in the folder.</summary>
+    /// <summary>The agent starts no server, and changes nothing in the folder.</summary>
     Refuse,
 
-    /// <summary>It uses the folder as it is.</summary>
+    /// <summary>The agent uses the folder as it is.</summary>
     Use,
 
-    /// <summary>It writes a record of its own, and keeps the files if there are any.</summary>
+    /// <summary>The agent writes a record of its own, and keeps the files if there are any.</summary>
     Adopt,
 
-    /// <summary>It moves the files into a subfolder, and writes a record of its own.</summary>
+    /// <summary>The agent moves the files into a subfolder, and writes a record of its own.</summary>
     Discard,
 }

@@ -1,7 +1,5 @@
 namespace RedisInfra.Model.Storage;
 
 /// <summary>The deployment that a data folder belongs to.</summary>
-/// <param name="Cluster">The identity of its Kubernetes cluster (ADR 0021).</param>
-/// <param name="Namespace">Its namespace.</param>
-/// <param name="Deployment">Its name.</param>
+/// <param name="Cluster">The identity of the deployment's Kubernetes cluster (ADR 0021).</param>
 public sealed record FolderOwner(string Cluster, string Namespace, string Deployment);

@@ -30,11 +30,11 @@ public static class FolderPlanner
             {
                 refusals.Add(InUse(subject, group));
             }
-            else if (Decision(group, words, declared) is var (action, code))
+            else if (Decision(group, words, declared) is { } decision)
             {
-                permits.AddRange(group.Folders.Select(
-                    folder => new FolderPermit(FolderRules.IdOf(folder), group.Misfit.Kind, action, code)));
-                effects.Add(EffectOf(group, action));
+                permits.AddRange(group.Folders.Select(folder =>
+                    new FolderPermit(FolderRules.IdOf(folder), group.Misfit.Kind, decision.Action, decision.Code)));
+                effects.Add(EffectOf(group, decision.Action));
             }
             else if (!group.Folders.All(discardedFolders.Contains))
             {
@@ -94,8 +94,8 @@ public static class FolderPlanner
         var formerMembers = survey.Folders.Select(folder => folder.Record)
             .Where(record => record?.Installation == assignment.Installation)
             .SelectMany(record => record!.Members ?? []);
-        var found = survey.Folders.Where(folder => folder.Record is not null || folder.DataFiles is not null);
-        return [.. survey.Members.Intersect(formerMembers).Except(found.Select(folder => folder.Member))];
+        var present = survey.Folders.Where(folder => folder.Record is not null || folder.DataFiles is not null);
+        return [.. survey.Members.Intersect(formerMembers).Except(present.Select(folder => folder.Member))];
     }
 
     private static Diagnostic MissingShards(string subject, string members, string code) =>
@@ -117,9 +117,9 @@ public static class FolderPlanner
         return
         [
             .. misfits
-                .GroupBy(found => (found.Misfit.Kind, found.Folder.Record?.Owner, found.Folder.Record?.Installation))
+                .GroupBy(entry => (entry.Misfit.Kind, entry.Folder.Record?.Owner, entry.Folder.Record?.Installation))
                 .Select(group => new MisfitGroup(
-                    survey.Owner, group.First().Misfit, [.. group.Select(found => found.Folder)])),
+                    survey.Owner, group.First().Misfit, [.. group.Select(entry => entry.Folder)])),
         ];
     }
 
@@ -171,7 +171,6 @@ public static class FolderPlanner
 
     /// <param name="Owner">The deployment that would use the folders.</param>
     /// <param name="Misfit">The misfit of the first folder.</param>
-    /// <param name="Folders">The folders.</param>
     private sealed record MisfitGroup(FolderOwner Owner, Misfit Misfit, IReadOnlyList<FolderReport> Folders)
     {
         /// <summary>A former pod of the member itself may still be stopping. Its successor waits for that.</summary>

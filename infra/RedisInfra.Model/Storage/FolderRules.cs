@@ -11,9 +11,9 @@ namespace RedisInfra.Model.Storage;
 public static class FolderRules
 {
     /// <summary>What an agent does with a folder.</summary>
-    /// <param name="folder">What it has found.</param>
+    /// <param name="folder">What the agent has found.</param>
     /// <param name="assignment">What the provider has told it.</param>
-    /// <param name="server">The configuration of its server, as far as it is known.</param>
+    /// <param name="server">The configuration of the agent's server, as far as it is known.</param>
     public static FolderAction Decide(FolderReport folder, FolderAssignment assignment, DeclaredServers server)
     {
         if (Unpermitted(folder, assignment, server).Count > 0)

@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Storage;
 
 /// <summary>What the provider has found out about the data folders of a group of servers.</summary>
 /// <param name="Owner">The deployment.</param>
-/// <param name="Folders">The folders that it has looked at. Members without a volume have none.</param>
+/// <param name="Folders">The folders that the provider has inspected. Members without a volume have none.</param>
 /// <param name="NewInstallation">The id for an installation that begins now.</param>
 public sealed record FolderSurvey(FolderOwner Owner, IReadOnlyList<FolderReport> Folders, string NewInstallation)
 {

@@ -28,5 +28,6 @@ public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, I
     /// Whether <paramref name="old"/> has other sizes or classes. This must be true exactly when the Kubernetes
     /// provider replaces the StatefulSet, so the components write each size in only one way.
     /// </summary>
-    public bool Differs(VolumesSpec old) => Claims.Any(claim => old.Find(claim.Name) is { } was && was != claim);
+    public bool Differs(VolumesSpec old) =>
+        Claims.Any(claim => old.Find(claim.Name) is { } previous && previous != claim);
 }
