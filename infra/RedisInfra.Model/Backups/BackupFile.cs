@@ -1,9 +1,9 @@
 namespace RedisInfra.Model.Backups;
 
 /// <summary>The snapshot (RDB) of one shard.</summary>
-/// <param name="Name">Its name in the folder of its backup. An encrypted file has ".bin" after it.</param>
-/// <param name="Bytes">Its size before encryption.</param>
-/// <param name="Sha256">Its checksum before encryption, in lowercase hex.</param>
+/// <param name="Name">The file's name in the folder of its backup. An encrypted file has ".bin" after it.</param>
+/// <param name="Bytes">The file's size before encryption.</param>
+/// <param name="Sha256">The file's checksum before encryption, in lowercase hex.</param>
 /// <param name="Keys">The keys that the master had in all databases.</param>
 public sealed record BackupFile(string Name, long Bytes, string Sha256, long Keys)
 {

@@ -14,7 +14,7 @@ public static class BackupLayout
     /// <summary>The agent's command that tries the target and the key.</summary>
     public const string CheckCommand = "check-target";
 
-    /// <summary>The agent's command whose last words are a list of <see cref="BackupRow"/>.</summary>
+    /// <summary>The agent's command whose result is a list of <see cref="BackupRow"/>.</summary>
     public const string ListCommand = "list-backups";
 
     /// <summary>
@@ -24,7 +24,7 @@ public static class BackupLayout
     public const string SendCommand = "send-backup";
 
     /// <summary>
-    /// The agent's command whose last words are a <see cref="RestorePlan"/>. Its temporary server has the image and
+    /// The agent's command whose result is a <see cref="RestorePlan"/>. Its temporary server has the image and
     /// the modules of the deployment, and stays empty. It connects to no other server.
     /// </summary>
     public const string PlanCommand = "plan-restore";
@@ -32,9 +32,11 @@ public static class BackupLayout
     /// <summary>The agent's command that restores. Its temporary server must be able to load the files.</summary>
     public const string RestoreCommand = "restore";
 
-    /// <summary>The user that restores, and the file in <see cref="PodLayout.AccessFolder"/> with its password.
-    /// </summary>
-    public const string RestoreUser = "redisinfra-restore", RestorePassword = "restore";
+    /// <summary>The user that restores.</summary>
+    public const string RestoreUser = "redisinfra-restore";
+
+    /// <summary>The file in <see cref="PodLayout.AccessFolder"/> with the password of that user.</summary>
+    public const string RestorePassword = "restore";
 
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
@@ -54,8 +56,10 @@ public static class BackupLayout
     /// <summary>The file in <see cref="PodLayout.AccessFolder"/> with its password.</summary>
     public const string Password = "backup";
 
-    /// <summary>A folder, and the file in it with the key that encrypts snapshots.</summary>
-    public const string KeyFolder = "/etc/redisinfra-key", Key = $"{KeyFolder}/key";
+    public const string KeyFolder = "/etc/redisinfra-key";
+
+    /// <summary>The file with the key that encrypts snapshots.</summary>
+    public const string Key = $"{KeyFolder}/key";
 
     /// <summary>The folder for snapshots on their way. All containers mount it.</summary>
     public const string Scratch = "/scratch";
@@ -63,7 +67,7 @@ public static class BackupLayout
     /// <summary>The file that the temporary server loads.</summary>
     public const string Loaded = "dump.rdb";
 
-    /// <summary>The Unix socket at which rclone takes orders.</summary>
+    /// <summary>The Unix socket at which rclone takes commands.</summary>
     public const string RcloneSocket = $"{PodLayout.RunFolder}/rclone.sock";
 
     /// <summary>The settings of the agent's runtime. Those beside a server save memory, but are slow.</summary>

@@ -6,15 +6,15 @@ namespace RedisInfra.Model.Backups;
 /// <param name="Format">The version of this description.</param>
 /// <param name="Time">The moment whose data all files have.</param>
 /// <param name="Deployment">"namespace/name".</param>
-/// <param name="Topology">What its servers were.</param>
-/// <param name="Image">Their image, for people to read. It is never run: the target may not be trusted.</param>
+/// <param name="Topology">The topology of that deployment.</param>
+/// <param name="Image">The servers' image, for people to read. It is never run: the target may not be trusted.</param>
 /// <param name="IsEncrypted">Whether the files are encrypted. The manifest never is, but is signed then.</param>
 /// <param name="Files">One for each shard.</param>
 public sealed record BackupManifest(
     int Format, DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
     IReadOnlyList<BackupFile> Files)
 {
-    /// <summary>Its name in the folder of its backup.</summary>
+    /// <summary>The manifest's name in the folder of its backup.</summary>
     public const string FileName = "manifest.json";
 
     /// <summary>The only <see cref="Format"/> that this version reads and writes.</summary>

@@ -1,15 +1,15 @@
 namespace RedisInfra.Model.Backups;
 
 /// <summary>A backup in a list.</summary>
-/// <param name="Id">Its name.</param>
-/// <param name="Time">The moment of its data.</param>
+/// <param name="Id">The backup's name.</param>
+/// <param name="Time">The moment of the backup's data.</param>
 /// <param name="Deployment">"namespace/name" of the deployment that it is from.</param>
 /// <param name="Server">The server that wrote it, such as "redis 8.2.1".</param>
-/// <param name="Shards">The number of its files.</param>
+/// <param name="Shards">The number of the backup's files.</param>
 /// <param name="Keys">The keys in all of them.</param>
 /// <param name="Bytes">Their size.</param>
 /// <param name="IsEncrypted">Whether they are encrypted.</param>
-/// <param name="Test">Its latest test restore; null if it had none.</param>
+/// <param name="Test">The backup's latest test restore; null if it had none.</param>
 public sealed record BackupRow(
     string Id, DateTimeOffset Time, string Deployment, string Server, int Shards, long Keys, long Bytes,
     bool IsEncrypted, RestoreTest? Test = null)
@@ -23,14 +23,20 @@ public sealed record BackupRow(
         if (backup.SignatureFault != Backups.SignatureFault.None)
         {
             var time = StoredBackup.TimeOf(backup.Id).GetValueOrDefault();
-            return new(backup.Id, time, "", "", 0, 0, 0, IsEncrypted: false) { SignatureFault = backup.SignatureFault };
+            return new(backup.Id, time, Deployment: "", Server: "", Shards: 0, Keys: 0, Bytes: 0, IsEncrypted: false)
+            {
+                SignatureFault = backup.SignatureFault,
+            };
         }
 
-        if (backup.Manifest is not { Files: var files } manifest)
+        if (backup.Manifest is not { } manifest)
             return null;
         return new(
             backup.Id, manifest.Time, manifest.Deployment,
-            string.Join(", ", files.Select(file => file.Server).Distinct()), files.Count, files.Sum(file => file.Keys),
-            files.Sum(file => file.Bytes), manifest.IsEncrypted, backup.Test);
+            Server: string.Join(", ", manifest.Files.Select(file => file.Server).Distinct()),
+            Shards: manifest.Files.Count,
+            Keys: manifest.Files.Sum(file => file.Keys),
+            Bytes: manifest.Files.Sum(file => file.Bytes),
+            manifest.IsEncrypted, backup.Test);
     }
 }

@@ -14,10 +14,10 @@ public sealed record BackupSettings(
     /// <summary>The same folder in messages, such as "s3://bucket/orders".</summary>
     public string Place { get; init; } = Target;
 
-    /// <summary>A text that changes when keys of a pool belong to other shards; "" for other topologies.</summary>
+    /// <summary>A string that changes when keys of a pool belong to other shards; "" for other topologies.</summary>
     public string Ring { get; init; } = "";
 
-    /// <summary>A text that is another one for each change that may lose data; "" if none may.</summary>
+    /// <summary>A string that differs for each change that may lose data; "" if none may.</summary>
     public string Consent { get; init; } = "";
 
     /// <summary>
@@ -35,21 +35,23 @@ public sealed record BackupSettings(
     /// <summary>Why a change to these settings needs a backup first; empty if it needs none.</summary>
     public IReadOnlyList<string> RisksAfter(BackupSettings running)
     {
-        (bool IsRisk, string Why)[] changes =
-        [
-            (Image != running.Image, "the image changes"),
-            (Shards(this) < Shards(running), "shards are removed"),
-            (Ring != running.Ring, "the ring changes"),
-            (Consent != "" && Consent != running.Consent, "data may be lost"),
-        ];
-        return [.. changes.Where(change => change.IsRisk).Select(change => change.Why)];
-
-        static int Shards(BackupSettings settings) => settings.Servers.DistinctBy(server => server.Shard).Count();
+        List<string> risks = [];
+        if (Image != running.Image)
+            risks.Add("the image changes");
+        if (CountShards() < running.CountShards())
+            risks.Add("shards are removed");
+        if (Ring != running.Ring)
+            risks.Add("the ring changes");
+        if (Consent != "" && Consent != running.Consent)
+            risks.Add("data may be lost");
+        return risks;
     }
 
+    internal int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
+
     /// <summary>
-    /// The settings of that backup. It reads the old servers, and new ones that an interrupted update may have given
-    /// keys. Their ports have already changed.
+    /// The settings of the backup before a change. That backup reads the old servers, and new servers to which an
+    /// interrupted update may have given keys. The ports of all servers have already changed.
     /// </summary>
     public BackupSettings Before(BackupSettings running) => this with
     {

@@ -11,7 +11,8 @@ namespace RedisInfra.Model.Backups;
 /// <param name="encryptionKey">The key that also encrypts the snapshots.</param>
 public sealed class BackupSigner(string encryptionKey)
 {
-    private const string Prefix = "{\n  \"hmac\": \"", Suffix = "\",";
+    private const string Prefix = "{\n  \"hmac\": \"";
+    private const string Suffix = "\",";
     private const int SignatureLength = 2 * HMACSHA256.HashSizeInBytes;
 
     /// <summary>Whoever reads the target can test guesses of the key against a signature (OWASP's number).</summary>

@@ -5,9 +5,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>
-/// How a Job sends a backup to the command line. That sends a random token. The Job answers with a line of JSON, which
-/// is a <see cref="StoredBackup"/>, and then with the decrypted files in the order of the manifest. It ends when it
-/// gets one more byte.
+/// How a Job sends a backup to the command line. The command line sends a random token. The Job answers with a line of
+/// JSON, which is a <see cref="StoredBackup"/>, and then with the decrypted files in the order of the manifest. The Job
+/// ends when it gets one more byte.
 /// </summary>
 public static class BackupTransfer
 {

@@ -6,9 +6,9 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>
-/// A cut is a snapshot of every shard from the same moment. All masters are paused and read twice, and then the
-/// snapshots begin. No clock is trusted: the readings prove that there was a moment without writes, and the offset in
-/// each snapshot proves that it is from that moment. See docs/adr/0028-backups.md.
+/// A consistent snapshot has the data of every shard from the same moment. All masters are paused and read twice, and
+/// then the snapshots begin. No clock is trusted: the readings prove that there was a moment without writes, and the
+/// offset in each snapshot proves that it is from that moment. See docs/adr/0028-backups.md.
 /// </summary>
 public static class ConsistentSnapshotPlanner
 {
@@ -16,40 +16,34 @@ public static class ConsistentSnapshotPlanner
     private const int PingBytes = 14;
 
     /// <summary>
-    /// The pause of each attempt. Nobody ends it early, because that would also end the pause of a handover. A server
-    /// may take 100 ms more to notice its end.
+    /// The pause of each attempt. Nobody ends a pause early, because that would also end the pause of a switchover. A
+    /// server may take 100 ms more to notice the end.
     /// </summary>
     public static IReadOnlyList<TimeSpan> Pauses { get; } =
         [.. new[] { 100, 200, 400, 400, 700, 700, 700, 700 }.Select(time => TimeSpan.FromMilliseconds(time))];
 
     /// <summary>Chooses the master and the source of each shard.</summary>
     /// <param name="settings">The declared servers.</param>
-    /// <param name="readings">Those that answer.</param>
+    /// <param name="readings">The readings of the servers that answer.</param>
     public static ConsistentSnapshotPlan Plan(BackupSettings settings, IReadOnlyList<ServerReading> readings)
     {
-        List<SnapshotShard> shards =
+        var masters = readings.Where(reading => reading.IsMaster).ToList();
+        var shards = masters.ConvertAll(master => new SnapshotShard(master, ChooseSource(master, readings)));
+
+        // The master of such a replica doesn't answer, and may be the master that clients use.
+        var orphans = readings.Where(reading => reading.IsLinked && reading.Node is null)
+            .Where(replica => masters.All(master => master.ReplicationId != replica.ReplicationId));
+        var saving = shards.Where(shard => settings.Restore is null && shard.Source.IsSaving);
+        List<string> obstacles =
         [
-            .. from master in readings
-               where master.IsMaster
-               let replicas = readings.Where(one => one.IsLinked && one.ReplicationId == master.ReplicationId)
-               select new SnapshotShard(
-                   master, replicas.OrderBy(one => one.IsSaving).ThenByDescending(one => one.Offset)
-                       .FirstOrDefault(master)),
+            .. Gaps(settings, masters),
+            .. orphans.Select(replica => $"{replica.Server} follows a master that wasn't found"),
+            .. saving.Select(shard => $"{shard.Source.Server} is saving"),
         ];
-        // Its master doesn't answer, and may be the one that clients use.
-        var astray = readings.Where(one => one.IsLinked && one.Node is null
-            && shards.All(shard => shard.Master.ReplicationId != one.ReplicationId));
-        return new(
-            shards,
-            [
-                .. Gaps(settings, [.. shards.Select(shard => shard.Master)]),
-                .. astray.Select(one => $"{one.Server} follows a master that wasn't found"),
-                .. shards.Where(shard => settings.Restore is null && shard.Source.IsSaving)
-                    .Select(shard => $"{shard.Source.Server} is saving"),
-            ]);
+        return new(shards, obstacles);
     }
 
-    /// <summary>Why two readings of all paused masters don't prove a cut; empty if they do.</summary>
+    /// <summary>Why two readings of all paused masters don't prove a moment without writes; empty if they do.</summary>
     /// <param name="settings">The declared servers.</param>
     /// <param name="first">The first readings.</param>
     /// <param name="second">The second ones, in the same order. They begin when all first ones have ended.</param>
@@ -69,10 +63,14 @@ public static class ConsistentSnapshotPlanner
     /// <param name="master">Its second reading.</param>
     /// <param name="head">The start of the snapshot.</param>
     /// <param name="after">The master after the snapshot has begun.</param>
-    public static bool IsOfCut(ServerReading master, SnapshotHead head, ServerReading after) =>
+    public static bool IsOfCut(ServerReading master, SnapshotHead head, ServerReading after)
+    {
         // The offset of a master that has never had a replica doesn't count writes. The first snapshot changes that.
-        master.Info.Number("repl_backlog_active") == 0 ? IsUnchanged(master, after)
-        : head.ReplicationId == master.ReplicationId && head.Offset is { } offset && HasNoWrite(master, offset);
+        if (master.Info.Number("repl_backlog_active") == 0)
+            return IsUnchanged(master, after);
+
+        return head.ReplicationId == master.ReplicationId && head.Offset is { } offset && HasNoWrite(master, offset);
+    }
 
     /// <summary>The ring of a pool; null if its shards have none.</summary>
     public static RingPool? RingOf(IEnumerable<ServerReading> masters) =>
@@ -80,10 +78,20 @@ public static class ConsistentSnapshotPlanner
 
     private static bool HasNoWrite(ServerReading master, long offset) => offset - master.Offset is 0 or PingBytes;
 
-    private static bool IsUnchanged(ServerReading before, ServerReading after) =>
-        after.IsMaster && HasNoWrite(before, after.Offset)
-        && new[] { "run_id", "rdb_changes_since_last_save" }.All(
-            field => before.Info.Text(field) == after.Info.Text(field));
+    private static bool IsUnchanged(ServerReading before, ServerReading after)
+    {
+        return after.IsMaster && HasNoWrite(before, after.Offset)
+            && IsSame("run_id") && IsSame("rdb_changes_since_last_save");
+
+        bool IsSame(string field) => before.Info.Text(field) == after.Info.Text(field);
+    }
+
+    /// <summary>The idle replica with the most data; the master itself if it has no linked replica.</summary>
+    private static ServerReading ChooseSource(ServerReading master, IEnumerable<ServerReading> readings) => readings
+        .Where(reading => reading.IsLinked && reading.ReplicationId == master.ReplicationId)
+        .OrderBy(replica => replica.IsSaving)
+        .ThenByDescending(replica => replica.Offset)
+        .FirstOrDefault(master);
 
     /// <summary>Why these masters may not have every key exactly once.</summary>
     private static IEnumerable<string> Gaps(BackupSettings settings, IReadOnlyList<ServerReading> masters) =>
@@ -91,18 +99,18 @@ public static class ConsistentSnapshotPlanner
 
     private static IEnumerable<string> SlotGaps(IReadOnlyList<ServerReading> masters)
     {
-        var found = SlotSet.Empty;
+        var covered = SlotSet.Empty;
         foreach (var master in masters)
         {
             var slots = master.Node!.Slots;
             if (master.AreSlotsMoving)
                 yield return $"slots move from or to {master.Server}";
-            if (found.Overlaps(slots))
+            if (covered.Overlaps(slots))
                 yield return $"{master.Server} and another master claim the same slots";
-            found = found.Union(slots);
+            covered = covered.Union(slots);
         }
 
-        if (SlotSet.All.Except(found) is { IsEmpty: false } missing)
+        if (SlotSet.All.Except(covered) is { IsEmpty: false } missing)
             yield return $"no master answers for {Amounts.Count(missing.Count, "slot")}";
     }
 
@@ -113,7 +121,8 @@ public static class ConsistentSnapshotPlanner
             ?? settings.Servers.Select(server => server.Shard).Distinct();
         foreach (var shard in shards)
         {
-            if (masters.Count(master => master.Server.Shard == shard) is not 1 and var count)
+            var count = masters.Count(master => master.Server.Shard == shard);
+            if (count != 1)
                 yield return count == 0 ? $"no master answers for {shard}" : $"{shard} has {count} masters";
         }
 

@@ -3,9 +3,8 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>What Kubernetes remembers of the CronJob of backups, or of that of their tests.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Created">When it was created.</param>
+/// <summary>What Kubernetes remembers of the CronJob that takes backups, or of the CronJob that tests them.</summary>
+/// <param name="Created">When the CronJob was created.</param>
 /// <param name="OverdueAfter">The time without a success after which something is wrong.</param>
 /// <param name="LastSuccess">The end of the last Job that succeeded; null if none has.</param>
 /// <param name="LastFailure">The start of the last Job that failed; null if none is known.</param>

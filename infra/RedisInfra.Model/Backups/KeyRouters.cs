@@ -12,21 +12,38 @@ public static class KeyRouters
     /// </summary>
     /// <param name="file">The file.</param>
     /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
-    public static KeyRouter Create(BackupFile file, string? ring) =>
-        file.Slots is { } slots ? OfSlots([slots])
-        : Read(ring) is { IsCertain: true } pool ? OfRing(pool, [file.Shard]) : _ => 0;
+    public static KeyRouter Create(BackupFile file, string? ring)
+    {
+        if (file.Slots is { } slots)
+            return OfSlots([slots]);
+        if (Read(ring) is { IsCertain: true } pool)
+            return OfRing(pool, [file.Shard]);
+
+        return _ => 0;
+    }
 
     /// <summary>Gives the index of the master at which clients look for a key.</summary>
     /// <param name="masters">All masters.</param>
-    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have noted wins.</param>
-    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, string? declared) =>
-        masters[0].Node is not null ? OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())])
-        : (ConsistentSnapshotPlanner.RingOf(masters) ?? Read(declared)) is { IsCertain: true } pool
-            ? OfRing(pool, [.. masters.Select(master => master.Server.Shard)])
-            : key => KeySlot.Compute(key) % masters.Count;
+    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have stored wins.</param>
+    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, string? declared)
+    {
+        if (masters[0].Node is not null)
+            return OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())]);
 
-    private static RingPool? Read(string? ring) => ring is null ? null
-        : RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
+        var ring = ConsistentSnapshotPlanner.RingOf(masters) ?? Read(declared);
+        if (ring is { IsCertain: true })
+            return OfRing(ring, [.. masters.Select(master => master.Server.Shard)]);
+
+        return key => KeySlot.Compute(key) % masters.Count;
+    }
+
+    private static RingPool? Read(string? ring)
+    {
+        if (ring is null)
+            return null;
+
+        return RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
+    }
 
     /// <summary>Gives the index of the shard with the slot of a key. Each is a list of ranges.</summary>
     public static KeyRouter OfSlots(string[] shards)

@@ -3,12 +3,13 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>A line of the agent's log in a Job.</summary>
-/// <param name="Decision">What it does.</param>
+/// <param name="Decision">What the agent does.</param>
 /// <param name="Reason">Why, or the result.</param>
 public sealed record LogLine(string Decision, string Reason)
 {
     /// <summary>The decisions with which a Job ends.</summary>
-    public const string Done = "done", Fail = "fail";
+    public const string Done = "done";
+    public const string Fail = "fail";
 
     /// <summary>The last decision of a Job that has failed because it can't use its target.</summary>
     public const string Unreachable = "unreachable";

@@ -8,27 +8,30 @@ namespace RedisInfra.Model.Backups;
 public sealed class RestorePlanner(BackupSettings settings)
 {
     /// <summary>A little slower than in docs/explanation/benchmarks.md, where no network is in between.</summary>
-    private const double KeysPerSecond = 25_000, BytesPerSecond = 20 << 20;
+    private const double KeysPerSecond = 25_000;
+    private const double BytesPerSecond = 20 << 20;
 
     /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>
     private const int MemoryPerFileByte = 8;
 
+    private const int AssumedBytesPerKey = 100;
     private const long ServerReserve = 96 << 20;
 
     private RestoreRequest Request => settings.Restore!;
 
-    private long Room => Request.MaxMemory * settings.Servers.DistinctBy(server => server.Shard).Count();
+    private long Room => Request.MaxMemory * settings.CountShards();
 
     /// <summary>The backup that is meant.</summary>
     /// <exception cref="DiagnosticException">There is none, or it isn't clear which.</exception>
     public StoredBackup Choose(IReadOnlyList<StoredBackup> stored)
     {
         var isLatest = Request.Backup == RestoreRequest.Latest;
-        var whole = stored.Where(one => one.Manifest is not null || one.IsUnreadable)
-            .OrderByDescending(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id)).ToList();
-        var newest = whole.Where(one => one.Manifest is not null).DistinctBy(one => one.Manifest!.Deployment).ToList();
-        var backup = whole.Find(one => isLatest || one.Id == Request.Backup);
-        var usable = whole.Where(known => known.Manifest is not null).Select(known => known.Id).ToList();
+        var newestFirst = stored.Where(folder => folder.Manifest is not null || folder.IsUnreadable)
+            .OrderByDescending(folder => folder.Manifest?.Time ?? StoredBackup.TimeOf(folder.Id)).ToList();
+        var readable = newestFirst.FindAll(folder => folder.Manifest is not null);
+        var newest = readable.DistinctBy(folder => folder.Manifest!.Deployment).ToList();
+        var backup = newestFirst.Find(folder => isLatest || folder.Id == Request.Backup);
+        var usable = readable.ConvertAll(folder => folder.Id);
         var newestIds = usable.Count == 0 ? "" : $" The newest usable backups are {Amounts.List(usable)}.";
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal with { Remedy = refusal.Remedy + newestIds });
@@ -38,7 +41,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             { Manifest: null } => $"the manifest of {backup.Id} can't be read",
             _ when !isLatest => null,
             _ when newest.Count > 1 => "the folder has backups of "
-                + string.Join(" and ", newest.Select(one => $"{one.Manifest!.Deployment} (newest: {one.Id})")),
+                + string.Join(" and ", newest.Select(last => $"{last.Manifest!.Deployment} (newest: {last.Id})")),
             { Test.HasPassed: false } => $"the test restore of {backup.Id} has failed",
             { IsUnreadable: true } => $"the test result of {backup.Id} is damaged or forged",
             _ => null,
@@ -51,16 +54,15 @@ public sealed class RestorePlanner(BackupSettings settings)
     }
 
     /// <summary>Plans the restore of a backup from its manifest.</summary>
-    /// <param name="backup">The chosen one.</param>
-    /// <param name="stored">All in its folder.</param>
-    /// <param name="modules">Those of the deployment's image.</param>
+    /// <param name="backup">The result of <see cref="Choose"/>.</param>
+    /// <param name="stored">All backups in the same folder.</param>
+    /// <param name="modules">The modules of the deployment's image.</param>
     public RestorePlan Plan(StoredBackup backup, IReadOnlyList<StoredBackup> stored, IEnumerable<string> modules)
     {
-        var (manifest, files) = (backup.Manifest!, backup.Manifest!.Files);
+        var manifest = backup.Manifest!;
+        var files = manifest.Files;
         List<string> warnings = [];
-        // After FLUSHALL, the newest backup may be one of empty servers.
-        if (Request.Backup == RestoreRequest.Latest && stored.Where(one => Keys(one) > 2 * Keys(backup))
-            .MaxBy(one => one.Manifest!.Time) is { } fuller)
+        if (Request.Backup == RestoreRequest.Latest && FindFuller(backup, stored) is { } fuller)
         {
             warnings.Add($"Backup {fuller.Id} is older, but has {Amounts.Count(Keys(fuller), "key")}.");
         }
@@ -74,29 +76,37 @@ public sealed class RestorePlanner(BackupSettings settings)
 
         if (backup.Test is { HasPassed: false } test)
             warnings.Add($"Its test restore has failed: {test.Summary}.");
-        if (files.SelectMany(file => file.Modules).Except([.. modules, "lua"]).ToList() is [_, ..] missing)
+        var missing = files.SelectMany(file => file.Modules).Except([.. modules, "lua"]).ToList();
+        if (missing.Count > 0)
         {
             warnings.Add($"The deployment lacks the modules {string.Join(", ", missing)}. If the backup has keys of "
                 + "them, the restore is refused before it writes a key.");
         }
 
         return new(
-            $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
-            Time(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
-            ServerReserve + (files.Max(file => file.UsedMemory) * 13 / 10))
-        { Id = backup.Id, Warnings = warnings };
-
-        static long Keys(StoredBackup one) => one.Manifest?.Files.Sum(file => file.Keys) ?? 0;
+            Summary: $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
+            Time: EstimateTime(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
+            ServerMemory: ServerReserve + WithHeadroom(files.Max(file => file.UsedMemory)))
+        {
+            Id = backup.Id,
+            Warnings = warnings,
+        };
     }
 
     /// <summary>Plans the restore of plain files, of which only the sizes are known.</summary>
-    public RestorePlan Plan(IReadOnlyList<long> sizes) => new(
-        $"{Amounts.Count(sizes.Count, "RDB file")} of {Amounts.Bytes(sizes.Sum())} in {settings.Place}",
-        Time(sizes.Sum() / 100, sizes.Sum()),
-        ServerReserve + Math.Min(MemoryPerFileByte * sizes.Max(), Room > 0 ? Room * 13 / 10 : long.MaxValue))
+    public RestorePlan Plan(IReadOnlyList<long> sizes)
     {
-        Warnings = ["The keys in plain files are counted and checked when the restore begins, before it writes one."],
-    };
+        var bytes = sizes.Sum();
+        var maxNeeded = Room > 0 ? WithHeadroom(Room) : long.MaxValue;
+        return new(
+            Summary: $"{Amounts.Count(sizes.Count, "RDB file")} of {Amounts.Bytes(bytes)} in {settings.Place}",
+            Time: EstimateTime(bytes / AssumedBytesPerKey, bytes),
+            ServerMemory: ServerReserve + Math.Min(MemoryPerFileByte * sizes.Max(), maxNeeded))
+        {
+            Warnings =
+                ["The keys in plain files are counted and checked when the restore begins, before it writes one."],
+        };
+    }
 
     /// <summary>What these files need, and the deployment lacks.</summary>
     /// <param name="files">The files, as their manifest or their loaded server describes them.</param>
@@ -144,7 +154,7 @@ public sealed class RestorePlanner(BackupSettings settings)
 
     /// <summary>The finding for a master at which a restore has begun, and hasn't finished.</summary>
     /// <param name="where">The master.</param>
-    /// <param name="restore">Its note of the restore.</param>
+    /// <param name="restore">The master's marker of the restore.</param>
     public static Diagnostic Unfinished(string where, string restore) => BackupErrors.RestoreUnfinished.At(
         where, $"The restore of {restore} hasn't finished, so keys may be missing, and no backup is taken.",
         remedy: "Running up with the same restore continues it. To cancel it, and to back up the keys that are there, "
@@ -162,8 +172,8 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// </summary>
     /// <param name="where">The restore.</param>
     /// <param name="plan">Its plan.</param>
-    /// <param name="partlyRestored">The servers that have the note of an unfinished restore.</param>
-    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has that note.</param>
+    /// <param name="partlyRestored">The servers that have the marker of an unfinished restore.</param>
+    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has that marker.</param>
     public static Diagnostic? Removed(
         string where, RestorePlan plan, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
     {
@@ -190,6 +200,14 @@ public sealed class RestorePlanner(BackupSettings settings)
         where, $"The keys need {Amounts.Bytes(needed)} of memory, and maxmemory leaves room for {Amounts.Bytes(room)}.",
         remedy: "Give the servers more memory, or declare more shards.");
 
-    private static TimeSpan Time(long keys, long bytes) =>
+    /// <summary>After FLUSHALL, the newest backup may be a backup of empty servers.</summary>
+    private static StoredBackup? FindFuller(StoredBackup backup, IReadOnlyList<StoredBackup> stored) =>
+        stored.Where(other => Keys(other) > 2 * Keys(backup)).MaxBy(other => other.Manifest!.Time);
+
+    private static long Keys(StoredBackup backup) => backup.Manifest?.Files.Sum(file => file.Keys) ?? 0;
+
+    private static long WithHeadroom(long bytes) => bytes * 13 / 10;
+
+    private static TimeSpan EstimateTime(long keys, long bytes) =>
         TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));
 }

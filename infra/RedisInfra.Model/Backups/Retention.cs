@@ -16,24 +16,24 @@ public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Mont
     public static TimeSpan LongestRun { get; } = TimeSpan.FromDays(1);
 
     /// <summary>
-    /// The folders to delete after a backup. The newest one that has passed a test is never among them, nor one of
-    /// another deployment, nor one that can't be read. One whose test has failed or can't be read displaces no
-    /// other.
+    /// The folders to delete after a backup. These always stay: the newest backup that has passed a test, backups of
+    /// other deployments, and backups that can't be read. A backup whose test has failed or can't be read displaces no
+    /// other backup.
     /// </summary>
     /// <param name="stored">All folders.</param>
     /// <param name="taken">The backup that was just taken. It stays, even if others seem newer.</param>
     public IReadOnlyList<string> Expired(IReadOnlyList<StoredBackup> stored, StoredBackup taken)
     {
-        var own = stored.Where(backup => backup.Manifest?.Deployment == taken.Manifest!.Deployment)
+        var ofDeployment = stored.Where(backup => backup.Manifest?.Deployment == taken.Manifest!.Deployment)
             .OrderByDescending(backup => backup.Manifest!.Time).ToList();
-        var undoubted = own.Where(backup => !backup.IsUnreadable && backup.Test?.HasPassed != false).ToList();
-        var kept = Kept(own).Concat(Kept(undoubted))
-            .Concat(own.Where(backup => backup.Test?.HasPassed == true).Take(1)).Append(taken);
+        var trusted = ofDeployment.Where(backup => !backup.IsUnreadable && backup.Test?.HasPassed != false).ToList();
+        var newestTested = ofDeployment.Where(backup => backup.Test?.HasPassed == true).Take(1);
+        var kept = Kept(ofDeployment).Concat(Kept(trusted)).Concat(newestTested).Append(taken);
         var abandoned = stored.Where(backup =>
             backup.Manifest is null && taken.Manifest!.Time - StoredBackup.TimeOf(backup.Id) > LongestRun);
         return
         [
-            .. own.Concat(abandoned).Where(backup => !backup.IsUnreadable).Select(backup => backup.Id)
+            .. ofDeployment.Concat(abandoned).Where(backup => !backup.IsUnreadable).Select(backup => backup.Id)
                 .Except(kept.Select(backup => backup.Id)).Order(StringComparer.Ordinal),
         ];
     }

@@ -5,47 +5,48 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>What a server says at one moment of a backup.</summary>
-/// <param name="Server">The server.</param>
-/// <param name="Text">Its INFO, and its CLUSTER INFO.</param>
+/// <param name="Text">The server's INFO, and its CLUSTER INFO.</param>
 public sealed record ServerReading(BackupServer Server, string Text)
 {
     private const string Module = "module:name=";
 
     /// <summary>The fields of Redis and of Valkey that aren't 0 during an atomic migration.</summary>
-    private static readonly string[] s_ofMigrations =
+    private static readonly string[] s_migrationFields =
     [
         "cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running", "mem_cluster_slot_import",
         "mem_cluster_slot_export",
     ];
 
-    /// <summary>The fields of its INFO.</summary>
+    /// <summary>The fields of the server's INFO.</summary>
     public InfoText Info { get; } = InfoText.Parse(Text);
 
-    /// <summary>Its own line of CLUSTER NODES; null outside of a Redis Cluster.</summary>
+    /// <summary>The server's own line of CLUSTER NODES; null outside of a Redis Cluster.</summary>
     public NodeRecord? Node { get; init; }
 
-    /// <summary>The ring that a shard of a pool has noted; null if it has none.</summary>
+    /// <summary>The ring that a shard of a pool has stored; null if it has none.</summary>
     public RingFence? Fence { get; init; }
 
-    /// <summary>Whether it takes part in a move of a pool's keys.</summary>
+    /// <summary>Whether the server takes part in a move of a pool's keys.</summary>
     public bool IsRingMoving { get; init; }
 
     /// <summary>The restore that has begun at it, and hasn't finished; "" if there is none.</summary>
     public string Restore { get; init; } = "";
 
     /// <summary>Whether slots move from or to it, in either way.</summary>
-    public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_ofMigrations.Any(name => Info.Number(name) > 0);
+    public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_migrationFields.Any(name => Info.Number(name) > 0);
 
-    /// <summary>Whether it is a master that has loaded its data. In a Redis Cluster, it must have slots.</summary>
+    /// <summary>
+    /// Whether the server is a master that has loaded its data. In a Redis Cluster, it must have slots.
+    /// </summary>
     public bool IsMaster => Info.Text("role") == "master" && !Info.IsLoading && Node?.HasSlots != false;
 
-    /// <summary>Whether it is a replica that gets the writes of its master.</summary>
+    /// <summary>Whether the server is a replica that gets the writes of its master.</summary>
     public bool IsLinked => Info.Text("master_link_status") == "up";
 
-    /// <summary>Whether it saves or rewrites a file. A server can't begin a snapshot meanwhile.</summary>
+    /// <summary>Whether the server saves or rewrites a file. A server can't begin a snapshot meanwhile.</summary>
     public bool IsSaving => Info.Number("rdb_bgsave_in_progress") + Info.Number("aof_rewrite_in_progress") > 0;
 
-    /// <summary>The id of the writes that it has. Replicas have that of their master.</summary>
+    /// <summary>The id of the writes that the server has. Replicas have their master's id.</summary>
     public string ReplicationId => Info.Text("master_replid");
 
     /// <summary>The bytes of these writes.</summary>
@@ -54,7 +55,7 @@ public sealed record ServerReading(BackupServer Server, string Text)
     /// <summary>The version of Valkey; "" for Redis.</summary>
     public string ValkeyVersion => Info.Text("valkey_version");
 
-    /// <summary>The names of its modules.</summary>
+    /// <summary>The names of the server's modules.</summary>
     public IEnumerable<string> Modules => Text.Split('\n')
         .Where(line => line.StartsWith(Module, StringComparison.Ordinal))
         .Select(line => line[Module.Length..].Split(',')[0]);

@@ -2,8 +2,8 @@ using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>A shard in a cut.</summary>
-/// <param name="Master">Its master, which is paused.</param>
+/// <summary>A shard in a consistent snapshot.</summary>
+/// <param name="Master">The shard's master, which is paused.</param>
 /// <param name="Source">The server that writes the snapshot: a replica, or the master if it has none.</param>
 public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
 {
@@ -13,8 +13,9 @@ public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
         {
             Shard = Master.Server.Shard,
             Slots = Master.Node?.Slots.ToString(),
-            Server = Source.ValkeyVersion is [_, ..] version
-                ? $"valkey {version}" : $"redis {Source.Info.Text("redis_version")}",
+            Server = Source.ValkeyVersion == ""
+                ? $"redis {Source.Info.Text("redis_version")}"
+                : $"valkey {Source.ValkeyVersion}",
             Signature = SnapshotHead.Read(snapshot).Signature,
             Databases = [.. Master.Info.Databases.Order()],
             Modules = [.. Source.Modules.Order(StringComparer.Ordinal)],

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>A folder in the target that has the name of a backup.</summary>
-/// <param name="Id">Its name, such as 20261225T180000Z-3f9a1c. Ids sort by time.</param>
+/// <param name="Id">The backup's name, such as 20261225T180000Z-3f9a1c. Ids sort by time.</param>
 /// <param name="Manifest">Null if it has none, or if <see cref="IsUnreadable"/>.</param>
 /// <param name="Test">Null if it was never tested, or if <see cref="IsUnreadable"/>.</param>
 public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTest? Test = null)
@@ -23,8 +23,8 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
     /// <summary>Reads the files of a folder.</summary>
     /// <param name="id">The folder's name.</param>
-    /// <param name="manifest">The text of its manifest; null if it has none.</param>
-    /// <param name="test">The text of its test result; null if it has none.</param>
+    /// <param name="manifest">The text of the backup's manifest; null if it has none.</param>
+    /// <param name="test">The text of the backup's test result; null if it has none.</param>
     /// <param name="signer">Checks their signatures; null if no key is declared.</param>
     public static StoredBackup Parse(string id, string? manifest, string? test, BackupSigner? signer)
     {
@@ -46,7 +46,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     }
 
     /// <summary>The refusal of a backup that the declared key hasn't signed; null for any other backup.</summary>
-    /// <param name="place">Its folder in messages.</param>
+    /// <param name="place">The backup's folder in messages.</param>
     public Diagnostic? SignatureRefusal(string place) => SignatureFault switch
     {
         SignatureFault.Missing => BackupErrors.NotSigned.At(
@@ -62,9 +62,13 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         $"{time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture)}-{$"{random:N}"[..RandomDigits]}";
 
     /// <summary>The time in an id; null for any other name.</summary>
-    public static DateTimeOffset? TimeOf(string id) =>
-        id.Split('-') is [var text, { Length: RandomDigits } random] && random.All(char.IsAsciiHexDigitLower)
-        && DateTimeOffset.TryParseExact(
-            text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? time : null;
+    public static DateTimeOffset? TimeOf(string id)
+    {
+        if (id.Split('-') is not [var text, { Length: RandomDigits } random] || !random.All(char.IsAsciiHexDigitLower))
+            return null;
+
+        var isTime = DateTimeOffset.TryParseExact(
+            text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
+        return isTime ? time : null;
+    }
 }
