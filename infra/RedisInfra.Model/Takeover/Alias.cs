@@ -4,7 +4,6 @@ namespace RedisInfra.Model.Takeover;
 
 /// <summary>A declared alias, and what exists under its name.</summary>
 /// <param name="Namespace">Its namespace.</param>
-/// <param name="Name">Its name.</param>
 /// <param name="Service">The Service; null if there is none.</param>
 /// <param name="IsForeign">Whether that belongs to somebody else.</param>
 /// <param name="Plan">How it comes to lead to the deployment.</param>

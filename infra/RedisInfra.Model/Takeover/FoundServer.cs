@@ -4,18 +4,18 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server or a Sentinel that has answered.</summary>
-/// <param name="Location">Where it is.</param>
-/// <param name="Shard">Its name in a ring; "" elsewhere.</param>
-/// <param name="Info">Its reply to INFO.</param>
+/// <param name="Location">Where the server is.</param>
+/// <param name="Shard">The server's name in a ring; "" elsewhere.</param>
+/// <param name="Info">The server's reply to INFO.</param>
 public sealed record FoundServer(ServerLocation Location, string Shard, InfoText Info)
 {
-    /// <summary>What it says of itself in a Redis Cluster; null elsewhere.</summary>
+    /// <summary>What the server says of itself in a Redis Cluster; null elsewhere.</summary>
     public NodeRecord? Node { get; init; }
 
     /// <summary>The name of the master, if it is a Sentinel.</summary>
     public string? Watches { get; init; }
 
-    /// <summary>The source that it has taken over; "" if none.</summary>
+    /// <summary>The source that the server has taken over; "" if none.</summary>
     public string Marker { get; init; } = "";
 
     /// <summary>The same at each address of one process.</summary>
@@ -28,6 +28,7 @@ public sealed record FoundServer(ServerLocation Location, string Shard, InfoText
     public bool IsMaster => Info.Text("role") == "master" && Node is not { Slots.IsEmpty: true };
 
     /// <summary>"Redis 7.0.15" or "Valkey 9.1.0".</summary>
-    public string Program => Info.Text("valkey_version") is { Length: > 0 } valkey ? $"Valkey {valkey}"
+    public string Program => Info.Text("valkey_version") is { Length: > 0 } valkey
+        ? $"Valkey {valkey}"
         : $"Redis {Info.Text("redis_version")}";
 }

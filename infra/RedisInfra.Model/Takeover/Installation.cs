@@ -6,7 +6,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>The servers that share a set of keys, as they are now: the source or the target of a takeover.</summary>
-/// <param name="Servers">All that have answered.</param>
+/// <param name="Servers">The servers that have answered.</param>
 /// <param name="Unreachable">The others, each with the reason.</param>
 /// <param name="Ring">Their ring, if they are the servers of twemproxy.</param>
 public sealed record Installation(
@@ -16,42 +16,60 @@ public sealed record Installation(
     public IReadOnlyList<FoundServer> Masters { get; } =
         [.. Servers.Where(server => server.IsMaster).OrderBy(server => server.Id, StringComparer.Ordinal)];
 
-    /// <summary>Its topology. A master with replicas but without Sentinels counts as a single server.</summary>
-    public BackupTopology Topology => Ring is not null ? BackupTopology.Twemproxy
-        : Servers.Any(server => server.Node is not null) ? BackupTopology.Cluster
-        : MasterName is not null ? BackupTopology.Sentinel : BackupTopology.Standalone;
+    /// <summary>
+    /// The installation's topology. A master with replicas but without Sentinels counts as a single server.
+    /// </summary>
+    public BackupTopology Topology
+    {
+        get
+        {
+            if (Ring is not null)
+                return BackupTopology.Twemproxy;
+            if (Servers.Any(server => server.Node is not null))
+                return BackupTopology.Cluster;
+
+            return MasterName is null ? BackupTopology.Standalone : BackupTopology.Sentinel;
+        }
+    }
 
     /// <summary>The name of the master at its Sentinels; null without any.</summary>
     public string? MasterName => Servers.Select(server => server.Watches).OfType<string>().FirstOrDefault();
 
-    /// <summary>The number of its keys.</summary>
+    /// <summary>The number of the installation's keys.</summary>
     public long Keys => Masters.Sum(master => master.Info.KeyCount);
 
-    /// <summary>The memory of its keys.</summary>
+    /// <summary>The memory of the installation's keys.</summary>
     public long Bytes => Masters.Sum(master => master.Info.DataMemory);
 
     /// <summary>The databases that have keys.</summary>
     public IReadOnlyList<int> Databases => [.. Masters.SelectMany(master => master.Info.Databases).Distinct().Order()];
 
     /// <summary>"a Redis Cluster of 3 shards with Redis 7.0.15".</summary>
-    public string Summary => Topology switch
+    public string Summary =>
+        $"{Shape} with {string.Join(" and ", Masters.Select(master => master.Program).Distinct())}";
+
+    private string Shape => Topology switch
     {
         BackupTopology.Twemproxy => $"a twemproxy pool of {Amounts.Count(Masters.Count, "shard")}",
         BackupTopology.Cluster => $"a Redis Cluster of {Amounts.Count(Masters.Count, "shard")}",
         BackupTopology.Sentinel => "a Sentinel set",
-        _ => Servers.Count > 1 ? $"a master and {Amounts.Count(Servers.Count - 1, "replica")}" : "a single server",
-    } + $" with {string.Join(" and ", Masters.Select(master => master.Program).Distinct())}";
+        _ when Servers.Count > 1 => $"a master and {Amounts.Count(Servers.Count - 1, "replica")}",
+        _ => "a single server",
+    };
 
     /// <summary>The reasons why it isn't certain which master has a key.</summary>
     public IEnumerable<string> Problems()
     {
-        foreach (var silent in Unreachable.Where(silent => silent.IsNeeded || Servers.Count == 0))
-            yield return $"{silent}";
+        foreach (var server in Unreachable.Where(server => server.IsNeeded || Servers.Count == 0))
+            yield return $"{server}";
         foreach (var master in Masters.Where(master => master.Info.IsLoading))
             yield return $"{master.Location} is loading its data";
         if (Servers.Count == 0 && Unreachable.Count == 0)
             yield return "it has no pods";
-        foreach (var problem in Servers.Count == 0 ? [] : Topology == BackupTopology.Cluster ? OfSlots() : OfShards())
+        if (Servers.Count == 0)
+            yield break;
+
+        foreach (var problem in Topology == BackupTopology.Cluster ? SlotProblems() : ShardProblems())
             yield return problem;
     }
 
@@ -60,27 +78,39 @@ public sealed record Installation(
         .SequenceEqual(other.Masters.Select(master => (master.Id, master.Node?.Slots)));
 
     /// <summary>Gives the index in <see cref="Masters"/> at which clients look for a key.</summary>
-    public KeyRouter Router() => Ring is not null ? KeyRouters.OfRing(Ring, [.. Masters.Select(one => one.Shard)])
-        : Topology == BackupTopology.Cluster ? KeyRouters.OfSlots([.. Masters.Select(one => $"{one.Node!.Slots}")])
-        : _ => 0;
+    public KeyRouter Router()
+    {
+        if (Ring is not null)
+            return KeyRouters.OfRing(Ring, [.. Masters.Select(master => master.Shard)]);
+        if (Topology == BackupTopology.Cluster)
+            return KeyRouters.OfSlots([.. Masters.Select(master => $"{master.Node!.Slots}")]);
 
-    private IEnumerable<string> OfSlots()
+        return _ => 0;
+    }
+
+    private IEnumerable<string> SlotProblems()
     {
         SlotSet[] slots = [.. Masters.Select(master => master.Node?.Slots ?? SlotSet.All)];
-        var covered = slots.Aggregate(SlotSet.Empty, (all, one) => all.Union(one));
+        var covered = slots.Aggregate(SlotSet.Empty, (union, owned) => union.Union(owned));
         if (covered.Count < SlotRange.SlotCount)
             yield return $"no master that answers has the slots {SlotSet.All.Except(covered)}";
-        if (slots.Sum(one => one.Count) > covered.Count)
+        if (slots.Sum(owned => owned.Count) > covered.Count)
             yield return "two masters claim the same slots";
         foreach (var server in Servers.Where(server => server.Node is { OpenSlots: [_, ..] }))
             yield return $"{server.Location} has open slots";
     }
 
-    private IEnumerable<string> OfShards() =>
-        from shard in Ring?.Servers.Select(server => server.Name) ?? [""]
-        let masters = Masters.Where(master => master.Shard == shard).Select(master => $"{master.Location}").ToList()
-        where masters.Count != 1
-        let subject = shard == "" ? "it" : $"the shard {shard}"
-        select masters.Count == 0 ? $"{subject} has no master"
-            : $"{subject} has several masters: {Amounts.List(masters)}";
+    private IEnumerable<string> ShardProblems()
+    {
+        foreach (var shard in Ring?.Servers.Select(server => server.Name) ?? [""])
+        {
+            var masters = Masters.Where(master => master.Shard == shard)
+                .Select(master => $"{master.Location}").ToList();
+            var subject = shard == "" ? "it" : $"the shard {shard}";
+            if (masters.Count == 0)
+                yield return $"{subject} has no master";
+            if (masters.Count > 1)
+                yield return $"{subject} has several masters: {Amounts.List(masters)}";
+        }
+    }
 }

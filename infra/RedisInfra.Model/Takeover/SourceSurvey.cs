@@ -6,7 +6,10 @@ namespace RedisInfra.Model.Takeover;
 public sealed record SourceSurvey
 {
     /// <summary>The commands that a switch needs while clients write.</summary>
-    public const string Tracking = "CLIENT TRACKING", Pause = "CLIENT PAUSE", Kill = "CLIENT KILL", Config = "CONFIG";
+    public const string Tracking = "CLIENT TRACKING";
+    public const string Pause = "CLIENT PAUSE";
+    public const string Kill = "CLIENT KILL";
+    public const string Config = "CONFIG";
 
     /// <summary>The commands that a master has refused, of all that a takeover uses.</summary>
     public IReadOnlyList<string> Blocked { get; init; } = [];
@@ -14,10 +17,10 @@ public sealed record SourceSurvey
     /// <summary>The number of keys that were measured.</summary>
     public long Sampled { get; init; }
 
-    /// <summary>The largest of them, in this order.</summary>
+    /// <summary>The largest measured keys, in descending order.</summary>
     public IReadOnlyList<(string Name, long Bytes)> Largest { get; init; } = [];
 
-    /// <summary>Those of their types that belong to modules.</summary>
+    /// <summary>The types of measured keys that belong to modules.</summary>
     public IReadOnlyList<string> ModuleTypes { get; init; } = [];
 
     /// <summary>The keys that clients have changed in a second, and the streams if clients use their groups.</summary>
@@ -32,7 +35,7 @@ public sealed record SourceSurvey
     /// <summary>The names of ACL users, without the default user and those of RedisInfra.</summary>
     public IReadOnlyList<string> Users { get; init; } = [];
 
-    /// <summary>Those of them that applications are connected as.</summary>
+    /// <summary>The users that applications are connected as.</summary>
     public IReadOnlyList<string> ActiveUsers { get; init; } = [];
 
     /// <summary>The fences that takeovers have set.</summary>
@@ -41,6 +44,6 @@ public sealed record SourceSurvey
     /// <summary>The time of a command at the most distant master.</summary>
     public TimeSpan RoundTrip { get; init; }
 
-    /// <summary>The blocked commands for whose lack writers must stop.</summary>
+    /// <summary>The blocked commands that a live switch needs. If there are any, writers must be stopped.</summary>
     public IEnumerable<string> BlockedForSwitch => Blocked.Intersect([Tracking, Pause, Kill, Config]);
 }

@@ -8,19 +8,22 @@ namespace RedisInfra.Model.Takeover;
 /// <summary>Decides whether a source can be taken over, and estimates the time and the pause.</summary>
 /// <param name="request">The declared takeover.</param>
 /// <param name="source">The source, without <see cref="Installation.Problems"/>.</param>
-/// <param name="survey">The look at its masters.</param>
+/// <param name="survey">What was measured at its masters.</param>
 public sealed class TakeoverPlanner(TakeoverRequest request, Installation source, SourceSurvey survey)
 {
     private const int LargestKeysShown = 3;
 
     /// <summary>Rounded down from <c>bench takeover</c> and from runs on the lab.</summary>
-    private const double KeysPerSecond = 25_000, BytesPerSecond = 30 << 20;
+    private const double KeysPerSecond = 25_000;
+    private const double BytesPerSecond = 30 << 20;
 
     /// <summary>The keys in a part of the copy, and the round trips of the last round and of what follows.</summary>
-    private const int PartKeys = 1000, TripsInRound = 8, TripsAfter = 12;
+    private const int PartKeys = 1000;
+    private const int TripsInRound = 8;
+    private const int TripsAfter = 12;
 
     /// <summary>The part of the target's memory that the keys may take. Shards are never equally full.</summary>
-    private const double MostFull = 0.9;
+    private const double MaxFullness = 0.9;
 
     private TakeoverTarget Target => request.Target;
 
@@ -41,23 +44,22 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     public static TimeSpan WaitForNodes(bool hasSentinels) => TimeSpan.FromSeconds(hasSentinels ? 1.05 : 0.25);
 
     /// <param name="clients">What was found about the Services and passwords.</param>
-    /// <param name="own">The fence of an earlier run of this takeover.</param>
-    public TakeoverPlan Plan(ClientFindings clients, WriteFence? own)
+    /// <param name="ownFence">The fence of an earlier run of this takeover.</param>
+    public TakeoverPlan Plan(ClientFindings clients, WriteFence? ownFence)
     {
         string[] changes = [.. ClientChanges(), .. clients.Changes];
-        Diagnostic[] ofSwitch = [.. OfSwitch(changes), .. clients.Refusals];
-        var pause = IsLive ? $"writers wait about {Amounts.Time(Pause)}"
-            : $"the writers must be stopped, because it blocks {string.Join(", ", survey.BlockedForSwitch)}";
-        return new(
-            $"{(request.Rehearse ? "rehearses the takeover of" : "takes over")} {request.Source}, {source.Summary}: "
-            + $"{Amounts.Count(source.Keys, "key")} and {Amounts.Bytes(source.Bytes)} in about {Amounts.About(Time)}. "
-            + $"At the switch, {pause}",
-            [.. Facts()],
-            [
-                .. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. clients.Notes,
-                .. request.Rehearse ? ofSwitch.Select(refusal => $"the switch would be refused: {refusal}") : [],
-            ],
-            [.. OfSource(own), .. OfKeys(), .. request.Rehearse ? [] : ofSwitch]);
+        Diagnostic[] switchRefusals = [.. SwitchRefusals(changes), .. clients.Refusals];
+        List<string> warnings =
+            [.. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. clients.Notes];
+        List<Diagnostic> refusals = [.. SourceRefusals(ownFence), .. KeyRefusals()];
+
+        // A rehearsal never switches.
+        if (request.Rehearse)
+            warnings.AddRange(switchRefusals.Select(refusal => $"the switch would be refused: {refusal}"));
+        else
+            refusals.AddRange(switchRefusals);
+
+        return new(Summarize(), [.. Facts()], warnings, refusals);
     }
 
     /// <summary>The refusal of a source that has <see cref="Installation.Problems"/>.</summary>
@@ -73,6 +75,19 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             $"Copying the last changes would take {Amounts.Time(round)}, and may only take "
             + $"{Amounts.Time(request.CopyTime)}, half of maxPause.",
             cause: $"Changed keys and streams with busy groups are copied whole, and the largest are: {Sizes(keys)}.");
+
+    private string Summarize()
+    {
+        var verb = request.Rehearse ? "rehearses the takeover of" : "takes over";
+        var pause = IsLive
+            ? $"writers wait about {Amounts.Time(Pause)}"
+            : $"the writers must be stopped, because it blocks {string.Join(", ", survey.BlockedForSwitch)}";
+        return $"{verb} {request.Source}, {source.Summary}: {Amounts.Count(source.Keys, "key")} and "
+            + $"{Amounts.Bytes(source.Bytes)} in about {Amounts.About(Time)}. At the switch, {pause}";
+    }
+
+    private static bool IsTooOld(FoundServer server) =>
+        Version.TryParse(server.Info.Text("redis_version"), out var version) && version < new Version(6, 2);
 
     private static string Sizes(IEnumerable<(string Name, long Bytes)> keys) => string.Join(
         ", ",
@@ -102,8 +117,8 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             yield return $"the source has the maxmemory-policy {policy}, and this deployment has {Target.Policy}";
         if (IsLive && Pause > request.MaxPause && LastRound <= request.CopyTime)
             yield return "writers may wait longer than maxPause. Run up closer to the Kubernetes cluster to avoid that";
-        foreach (var silent in source.Unreachable)
-            yield return $"{silent}, so it gets no fence. Make sure that it doesn't come back as a master";
+        foreach (var server in source.Unreachable)
+            yield return $"{server}, so it gets no fence. Make sure that it doesn't come back as a master";
     }
 
     private IEnumerable<string> ClientChanges()
@@ -126,11 +141,9 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             yield return $"they must create the search indexes {Amounts.List(indexes)} again";
     }
 
-    private IEnumerable<Diagnostic> OfSource(WriteFence? own)
+    private IEnumerable<Diagnostic> SourceRefusals(WriteFence? ownFence)
     {
-        if (source.Masters.FirstOrDefault(master =>
-            Version.TryParse(master.Info.Text("redis_version"), out var version) && version < new Version(6, 2))
-            is { } old)
+        if (source.Masters.FirstOrDefault(IsTooOld) is { } old)
         {
             yield return TakeoverErrors.SourceUnusable.At(
                 Target.Name, $"{old.Location} has {old.Program}, and a takeover needs Redis 6.2 or newer.",
@@ -143,7 +156,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
                 remedy: "Name a user that may run these commands, or restore an RDB file of the source.");
         }
 
-        if (survey.Fences.Any(fence => fence != own))
+        if (survey.Fences.Any(fence => fence != ownFence))
         {
             yield return TakeoverErrors.AlreadyFenced.At(
                 Target.Name,
@@ -153,13 +166,13 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         }
     }
 
-    private IEnumerable<Diagnostic> OfKeys()
+    private IEnumerable<Diagnostic> KeyRefusals()
     {
-        if (Target.Memory > 0 && source.Bytes > Target.Memory * MostFull)
+        if (Target.Memory > 0 && source.Bytes > Target.Memory * MaxFullness)
         {
             yield return BackupErrors.KeysDoNotFit.At(
                 Target.Name,
-                $"The keys take {Amounts.Bytes(source.Bytes)}, and may only fill {MostFull * 100:0} % of the "
+                $"The keys take {Amounts.Bytes(source.Bytes)}, and may only fill {MaxFullness * 100:0} % of the "
                 + $"deployment's {Amounts.Bytes(Target.Memory)} of maxmemory.",
                 remedy: "Give the servers more memory, or declare more shards.");
         }
@@ -189,7 +202,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         }
     }
 
-    private IEnumerable<Diagnostic> OfSwitch(string[] changes)
+    private IEnumerable<Diagnostic> SwitchRefusals(string[] changes)
     {
         if (!IsLive && !request.WritersStopped)
         {

@@ -4,8 +4,8 @@ namespace RedisInfra.Model.Takeover;
 
 /// <summary>What a later run must know of a takeover.</summary>
 /// <param name="Source">As <see cref="TakeoverRequest.Source"/>.</param>
-/// <param name="Stage">How far it has come.</param>
-/// <param name="Fence">Its fence.</param>
+/// <param name="Stage">How far the takeover has come.</param>
+/// <param name="Fence">The takeover's fence.</param>
 /// <param name="Old">The servers that may have this fence, and their Sentinels.</param>
 public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFence Fence, IReadOnlyList<OldServer> Old)
 {
@@ -15,7 +15,9 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>The counters that the target's masters have as long as only the copy has written to them.</summary>
     public IReadOnlyList<WriteCounters> TargetWrites { get; set; } = [];
 
-    /// <summary>How often a run has cleaned up after another. Counting it keeps that one from writing again.</summary>
+    /// <summary>
+    /// How often a run has cleaned up after another. A new count keeps that other run from writing again.
+    /// </summary>
     public int Recoveries { get; set; }
 
     /// <summary>The label selectors of the old twemproxy pods. Their clients stay connected until they end.</summary>

@@ -31,7 +31,7 @@ public sealed record TakeoverRequest(string Namespace)
     /// <summary>Whether the source uses TLS.</summary>
     public bool Tls { get; set; }
 
-    /// <summary>The Secret with its certificate authority.</summary>
+    /// <summary>The Secret with the source's CA.</summary>
     public string? TlsSecret { get; set; }
 
     /// <summary>Whether keys are only copied and compared.</summary>
@@ -46,17 +46,20 @@ public sealed record TakeoverRequest(string Namespace)
     /// <summary>The longest time for which writers may wait.</summary>
     public TimeSpan MaxPause { get; set; } = UsualPause;
 
-    /// <summary>The part of it for copying. The rest is for the record and the Services.</summary>
+    /// <summary>The part of the pause for copying. The rest is for the record and the Services.</summary>
     public TimeSpan CopyTime => MaxPause / 2;
 
     /// <summary>The deployment that gets the keys.</summary>
     public TakeoverTarget Target { get; set; } = new();
 
     /// <summary>The source in messages. Two requests with the same text mean the same source.</summary>
-    public string Source =>
-        (Service is not null ? $"the Service {Namespace}/{Service}"
-            : Deployment is not null ? $"the deployment {Namespace}/{Deployment}"
-            : NutcrackerFile is not null ? $"the servers of {NutcrackerFile}"
-            : string.Join(", ", Nodes.Order(StringComparer.Ordinal)))
-        + (Pool is null ? "" : $", pool {Pool}");
+    public string Source => Pool is null ? Servers : $"{Servers}, pool {Pool}";
+
+    private string Servers => this switch
+    {
+        { Service: not null } => $"the Service {Namespace}/{Service}",
+        { Deployment: not null } => $"the deployment {Namespace}/{Deployment}",
+        { NutcrackerFile: not null } => $"the servers of {NutcrackerFile}",
+        _ => string.Join(", ", Nodes.Order(StringComparer.Ordinal)),
+    };
 }

@@ -1,9 +1,9 @@
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server that couldn't be asked.</summary>
-/// <param name="Location">Where it should be.</param>
+/// <param name="Location">Where the server should be.</param>
 /// <param name="Why">The reason.</param>
-/// <param name="IsNeeded">Whether it may be a master.</param>
+/// <param name="IsNeeded">Whether the server may be a master.</param>
 public sealed record UnreachableServer(ServerLocation Location, string Why, bool IsNeeded)
 {
     /// <summary>A clause for messages.</summary>

@@ -42,10 +42,10 @@ public sealed record WriteCounters(string Master, IReadOnlyDictionary<string, lo
                 return "a master has restarted or changed since the copy began, which hides the writes of clients";
             if (now.Calls.GetValueOrDefault(FirstCommand) < before.Calls.GetValueOrDefault(FirstCommand))
                 return "the statistics of a master were reset since the copy began, which hides the writes of clients";
-            var others = now.Calls.Where(command => command.Value != before.Calls.GetValueOrDefault(command.Key))
+            var changed = now.Calls.Where(command => command.Value != before.Calls.GetValueOrDefault(command.Key))
                 .Select(command => command.Key.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList();
-            if (others.Count > 0)
-                return $"clients may have written to them since the copy began ({Amounts.List(others)})";
+            if (changed.Count > 0)
+                return $"clients may have written to them since the copy began ({Amounts.List(changed)})";
         }
 
         return null;
