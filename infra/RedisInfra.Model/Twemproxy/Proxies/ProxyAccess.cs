@@ -3,7 +3,7 @@ using RedisInfra.Model.Security;
 namespace RedisInfra.Model.Twemproxy.Proxies;
 
 /// <summary>What clients of a proxy use to connect. It can change while the proxy runs.</summary>
-/// <param name="Passwords">Those that are accepted. The first is the current one.</param>
+/// <param name="Passwords">The accepted passwords. The first is the current one.</param>
 /// <param name="Ports">"plain", "tls" or both; "mutual" if clients need a certificate; perhaps "haproxy".</param>
 /// <param name="Certificates">Null without TLS.</param>
 public sealed record ProxyAccess(

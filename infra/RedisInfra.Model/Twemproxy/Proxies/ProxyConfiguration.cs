@@ -4,7 +4,7 @@ using RedisInfra.Model.Twemproxy.Ring;
 namespace RedisInfra.Model.Twemproxy.Proxies;
 
 /// <summary>The files of a proxy's processes.</summary>
-/// <param name="State">What they were started with.</param>
+/// <param name="State">What the processes were started with.</param>
 /// <param name="Access">What the pod mounts.</param>
 /// <param name="Folder">The folder of these files.</param>
 /// <param name="StatsPort">The port of nutcracker's metrics.</param>
@@ -13,12 +13,13 @@ public sealed record ProxyConfiguration(
     ProxyState State, ProxyAccess Access, string Folder, int StatsPort, IReadOnlyList<string> PodIps)
 {
     /// <summary>Files in <see cref="Folder"/>.</summary>
-    public const string FrontFile = "haproxy.cfg", FrontSocket = "haproxy.sock";
+    public const string FrontFile = "haproxy.cfg";
+    public const string FrontSocket = "haproxy.sock";
 
     /// <summary>The address that includes all others.</summary>
     public string Any { get; init; } = "::";
 
-    /// <summary>Those that need a nutcracker.</summary>
+    /// <summary>The passwords that need a nutcracker.</summary>
     public IEnumerable<string> Passwords => State.HasFront ? Access.Passwords.Distinct() : Access.Passwords.Take(1);
 
     /// <summary>The files of HAProxy, by name.</summary>
@@ -33,7 +34,7 @@ public sealed record ProxyConfiguration(
     public string Front => string.Concat(FrontFiles.Select(file => file.Text));
 
     private List<Nutcracker> Accepted =>
-        [.. Passwords.Select(password => State.Nutcrackers.First(one => one.Password == password))];
+        [.. Passwords.Select(password => State.Nutcrackers.First(process => process.Password == password))];
 
     /// <summary>While TLS is switched on, the certificate arrives later.</summary>
     private bool HasTls =>
@@ -66,11 +67,13 @@ public sealed record ProxyConfiguration(
     /// <summary>Where a nutcracker listens.</summary>
     public string AddressOf(Nutcracker nutcracker) => State.HasFront ? $"127.0.1.{nutcracker.Number}" : Any;
 
-    /// <summary>Its nutcracker.yml.</summary>
-    public string FileOf(Nutcracker nutcracker) => string.Concat(State.Served().Select(pool =>
-        $"{pool.Name}:\n  listen: {AddressOf(nutcracker)}:{pool.Port}\n{pool.Settings}"
-        + (nutcracker.Password == "" ? "" : $"  redis_auth: {RingFenceText.Quoted(nutcracker.Password)}\n")
-        + pool.Ring));
+    /// <summary>The nutcracker.yml of a process.</summary>
+    public string FileOf(Nutcracker nutcracker)
+    {
+        var auth = nutcracker.Password == "" ? "" : $"  redis_auth: {RingFenceText.Quoted(nutcracker.Password)}\n";
+        return string.Concat(State.Served().Select(
+            pool => $"{pool.Name}:\n  listen: {AddressOf(nutcracker)}:{pool.Port}\n{pool.Settings}{auth}{pool.Ring}"));
+    }
 
     /// <summary>Never a password.</summary>
     public override string ToString() => Folder;
@@ -85,24 +88,31 @@ public sealed record ProxyConfiguration(
     /// </summary>
     private List<string> Frontend(ProxyPool pool)
     {
-        var (name, accepted, isMixed) = (pool.Name, Accepted, HasTls && Access.Ports.Contains("plain"));
-        var tls = !HasTls ? "" : $"ssl crt {Folder}/server.pem"
-            + (Access.Ports.Contains("mutual") ? $" ca-file {Folder}/ca.crt verify required" : "");
+        var name = pool.Name;
+        var accepted = Accepted;
+        var isMixed = HasTls && Access.Ports.Contains("plain");
+        var verify = Access.Ports.Contains("mutual") ? $" ca-file {Folder}/ca.crt verify required" : "";
+        var tls = HasTls ? $"ssl crt {Folder}/server.pem{verify}" : "";
         var inner = $"unix@{Folder}/{name}";
         List<string> lines = [$"frontend {name}", .. Binds(pool.Port, isMixed ? "" : tls)];
         if (isMixed || accepted.Count > 1)
             lines.AddRange("    tcp-request inspect-delay 5s", "    tcp-request content accept if { req.len gt 0 }");
         if (isMixed)
             lines.AddRange($"    bind {inner} {tls}", $"    use_backend {name}.tls if {{ req.ssl_hello_type 1 }}");
-        lines.AddRange(
-            from one in accepted.Skip(1)
-            let hex = Convert.ToHexString(Encoding.UTF8.GetBytes($"\n{one.Password}\r\n"))
-            select $"    use_backend {name}.{one.Number} if {{ req.payload(0,0),hex -m sub {hex} }}");
+        foreach (var process in accepted.Skip(1))
+        {
+            var hex = Convert.ToHexString(Encoding.UTF8.GetBytes($"\n{process.Password}\r\n"));
+            lines.Add($"    use_backend {name}.{process.Number} if {{ req.payload(0,0),hex -m sub {hex} }}");
+        }
+
         lines.Add($"    default_backend {name}.{accepted[0].Number}");
         if (isMixed)
             lines.AddRange($"backend {name}.tls", $"    server tls {inner}");
-        foreach (var one in accepted)
-            lines.AddRange($"backend {name}.{one.Number}", $"    server nutcracker {AddressOf(one)}:{pool.Port}");
+        foreach (var process in accepted)
+        {
+            lines.Add($"backend {name}.{process.Number}");
+            lines.Add($"    server nutcracker {AddressOf(process)}:{pool.Port}");
+        }
         return lines;
     }
 }

@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 /// <summary>Turns the JSON at nutcracker's port for metrics into the text format of Prometheus.</summary>
 public static class ProxyMetrics
 {
-    private static readonly (string Name, bool IsCounter, string Help)[] s_figures =
+    private static readonly (string Name, bool IsCounter, string Help)[] s_metrics =
     [
         ("client_connections", false, "Connections of clients."),
         ("client_eof", true, "Connections that clients ended."),
@@ -34,21 +34,42 @@ public static class ProxyMetrics
         try
         {
             using var document = JsonDocument.Parse(json);
-            var series = Children(document.RootElement).SelectMany(pool => Children(pool.Value)
-                .Select(server => (Labels: $"pool=\"{pool.Name}\",server=\"{server.Name}\"", server.Value))
-                .Prepend((Labels: $"pool=\"{pool.Name}\"", pool.Value))).ToList();
-            return $"{Up}nutcracker_up 1\n" + string.Concat(s_figures.Select(figure =>
-            {
-                var name = $"nutcracker_{figure.Name}{(figure.IsCounter ? "_total" : "")}";
-                return $"# HELP {name} {figure.Help}\n# TYPE {name} {(figure.IsCounter ? "counter" : "gauge")}\n"
-                    + string.Concat(series.Select(one => one.Value.TryGetProperty(figure.Name, out var value)
-                        && value.ValueKind == JsonValueKind.Number ? $"{name}{{{one.Labels}}} {value}\n" : ""));
-            }));
+            var series = ListSeries(document.RootElement);
+            return $"{Up}nutcracker_up 1\n" + string.Concat(s_metrics.Select(metric => Format(metric, series)));
         }
         catch (JsonException)
         {
             return $"{Up}nutcracker_up 0\n";
         }
+    }
+
+    /// <summary>Each pool, followed by its servers.</summary>
+    private static List<(string Labels, JsonElement Values)> ListSeries(JsonElement root)
+    {
+        List<(string Labels, JsonElement Values)> series = [];
+        foreach (var pool in Children(root))
+        {
+            series.Add(($"pool=\"{pool.Name}\"", pool.Value));
+            foreach (var server in Children(pool.Value))
+                series.Add(($"pool=\"{pool.Name}\",server=\"{server.Name}\"", server.Value));
+        }
+
+        return series;
+    }
+
+    private static string Format(
+        (string Name, bool IsCounter, string Help) metric, List<(string Labels, JsonElement Values)> series)
+    {
+        var name = metric.IsCounter ? $"nutcracker_{metric.Name}_total" : $"nutcracker_{metric.Name}";
+        var type = metric.IsCounter ? "counter" : "gauge";
+        List<string> lines = [$"# HELP {name} {metric.Help}\n", $"# TYPE {name} {type}\n"];
+        foreach (var (labels, values) in series)
+        {
+            if (values.TryGetProperty(metric.Name, out var value) && value.ValueKind == JsonValueKind.Number)
+                lines.Add($"{name}{{{labels}}} {value}\n");
+        }
+
+        return string.Concat(lines);
     }
 
     private static IEnumerable<JsonProperty> Children(JsonElement parent) =>

@@ -2,8 +2,8 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 
 /// <summary>What an agent sees in the container of a proxy.</summary>
 /// <param name="IsUp">Whether the container runs.</param>
-/// <param name="Nutcrackers">The ids of their processes, by <see cref="Nutcracker.Number"/>.</param>
-/// <param name="Haproxies">The ids of their processes.</param>
+/// <param name="Nutcrackers">The process ids of nutcracker, by <see cref="Nutcracker.Number"/>.</param>
+/// <param name="Haproxies">The process ids of HAProxy.</param>
 public sealed record ProxyObservation(bool IsUp, ILookup<int, int> Nutcrackers, IReadOnlyList<int> Haproxies)
 {
     /// <summary>Whether the image has HAProxy.</summary>

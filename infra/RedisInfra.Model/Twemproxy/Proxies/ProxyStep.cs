@@ -15,7 +15,7 @@ public enum ProxyStep
     /// <summary>Start HAProxy. It takes the ports over from the one before, without closing a connection.</summary>
     StartFront,
 
-    /// <summary>Note whether the password of a nutcracker is accepted.</summary>
+    /// <summary>Record whether the password of a nutcracker is accepted.</summary>
     Note,
 
     /// <summary>End one nutcracker.</summary>
@@ -24,9 +24,9 @@ public enum ProxyStep
     /// <summary>End all processes. Their clients must reconnect.</summary>
     Stop,
 
-    /// <summary>It can't use what the pod mounts, and keeps what it has.</summary>
+    /// <summary>The proxy can't use what the pod mounts, and keeps what it has.</summary>
     Refuse,
 
-    /// <summary>It runs with what the pod mounts.</summary>
+    /// <summary>The proxy runs with what the pod mounts.</summary>
     Serve,
 }

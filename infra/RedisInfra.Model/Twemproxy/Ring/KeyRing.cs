@@ -28,7 +28,6 @@ public sealed class KeyRing
         };
     }
 
-    /// <summary>The pool.</summary>
     public RingPool Pool { get; }
 
     /// <summary>Its servers, in nutcracker's order.</summary>

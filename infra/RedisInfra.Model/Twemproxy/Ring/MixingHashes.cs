@@ -75,17 +75,18 @@ internal static class MixingHashes
     /// <summary>Jenkins' lookup3 (hashlittle), with 13 as its start value.</summary>
     public static uint Jenkins(ReadOnlySpan<byte> key)
     {
-        uint a, b, c;
-        a = b = c = JenkinsStart + (uint)key.Length;
+        var a = JenkinsStart + (uint)key.Length;
+        var b = a;
+        var c = a;
         for (; key.Length > JenkinsBytes; key = key[JenkinsBytes..])
         {
             Add(key, ref a, ref b, ref c);
-            Turn(ref a, ref c, 4, b);
-            Turn(ref b, ref a, 6, c);
-            Turn(ref c, ref b, 8, a);
-            Turn(ref a, ref c, 16, b);
-            Turn(ref b, ref a, 19, c);
-            Turn(ref c, ref b, 4, a);
+            Mix(ref a, ref c, 4, b);
+            Mix(ref b, ref a, 6, c);
+            Mix(ref c, ref b, 8, a);
+            Mix(ref a, ref c, 16, b);
+            Mix(ref b, ref a, 19, c);
+            Mix(ref c, ref b, 4, a);
         }
         Span<byte> last = stackalloc byte[JenkinsBytes];
         last.Clear();
@@ -108,7 +109,7 @@ internal static class MixingHashes
     }
 
     /// <summary>One of the six steps of mixing a block: x -= y, x ^= y rotated, y += z.</summary>
-    private static void Turn(ref uint x, ref uint y, int bits, uint z)
+    private static void Mix(ref uint x, ref uint y, int bits, uint z)
     {
         x = (x - y) ^ BitOperations.RotateLeft(y, bits);
         y += z;

@@ -16,8 +16,11 @@ public sealed class RingChange
     private RingChange(KeyRing old, KeyRing desired, ImmutableArray<Member> members,
         ImmutableArray<int> oldMembers, ImmutableArray<int> newMembers)
     {
-        (Old, New, Members) = (old, desired, members);
-        (_oldMembers, _newMembers) = (oldMembers, newMembers);
+        Old = old;
+        New = desired;
+        Members = members;
+        _oldMembers = oldMembers;
+        _newMembers = newMembers;
     }
 
     /// <summary>The present ring.</summary>
@@ -35,22 +38,32 @@ public sealed class RingChange
     /// <summary>The change from one pool to another. <see cref="RingChecks"/> must have accepted both.</summary>
     public static RingChange Between(RingPool from, RingPool to)
     {
-        var (old, desired) = (new KeyRing(from), new KeyRing(to));
-        var members = new List<Member>();
-        var byEndpoint = new Dictionary<string, int>(StringComparer.Ordinal);
-        var byName = new Dictionary<string, int>(StringComparer.Ordinal);
-        int Add(RingServer server)
+        var old = new KeyRing(from);
+        var desired = new KeyRing(to);
+        List<Member> members = [];
+        var indexByEndpoint = new Dictionary<string, int>(StringComparer.Ordinal);
+        var indexByName = new Dictionary<string, int>(StringComparer.Ordinal);
+
+        List<int> newMembers = [];
+        foreach (var server in desired.Servers)
         {
-            if (byEndpoint.TryGetValue(server.Endpoint, out var known))
-                return known;
-            var index = byEndpoint[server.Endpoint] = members.Count;
-            members.Add(new Member(server.Name, index, 0, server.Host, server.Port));
-            return index;
+            var index = FindOrAdd(server);
+            indexByName[server.Name] = index;
+            newMembers.Add(index);
         }
-        var newMembers = desired.Servers.Select(server => byName[server.Name] = Add(server)).ToImmutableArray();
-        var oldMembers = old.Servers.Select(
-            server => byName.TryGetValue(server.Name, out var same) ? same : Add(server)).ToImmutableArray();
-        return new RingChange(old, desired, [.. members], oldMembers, newMembers);
+
+        List<int> oldMembers = [];
+        foreach (var server in old.Servers)
+            oldMembers.Add(indexByName.TryGetValue(server.Name, out var index) ? index : FindOrAdd(server));
+
+        return new RingChange(old, desired, [.. members], [.. oldMembers], [.. newMembers]);
+
+        int FindOrAdd(RingServer server)
+        {
+            if (indexByEndpoint.TryAdd(server.Endpoint, members.Count))
+                members.Add(new Member(server.Name, members.Count, 0, server.Host, server.Port));
+            return indexByEndpoint[server.Endpoint];
+        }
     }
 
     /// <summary>The index in <see cref="Members"/> of the server that has a key before the change.</summary>

@@ -34,7 +34,7 @@ public static class RingFenceText
         return $"{text}";
     }
 
-    /// <summary>The text of the note.</summary>
+    /// <summary>The stored form of a fence.</summary>
     public static string Format(RingFence fence)
     {
         var head = string.Create(
@@ -43,8 +43,7 @@ public static class RingFenceText
     }
 
     /// <summary>Reads the value; null if it isn't a fence.</summary>
-    /// <param name="pool">The pool's name.</param>
-    /// <param name="text">The text of the note.</param>
+    /// <param name="text">The stored form of a fence.</param>
     public static RingFence? Read(string pool, string text)
     {
         var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
@@ -55,11 +54,16 @@ public static class RingFenceText
             return null;
         }
 
-        var other = Array.IndexOf(lines, Other);
-        var ring = ReadLines(pool, lines[1..(other < 0 ? lines.Length : other)]);
-        var next = other < 0 ? null : ReadLines(pool, lines[(other + 1)..]);
-        return ring is null || (other >= 0 && next is null) ? null
-            : new RingFence(generation, head[1] == Closed, ring, next);
+        var isClosed = head[1] == Closed;
+        var otherIndex = Array.IndexOf(lines, Other);
+        var ringLines = otherIndex < 0 ? lines[1..] : lines[1..otherIndex];
+        if (ReadLines(pool, ringLines) is not { } ring)
+            return null;
+        if (otherIndex < 0)
+            return new RingFence(generation, isClosed, ring, Other: null);
+
+        var other = ReadLines(pool, lines[(otherIndex + 1)..]);
+        return other is null ? null : new RingFence(generation, isClosed, ring, other);
     }
 
     /// <summary>Reads <see cref="Lines"/>; null if they aren't a ring.</summary>
@@ -100,11 +104,16 @@ public static class RingFenceText
         return servers.Count == 0 ? null : pool with { Servers = servers.ToImmutable() };
     }
 
-    /// <summary>A text in quotation marks, as in nutcracker.yml.</summary>
+    /// <summary>A string in quotation marks, as in nutcracker.yml.</summary>
     public static string Quoted(string text) =>
         "\"" + text.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)
         + "\"";
 
-    private static string? Unquoted(string text) => text.Length < 2 || text[0] != '"' || text[^1] != '"' ? null
-        : text[1..^1].Replace("\\\"", "\"", StringComparison.Ordinal).Replace("\\\\", "\\", StringComparison.Ordinal);
+    private static string? Unquoted(string text)
+    {
+        if (text is not ['"', .. var inner, '"'])
+            return null;
+
+        return inner.Replace("\\\"", "\"", StringComparison.Ordinal).Replace("\\\\", "\\", StringComparison.Ordinal);
+    }
 }

@@ -49,7 +49,7 @@ public sealed class RingMembership
             if (Fence is not { } fence || Mark is not null)
                 return false;
             var members = _shards.Where(shard => Includes(fence.Ring, shard)).ToList();
-            var isContradicted = members.Any(shard => shard.Fence is { } own && !HaveCommonRing(own, fence));
+            var isContradicted = members.Any(shard => shard.Fence is { } stored && !HaveCommonRing(stored, fence));
             var wasDeclared = _previous is not null && RingChangePlanner.Same(fence.Ring, _previous);
             if (!wasDeclared)
                 return isContradicted || members.Any(shard => shard.Fence is null);
@@ -115,13 +115,16 @@ public sealed class RingMembership
 
     /// <summary>A shard without free memory can't store a fence, so only the new shards may know of a move.</summary>
     private static bool RecordsMoveOf(RingPool ring, ShardState shard) =>
-        shard.Fence is { Other: not null } own && Rings(own).Any(other => RingChangePlanner.Same(other, ring));
+        shard.Fence is { Other: not null } stored && Rings(stored).Any(other => RingChangePlanner.Same(other, ring));
 
     /// <summary>A shard that has left this pool has an older fence, which is simply replaced.</summary>
     private static bool HasForeignFence(ShardState shard, RingFence valid)
     {
-        var isStored = valid.Generation > 0;
-        return isStored && shard.Fence is { } own && own.Generation > valid.Generation && !HaveCommonRing(own, valid);
+        var isValidStored = valid.Generation > 0;
+        if (!isValidStored || shard.Fence is not { } stored)
+            return false;
+
+        return stored.Generation > valid.Generation && !HaveCommonRing(stored, valid);
     }
 
     private static bool HaveCommonRing(RingFence first, RingFence second) =>

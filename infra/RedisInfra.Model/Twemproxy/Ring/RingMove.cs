@@ -8,5 +8,4 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <param name="Share">The share of all hashes, up to 1.</param>
 /// <param name="Keys">Number of keys.</param>
 /// <param name="Bytes">Their estimated memory, in bytes.</param>
-/// <param name="Reason">The reason.</param>
 public sealed record RingMove(Member From, Member To, double Share, long Keys, long Bytes, string Reason);

@@ -10,35 +10,34 @@ public static class RingMoveChecks
     /// <summary>The factor by which a copy may need more memory at its new server, for allocation and tables.</summary>
     private const double Margin = 1.1;
 
-    /// <summary>The oldest supported version: the notes of a move are libraries of functions.</summary>
+    /// <summary>The oldest supported version: the markers of a move are libraries of functions.</summary>
     private static readonly Version s_oldest = new(7, 0);
 
     /// <summary>Lists the reasons not to start.</summary>
-    /// <param name="change">The change.</param>
     /// <param name="servers">Details of <see cref="RingChange.Members"/>, in order.</param>
     /// <param name="load">The servers' keys; null to skip the checks that an earlier run of this move has done.</param>
     public static ImmutableArray<Diagnostic> Refusals(
         RingChange change, ImmutableArray<RingMoveServer> servers, RingLoad? load)
     {
-        var found = ImmutableArray.CreateBuilder<Diagnostic>();
+        var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
         var pairs = change.Shares();
         for (var i = 0; i < servers.Length; i++)
         {
-            found.AddRange(Own(servers[i]));
-            var givers = pairs.Where(pair => pair.Desired == i).Select(pair => servers[pair.Old]);
-            found.AddRange(Older(servers[i], givers));
+            refusals.AddRange(CheckServer(servers[i]));
+            var sources = pairs.Where(pair => pair.Desired == i).Select(pair => servers[pair.Old]);
+            refusals.AddRange(CheckVersions(servers[i], sources));
             if (load is not null)
-                found.AddRange(Room(servers[i], i, load));
+                refusals.AddRange(CheckMemory(servers[i], i, load));
         }
-        found.AddRange(load?.Outsized ?? []);
+        refusals.AddRange(load?.Outsized ?? []);
         if (load is not null)
-            found.AddRange(Strangers(change, load));
-        return found.ToImmutable();
+            refusals.AddRange(CheckMisplacedKeys(change, load));
+        return refusals.ToImmutable();
     }
 
-    private static IEnumerable<Diagnostic> Own(RingMoveServer server)
+    private static IEnumerable<Diagnostic> CheckServer(RingMoveServer server)
     {
-        if (Read(server.Version) < s_oldest)
+        if (ParseVersion(server.Version) < s_oldest)
         {
             yield return ServerErrors.ServerTooOld.At(
                 Where(server),
@@ -56,19 +55,20 @@ public static class RingMoveChecks
     }
 
     /// <summary>Refuses moves to an older server, which may not be able to read the format of a newer one.</summary>
-    private static IEnumerable<Diagnostic> Older(RingMoveServer server, IEnumerable<RingMoveServer> givers)
+    private static IEnumerable<Diagnostic> CheckVersions(RingMoveServer server, IEnumerable<RingMoveServer> sources)
     {
-        var desired = givers.FirstOrDefault(giver => Minor(Read(giver.Version)) > Minor(Read(server.Version)));
-        if (desired is null)
+        var version = Minor(ParseVersion(server.Version));
+        var newer = sources.FirstOrDefault(source => Minor(ParseVersion(source.Version)) > version);
+        if (newer is null)
             yield break;
         yield return ServerErrors.ServerTooOld.At(
             Where(server),
-            $"This server runs version {server.Version}, and would get keys from {desired.Server.Name}, which runs "
-                + $"{desired.Version}.",
+            $"This server runs version {server.Version}, and would get keys from {newer.Server.Name}, which runs "
+                + $"{newer.Version}.",
             cause: "An older server may not be able to read them.");
     }
 
-    private static IEnumerable<Diagnostic> Room(RingMoveServer server, int index, RingLoad load)
+    private static IEnumerable<Diagnostic> CheckMemory(RingMoveServer server, int index, RingLoad load)
     {
         var incoming = Margin * load.Moves.Where(move => move.Key.To == index)
             .Sum(move => move.Value * load.BytesPerKey(move.Key.From));
@@ -80,19 +80,19 @@ public static class RingMoveChecks
                 + $"would get about {Amounts.Bytes((long)incoming)}.");
     }
 
-    private static IEnumerable<Diagnostic> Strangers(RingChange change, RingLoad load)
+    private static IEnumerable<Diagnostic> CheckMisplacedKeys(RingChange change, RingLoad load)
     {
         if (load.MisplacedKeys.Sum() == 0)
             yield break;
         var where = load.MisplacedKeys.Select((count, i) => (Count: count, change.Members[i].Name))
-            .Where(one => one.Count > 0).Select(one => $"{one.Name} ({Amounts.Count(one.Count)})");
+            .Where(server => server.Count > 0).Select(server => $"{server.Name} ({Amounts.Count(server.Count)})");
         yield return TwemproxyErrors.MisplacedKeys.At(
             $"servers {string.Join(", ", where)}",
             $"These servers have {Amounts.Count(load.MisplacedKeys.Sum(), "key")} that the old ring places elsewhere.",
             remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}.");
     }
 
-    private static Version Read(string text) =>
+    private static Version ParseVersion(string text) =>
         Version.TryParse(text.Split('-')[0], out var version) ? version : new Version(0, 0);
 
     private static Version Minor(Version version) => new(version.Major, version.Minor);

@@ -1,7 +1,7 @@
 namespace RedisInfra.Model.Twemproxy.Ring;
 
-/// <summary>A server's note about a move that it takes part in.</summary>
+/// <summary>A server's record of a move that it takes part in.</summary>
 /// <param name="Fingerprint">The move: a hash of <see cref="RingMoveText.Format"/>.</param>
-/// <param name="Phase">Its phase.</param>
+/// <param name="Phase">The move's phase.</param>
 /// <param name="Id">The run: the same move may happen more than once.</param>
 public sealed record RingMoveMarker(string Fingerprint, RingMovePhase Phase, string Id);

@@ -1,6 +1,6 @@
 namespace RedisInfra.Model.Twemproxy.Ring;
 
-/// <summary>The phases of moving a ring's keys, as servers note them. Each allows more than the one before.</summary>
+/// <summary>The phases of moving a ring's keys, as servers record them. Each allows more than the one before.</summary>
 public enum RingMovePhase
 {
     /// <summary>No move has started.</summary>

@@ -5,15 +5,15 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 
-/// <summary>Decides where a run starts, from the notes of earlier runs.</summary>
+/// <summary>Decides where a run starts, from the markers of earlier runs.</summary>
 public static class RingMoveStart
 {
     /// <summary>
-    /// Finds an earlier run of this move. The latest phase that any server has noted is right, because all servers note
-    /// a phase before anything is done that it allows.
+    /// Finds an earlier run of this move. The latest phase that any server has recorded is right, because all servers
+    /// record a phase before anything is done that this phase allows.
     /// </summary>
     /// <param name="fingerprint">The fingerprint of this move.</param>
-    /// <param name="marks">The servers' notes; null for none.</param>
+    /// <param name="marks">The servers' markers; null for none.</param>
     /// <param name="isUndo">Whether the move should be undone.</param>
     /// <param name="receivers">The indexes in <paramref name="marks"/> of the servers that get keys.</param>
     /// <exception cref="DiagnosticException">The run can't start.</exception>
@@ -21,7 +21,7 @@ public static class RingMoveStart
         string fingerprint, ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks, bool isUndo,
         IEnumerable<int> receivers)
     {
-        var others = marks.Where(one => one.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
+        var others = marks.Where(entry => entry.Mark is { } mark && mark.Fingerprint != fingerprint).ToList();
         if (others.Count > 0)
         {
             var refusals = others.GroupBy(other => other.Mark!.Fingerprint).Select(same =>
@@ -32,22 +32,22 @@ public static class RingMoveStart
                     cause: "Each of two moves would treat the keys of the other as misplaced."));
             throw new DiagnosticException([.. refusals]);
         }
-        var phase = marks.Max(one => one.Mark?.Phase ?? RingMovePhase.None);
+        var phase = marks.Max(entry => entry.Mark?.Phase ?? RingMovePhase.None);
         if (isUndo && phase == RingMovePhase.Switched)
         {
             var switched = marks.Where(entry => entry.Mark is { Phase: RingMovePhase.Switched });
             throw new DiagnosticException(TwemproxyErrors.AlreadySwitched.At(
                 "servers " + string.Join(", ", switched.Select(entry => entry.Server.Name))));
         }
-        var ids = marks.Select(one => one.Mark?.Id).Distinct().ToList();
-        // Each receiver has noted "stopping" before any server notes "switched". A note is saved and replicated in
+        var ids = marks.Select(entry => entry.Mark?.Id).Distinct().ToList();
+        // Each receiver records "stopping" before any server records "switched". A marker is saved and replicated in
         // order with the keys, so a receiver that is back at "copying" has also lost keys in a crash or a failover.
         var hasLostKeys = phase == RingMovePhase.Switched
             && receivers.Any(server => marks[server].Mark?.Phase == RingMovePhase.Copying);
         return new RingMoveBegun(phase, ids.Count == 1 && !hasLostKeys ? ids[0] : null);
     }
 
-    /// <summary>The error for notes that disagree, so that a key may be a copy or the only one.</summary>
+    /// <summary>The error for markers that disagree, so that a key may be a copy or the only one.</summary>
     public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks)
     {
         var servers = marks.Where(entry => entry.Mark is not null)
@@ -56,7 +56,7 @@ public static class RingMoveStart
             $"servers {string.Join(", ", servers)}", remedy: $"{DestructiveAdvice.DeleteKeysOfRing()}.");
     }
 
-    /// <summary>The name of a phase in messages and notes.</summary>
+    /// <summary>The name of a phase in messages and markers.</summary>
     public static string Word(RingMovePhase phase) => phase switch
     {
         RingMovePhase.Copying => "copying",
@@ -65,7 +65,9 @@ public static class RingMoveStart
         _ => "not started",
     };
 
-    /// <summary>Reads the phase of a note; for an unknown word, the phase that allows the least to be undone.</summary>
+    /// <summary>
+    /// Reads the phase of a marker; for an unknown word, the phase that allows the least to be undone.
+    /// </summary>
     public static RingMovePhase Read(string word) => word switch
     {
         "copying" => RingMovePhase.Copying,

@@ -22,9 +22,9 @@ public static class RingNames
     ];
 
     /// <summary>The name of a hash.</summary>
-    public static string NameOf(RingHash hash) => Hashes.First(one => one.Hash == hash).Name;
+    public static string NameOf(RingHash hash) => Hashes.First(entry => entry.Hash == hash).Name;
 
     /// <summary>The name of a distribution.</summary>
     public static string NameOf(RingDistribution distribution) =>
-        Distributions.First(one => one.Distribution == distribution).Name;
+        Distributions.First(entry => entry.Distribution == distribution).Name;
 }

@@ -14,7 +14,7 @@ public static class RingPlanText
         RingResult.Steps { Plan: var plan } =>
             [Summary(plan), .. Rows(plan).Select(row => $"  {row}"), .. Warnings(plan.Warnings)],
         RingResult.Refused refused =>
-            ["refused, nothing is changed", .. refused.Diagnostics.Select(found => $"  {found}")],
+            ["refused, nothing is changed", .. refused.Diagnostics.Select(refusal => $"  {refusal}")],
         _ => [Same, .. Warnings(((RingResult.Same)result).Warnings)],
     };
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Model.Twemproxy.Ring;
 
@@ -24,14 +25,19 @@ public static class RingPlanner
 
     private static RingMove Move(RingChange change, RingShare share, RingLoad load)
     {
-        var (from, to) = (change.Members[share.Old], change.Members[share.Desired]);
+        var from = change.Members[share.Old];
+        var to = change.Members[share.Desired];
         var keys = load.Moves.GetValueOrDefault((share.Old, share.Desired));
         var bytes = (long)(load.BytesPerKey(share.Old) * keys);
-        var isLeaving = change.Staying.All(member => member != from);
+        return new RingMove(from, to, share.Part, keys, bytes, Reason(change, from, to));
+    }
+
+    private static string Reason(RingChange change, Member from, Member to)
+    {
+        if (!change.Staying.Contains(from))
+            return $"{from.Name} leaves the ring";
+
         var isNew = change.Old.Servers.All(server => server.Name != to.Name && server.Endpoint != to.Endpoint);
-        var reason = isLeaving ? $"{from.Name} leaves the ring"
-            : isNew ? $"{to.Name} joins the ring"
-            : "its place in the ring changes";
-        return new RingMove(from, to, share.Part, keys, bytes, reason);
+        return isNew ? $"{to.Name} joins the ring" : "its place in the ring changes";
     }
 }

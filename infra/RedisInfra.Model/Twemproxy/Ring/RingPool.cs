@@ -4,8 +4,7 @@ using System.Globalization;
 namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>A pool of a nutcracker configuration, with nutcracker's defaults for missing settings.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Servers">Its servers, in the order of the file.</param>
+/// <param name="Servers">The pool's servers, in the order of the file.</param>
 public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
 {
     /// <summary>The address at which the proxy listens: "host:port", or a path.</summary>
@@ -28,7 +27,7 @@ public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
     /// <summary>The proxy's timeout for servers in ms; null for none.</summary>
     public int? TimeoutMs { get; init; }
 
-    /// <summary>Whether its servers are Redis servers.</summary>
+    /// <summary>Whether the pool's servers are Redis servers.</summary>
     public bool IsRedis { get; init; }
 
     /// <summary>Whether the file contains a password for its servers.</summary>

@@ -15,7 +15,6 @@ public abstract record RingResult
     public sealed record Same(ImmutableArray<Diagnostic> Warnings) : RingResult;
 
     /// <summary>Keys must move.</summary>
-    /// <param name="Plan">The plan.</param>
     public sealed record Steps(RingPlan Plan) : RingResult;
 
     /// <summary>Refused, or the places of keys can't be computed.</summary>

@@ -10,8 +10,11 @@ internal sealed class RingServerOrder : IComparer<RingServer>
     /// <inheritdoc/>
     public int Compare(RingServer? x, RingServer? y)
     {
-        var one = Encoding.UTF8.GetBytes(x?.Name ?? "");
-        var other = Encoding.UTF8.GetBytes(y?.Name ?? "");
-        return one.Length != other.Length ? one.Length.CompareTo(other.Length) : one.AsSpan().SequenceCompareTo(other);
+        var first = Encoding.UTF8.GetBytes(x?.Name ?? "");
+        var second = Encoding.UTF8.GetBytes(y?.Name ?? "");
+        if (first.Length != second.Length)
+            return first.Length.CompareTo(second.Length);
+
+        return first.AsSpan().SequenceCompareTo(second);
     }
 }

@@ -13,39 +13,39 @@ public static class RingServerText
     {
         why = null;
         if (line.Length == 0)
-            return Wrong("it is empty", out why);
+            return Reject("it is empty", out why);
         var space = line.LastIndexOf(' ');
         var name = space < 0 ? null : line[(space + 1)..];
         var rest = space < 0 ? line : line[..space];
         var isSocket = line[0] == '/';
-        if (!Cut(ref rest, out var weightText))
-            return Wrong(Form(isSocket), out why);
+        if (!TryTakeLastField(ref rest, out var weightText))
+            return Reject(ExpectedForm(isSocket), out why);
         var portText = "";
-        if (!isSocket && !Cut(ref rest, out portText))
-            return Wrong(Form(isSocket), out why);
+        if (!isSocket && !TryTakeLastField(ref rest, out portText))
+            return Reject(ExpectedForm(isSocket), out why);
         // nutcracker treats text after a colon in a socket's path as a port, and refuses it.
         if (rest.Length == 0 || name is "" || (isSocket && rest.Contains(':')))
-            return Wrong(Form(isSocket), out why);
+            return Reject(ExpectedForm(isSocket), out why);
         var weight = Number(weightText);
         if (weight <= 0)
-            return Wrong($"its weight \"{weightText}\" isn't a number from 1", out why);
+            return Reject($"its weight \"{weightText}\" isn't a number from 1", out why);
         var port = isSocket ? 0 : Number(portText);
         if (!isSocket && port is < 1 or > MaxPort)
-            return Wrong($"its port \"{portText}\" isn't a number from 1 to {MaxPort}", out why);
+            return Reject($"its port \"{portText}\" isn't a number from 1 to {MaxPort}", out why);
         // The text is hashed as it is written: "host:06379" and "host:6379" are two names.
         var written = isSocket || port == RingServer.UnnamedPort
             ? RingServer.NameOf(rest, port) : $"{rest}:{portText}";
         return new RingServer(name ?? written, rest, port, weight);
     }
 
-    /// <summary>Whether a text can be a hash tag: nutcracker needs two bytes.</summary>
+    /// <summary>Whether a string can be a hash tag: nutcracker needs two bytes.</summary>
     public static bool IsTag(string text) => Encoding.UTF8.GetByteCount(text) == 2;
 
-    private static string Form(bool isSocket) =>
+    private static string ExpectedForm(bool isSocket) =>
         isSocket ? "it isn't \"/path:weight name\""
             : "it isn't \"host:port:weight name\" (the name is optional)";
 
-    private static bool Cut(ref string text, out string last)
+    private static bool TryTakeLastField(ref string text, out string last)
     {
         var colon = text.LastIndexOf(':');
         last = colon < 0 ? "" : text[(colon + 1)..];
@@ -55,7 +55,7 @@ public static class RingServerText
         return true;
     }
 
-    private static RingServer? Wrong(string reason, out string? why)
+    private static RingServer? Reject(string reason, out string? why)
     {
         why = reason;
         return null;

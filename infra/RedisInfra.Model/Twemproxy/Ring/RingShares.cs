@@ -23,16 +23,16 @@ public static class RingShares
             Residues(old, desired, parts);
         else
             Independent(Compute(old), Compute(desired), parts);
-        var found = ImmutableArray.CreateBuilder<RingShare>();
+        var shares = ImmutableArray.CreateBuilder<RingShare>();
         for (var i = 0; i < old.Servers.Length; i++)
         {
             for (var j = 0; j < desired.Servers.Length; j++)
             {
                 if (parts[i, j] > 0)
-                    found.Add(new RingShare(i, j, parts[i, j]));
+                    shares.Add(new RingShare(i, j, parts[i, j]));
             }
         }
-        return found.ToImmutable();
+        return shares.ToImmutable();
     }
 
     /// <summary>The share of each server of a ring, in order.</summary>
@@ -54,11 +54,11 @@ public static class RingShares
     /// </summary>
     private static void Arcs(KeyRing old, KeyRing desired, double[,] parts)
     {
-        var most = KeyHash.MaxOf(old.Pool.Hash);
-        var whole = most + 1.0;
+        var maxHash = KeyHash.MaxOf(old.Pool.Hash);
+        var whole = maxHash + 1.0;
         // A ring with one server has no points.
         var ends = old.Points.Concat(desired.Points).Select(point => point.Value)
-            .Where(value => value < most).Append(most).Distinct().Order();
+            .Where(value => value < maxHash).Append(maxHash).Distinct().Order();
         long before = -1;
         foreach (var end in ends)
         {
@@ -74,14 +74,14 @@ public static class RingShares
     private static void Residues(KeyRing old, KeyRing desired, double[,] parts)
     {
         var common = (int)BigInteger.GreatestCommonDivisor(Size(old), Size(desired));
-        var all = (double)Size(old) / common * Size(desired);
+        var residueCount = (double)Size(old) / common * Size(desired);
         for (var residue = 0; residue < common; residue++)
         {
-            var ofDesired = Counts(desired, residue, common);
-            foreach (var (i, some) in Counts(old, residue, common))
+            var desiredCounts = Counts(desired, residue, common);
+            foreach (var (i, oldCount) in Counts(old, residue, common))
             {
-                foreach (var (j, others) in ofDesired)
-                    parts[i, j] += some * others / all;
+                foreach (var (j, desiredCount) in desiredCounts)
+                    parts[i, j] += oldCount * desiredCount / residueCount;
             }
         }
     }

@@ -12,28 +12,28 @@ public static class RingWarnings
     public static ImmutableArray<Diagnostic> Find(
         RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad load)
     {
-        var found = ImmutableArray.CreateBuilder<Diagnostic>();
+        var warnings = ImmutableArray.CreateBuilder<Diagnostic>();
         var where = $"pool \"{to.Name}\"";
         var movedKeys = moves.Sum(move => move.Keys);
         var moved = $"In all, {Amounts.Count(movedKeys)} of {Amounts.Count(load.TotalKeys, "key")} move.";
-        AddChanged(found, where, from, to, moved);
+        AddChanged(warnings, where, from, to, moved);
         if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
         {
-            found.Add(TwemproxyErrors.DistributionWarning.At(
+            warnings.Add(TwemproxyErrors.DistributionWarning.At(
                 where,
                 "The pool uses the hash crc32 with ketama.",
                 cause: "This hash only has values up to 32767, so one server gets nearly all keys.",
                 remedy: "Use murmur for a new pool."));
         }
-        AddStrays(found, where, change, load);
-        return found.ToImmutable();
+        AddMisplacedKeys(warnings, where, change, load);
+        return warnings.ToImmutable();
     }
 
     /// <summary>"33.3%".</summary>
     public static string Percent(double part) => (part * 100).ToString("0.0", CultureInfo.InvariantCulture) + "%";
 
     private static void AddChanged(
-        ImmutableArray<Diagnostic>.Builder found, string where, RingPool from, RingPool to, string moved)
+        ImmutableArray<Diagnostic>.Builder warnings, string where, RingPool from, RingPool to, string moved)
     {
         var changes = new List<string>();
         if (from.Hash != to.Hash)
@@ -41,29 +41,38 @@ public static class RingWarnings
         if (from.HashTag != to.HashTag)
             changes.Add($"hash_tag was \"{from.HashTag}\", is \"{to.HashTag}\"");
         if (from.Distribution != to.Distribution)
-            changes.Add($"distribution was {RingNames.NameOf(from.Distribution)}, is {RingNames.NameOf(to.Distribution)}");
-        changes.AddRange(from.Servers.Join(to.Servers, server => server.Name, server => server.Name,
-            (old, desired) => (old, desired)).Where(pair => pair.old.Weight != pair.desired.Weight)
-            .Select(pair => $"the weight of {pair.old.Name} was {pair.old.Weight}, is {pair.desired.Weight}"));
+        {
+            changes.Add(
+                $"distribution was {RingNames.NameOf(from.Distribution)}, is {RingNames.NameOf(to.Distribution)}");
+        }
+
+        foreach (var old in from.Servers)
+        {
+            var reweighted = to.Servers.Where(server => server.Name == old.Name && server.Weight != old.Weight);
+            changes.AddRange(
+                reweighted.Select(server => $"the weight of {old.Name} was {old.Weight}, is {server.Weight}"));
+        }
+
         if (changes.Count == 0)
             return;
-        found.Add(TwemproxyErrors.DistributionWarning.At(
+        warnings.Add(TwemproxyErrors.DistributionWarning.At(
             where,
             $"The ring changes: {Amounts.List(changes)}.",
             cause: moved,
             remedy: "Nothing needs to be done if this is intended."));
     }
 
-    private static void AddStrays(
-        ImmutableArray<Diagnostic>.Builder found, string where, RingChange change, RingLoad load)
+    private static void AddMisplacedKeys(
+        ImmutableArray<Diagnostic>.Builder warnings, string where, RingChange change, RingLoad load)
     {
-        var strays = load.MisplacedKeys.Select((count, i) => (count, change.Members[i].Name)).Where(one => one.count > 0)
-            .Select(one => $"{Amounts.Count(one.count)} at {one.Name}").ToList();
-        if (strays.Count == 0)
+        var misplaced = load.MisplacedKeys.Select((count, i) => (count, change.Members[i].Name))
+            .Where(server => server.count > 0)
+            .Select(server => $"{Amounts.Count(server.count)} at {server.Name}").ToList();
+        if (misplaced.Count == 0)
             return;
-        found.Add(TwemproxyErrors.MisplacedKeysStay.At(
+        warnings.Add(TwemproxyErrors.MisplacedKeysStay.At(
             where,
-            $"Some keys are where the old ring doesn't place them: {Amounts.List(strays)}.",
+            $"Some keys are where the old ring doesn't place them: {Amounts.List(misplaced)}.",
             remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}."));
     }
 }
