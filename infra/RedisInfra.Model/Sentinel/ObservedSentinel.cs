@@ -3,19 +3,19 @@ using System.Collections.Immutable;
 namespace RedisInfra.Model.Sentinel;
 
 /// <summary>The state of one Sentinel for one master.</summary>
-/// <param name="Endpoint">The address at which it was asked: "host:port".</param>
+/// <param name="Endpoint">The address at which the Sentinel was asked: "host:port".</param>
 public sealed record ObservedSentinel(string Endpoint)
 {
-    /// <summary>The reason why it couldn't be asked; null if it answered.</summary>
+    /// <summary>The reason why the Sentinel couldn't be asked; null if it answered.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>Whether it refused the password.</summary>
+    /// <summary>Whether the Sentinel refused the password.</summary>
     public bool IsDenied { get; init; }
 
-    /// <summary>Its own id, which it keeps when it restarts.</summary>
+    /// <summary>The Sentinel's own id, which it keeps when it restarts.</summary>
     public string Id { get; init; } = "";
 
-    /// <summary>Whether it watches a master with that name.</summary>
+    /// <summary>Whether the Sentinel watches a master with that name.</summary>
     public bool IsWatching { get; init; }
 
     /// <summary>The master's address as it reports it; "" if it watches none.</summary>
@@ -27,13 +27,13 @@ public sealed record ObservedSentinel(string Endpoint)
     /// <summary>Number of Sentinels that must agree that the master is down.</summary>
     public int Quorum { get; init; }
 
-    /// <summary>Its options for this master, named as in <c>SENTINEL SET</c>.</summary>
+    /// <summary>The Sentinel's options for this master, named as in <c>SENTINEL SET</c>.</summary>
     public ImmutableDictionary<string, string> Settings { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The other Sentinels that it knows.</summary>
+    /// <summary>The other Sentinels that this Sentinel knows.</summary>
     public ImmutableArray<KnownInstance> Sentinels { get; init; } = [];
 
-    /// <summary>The replicas that it knows.</summary>
+    /// <summary>The replicas that this Sentinel knows.</summary>
     public ImmutableArray<KnownInstance> Replicas { get; init; } = [];
 
     /// <summary>The error of <c>SENTINEL CKQUORUM</c>; null for none.</summary>

@@ -3,49 +3,49 @@ using System.Collections.Immutable;
 namespace RedisInfra.Model.Sentinel;
 
 /// <summary>The state of a Redis server that a Sentinel knows, as the server reports it.</summary>
-/// <param name="Endpoint">The address at which it was asked: "host:port".</param>
+/// <param name="Endpoint">The address at which the server was asked: "host:port".</param>
 public sealed record ObservedServer(string Endpoint)
 {
-    /// <summary>The reason why it couldn't be asked; null if it answered.</summary>
+    /// <summary>The reason why the server couldn't be asked; null if it answered.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>Whether it refused the password.</summary>
+    /// <summary>Whether the server refused the password.</summary>
     public bool IsDenied { get; init; }
 
-    /// <summary>Whether it is still loading its data.</summary>
+    /// <summary>Whether the server is still loading its data.</summary>
     public bool IsLoading { get; init; }
 
     /// <summary>Number of keys in all databases.</summary>
     public long Keys { get; init; }
 
-    /// <summary>Its used_memory.</summary>
+    /// <summary>The server's used_memory.</summary>
     public long MemoryBytes { get; init; }
 
-    /// <summary>Its configuration, as far as it was read.</summary>
+    /// <summary>The server's configuration, as far as it was read.</summary>
     public ImmutableDictionary<string, string> Settings { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The id of its process: two addresses with the same id are one server.</summary>
+    /// <summary>The id of the server's process: two addresses with the same id are one server.</summary>
     public string RunId { get; init; } = "";
 
-    /// <summary>Whether it is a master.</summary>
+    /// <summary>Whether the server is a master.</summary>
     public bool IsMaster { get; init; }
 
-    /// <summary>The address of its master: "host:port", or "".</summary>
+    /// <summary>The address of the server's master: "host:port", or "".</summary>
     public string Follows { get; init; } = "";
 
-    /// <summary>The id of its replication history.</summary>
+    /// <summary>The id of the server's replication history.</summary>
     public string ReplicationId { get; init; } = "";
 
     /// <summary>Whether the link to its master is up.</summary>
     public bool IsLinkUp { get; init; }
 
-    /// <summary>Its offset in that history, in bytes.</summary>
+    /// <summary>The server's offset in that history, in bytes.</summary>
     public long Offset { get; init; }
 
-    /// <summary>Its replica-priority; with 0 it is never promoted.</summary>
+    /// <summary>The server's replica-priority; with 0 it is never promoted.</summary>
     public int Priority { get; init; } = 100;
 
-    /// <summary>Whether it replicates that master, whichever address either uses for the other.</summary>
+    /// <summary>Whether the server replicates that master, whichever address either uses for the other.</summary>
     public bool IsReplicaOf(ObservedServer master) => !IsMaster
         && (Follows == master.Endpoint || (IsLinkUp && ReplicationId == master.ReplicationId));
 }

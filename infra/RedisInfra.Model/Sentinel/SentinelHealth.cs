@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Sentinel;
 /// <summary>Checks the state of a set: its Sentinels, master and replicas.</summary>
 public static class SentinelHealth
 {
-    private const int FewestSentinels = 3;
+    private const int MinSentinels = 3;
 
     /// <summary>Lists all findings, warnings included; empty if there are none.</summary>
     public static ImmutableArray<Diagnostic> Check(ObservedSet set) =>
@@ -18,13 +18,13 @@ public static class SentinelHealth
     /// <summary>
     /// Whether a finding leaves it uncertain which server is the master: then nothing may be changed.
     /// </summary>
-    public static bool IsUnclear(Diagnostic found) =>
-        found.Is(SentinelErrors.NotMonitoring) || found.Is(SentinelErrors.MasterDisputed)
-        || found.Is(SentinelErrors.NoSingleMaster) || found.Is(SentinelErrors.NoQuorum);
+    public static bool IsUnclear(Diagnostic finding) =>
+        finding.Is(SentinelErrors.NotMonitoring) || finding.Is(SentinelErrors.MasterDisputed)
+        || finding.Is(SentinelErrors.NoSingleMaster) || finding.Is(SentinelErrors.NoQuorum);
 
     private static IEnumerable<Diagnostic> Sentinels(ObservedSet set)
     {
-        var stale = StaleInstances.Find(set).Select(one => one.Endpoint).ToHashSet();
+        var stale = StaleInstances.Find(set).Select(instance => instance.Endpoint).ToHashSet();
         foreach (var sentinel in set.Sentinels)
         {
             if (sentinel.Problem is { } problem)
@@ -43,13 +43,13 @@ public static class SentinelHealth
             }
             else
             {
-                foreach (var found in OfOne(set, sentinel))
-                    yield return found;
+                foreach (var finding in CheckSentinel(set, sentinel))
+                    yield return finding;
             }
         }
     }
 
-    private static IEnumerable<Diagnostic> OfOne(ObservedSet set, ObservedSentinel sentinel)
+    private static IEnumerable<Diagnostic> CheckSentinel(ObservedSet set, ObservedSentinel sentinel)
     {
         if (sentinel.QuorumProblem is { } problem)
         {
@@ -67,8 +67,8 @@ public static class SentinelHealth
                 $"This Sentinel reports the master as {string.Join(", ", wrong)}.",
                 remedy: "Wait until the failover is over. If the error remains, check the master and the network.");
         }
-        var known = sentinel.Sentinels.Select(one => one.Id).ToHashSet();
-        foreach (var other in set.Watching.Where(one => one.Id != sentinel.Id && !known.Contains(one.Id)))
+        var known = sentinel.Sentinels.Select(peer => peer.Id).ToHashSet();
+        foreach (var other in set.Watching.Where(peer => peer.Id != sentinel.Id && !known.Contains(peer.Id)))
         {
             yield return SentinelErrors.PeerUnknown.At(
                 Name(sentinel),
@@ -79,18 +79,18 @@ public static class SentinelHealth
 
     private static IEnumerable<Diagnostic> Agreement(ObservedSet set)
     {
-        var named = set.Watching.GroupBy(one => set.Identity(one.Master)).ToList();
+        var named = set.Watching.GroupBy(sentinel => set.Identity(sentinel.Master)).ToList();
         if (named.Count > 1)
         {
-            var all = string.Join("; ", named.Select(group =>
-                $"{group.First().Master} for {string.Join(", ", group.Select(one => one.Endpoint))}"));
+            var opinions = string.Join("; ", named.Select(group =>
+                $"{group.First().Master} for {string.Join(", ", group.Select(sentinel => sentinel.Endpoint))}"));
             yield return SentinelErrors.MasterDisputed.At(
                 $"master \"{set.MasterName}\"",
-                $"The Sentinels name different masters: {all}.",
+                $"The Sentinels name different masters: {opinions}.",
                 cause: "Their clients would write to different servers.",
                 remedy: "Wait until the failover is over. If the error remains, two sets have the same name.");
         }
-        var quorums = set.Watching.Select(one => one.Quorum).Distinct().Order().ToList();
+        var quorums = set.Watching.Select(sentinel => sentinel.Quorum).Distinct().Order().ToList();
         if (quorums.Count > 1)
         {
             yield return SentinelErrors.WrongQuorum.At(
@@ -102,18 +102,18 @@ public static class SentinelHealth
     {
         var count = set.Watching.Count();
         var where = $"master \"{set.MasterName}\"";
-        if (count > 0 && (count < FewestSentinels || count % 2 == 0))
+        if (count > 0 && (count < MinSentinels || count % 2 == 0))
         {
             yield return SentinelErrors.FewSentinels.At(
                 where, $"It is monitored by {Amounts.Count(count, "Sentinel")}.");
         }
 
-        var most = set.Watching.Select(one => one.Quorum).DefaultIfEmpty(0).Max();
-        if (most > count && count > 0)
+        var highestQuorum = set.Watching.Select(sentinel => sentinel.Quorum).DefaultIfEmpty(0).Max();
+        if (highestQuorum > count && count > 0)
         {
             yield return SentinelErrors.WrongQuorum.At(
                 where,
-                $"The quorum is {most}, and the set has only {Amounts.Count(count, "Sentinel")}.",
+                $"The quorum is {highestQuorum}, and the set has only {Amounts.Count(count, "Sentinel")}.",
                 cause: "No failover can start.",
                 remedy: "Start more Sentinels, or decrease the quorum with SENTINEL SET.");
         }
@@ -121,7 +121,7 @@ public static class SentinelHealth
 
     private static IEnumerable<Diagnostic> Servers(ObservedSet set)
     {
-        var masters = set.Answering.Where(one => one.IsMaster).ToList();
+        var masters = set.Answering.Where(server => server.IsMaster).ToList();
         if (set.Watching.Any() && masters.Count != 1)
         {
             var text = masters.Count == 0
@@ -135,8 +135,10 @@ public static class SentinelHealth
                 $"master \"{set.MasterName}\"",
                 $"{masters[0].Endpoint} is the master, but the Sentinels name another server.");
         }
-        var gone = StaleInstances.Find(set).Where(one => !one.IsSentinel).Select(one => one.Endpoint).ToHashSet();
-        foreach (var server in set.Servers.Where(one => one.Problem is not null && !gone.Contains(one.Endpoint)))
+        var gone = StaleInstances.Find(set).Where(stale => !stale.IsSentinel).Select(stale => stale.Endpoint);
+        var goneEndpoints = gone.ToHashSet();
+        var unreachable = set.Servers.Where(server => server.Problem is not null);
+        foreach (var server in unreachable.Where(server => !goneEndpoints.Contains(server.Endpoint)))
         {
             yield return ServerErrors.Unreachable.At(
                 $"server {server.Endpoint}", $"This server is unreachable: {server.Problem!.TrimEnd('.')}.");
@@ -147,7 +149,7 @@ public static class SentinelHealth
     {
         if (set.Master is not { } master)
             yield break;
-        var replicas = set.Answering.Where(one => !one.IsMaster).ToList();
+        var replicas = set.Answering.Where(server => !server.IsMaster).ToList();
         if (replicas.Count == 0)
         {
             yield return ServerErrors.LittleRedundancy.At(
@@ -156,7 +158,7 @@ public static class SentinelHealth
                 cause: "No server could replace the master.",
                 remedy: "Start a replica.");
         }
-        foreach (var replica in replicas.Where(one => !one.IsLinkUp || !one.IsReplicaOf(master)))
+        foreach (var replica in replicas.Where(server => !server.IsLinkUp || !server.IsReplicaOf(master)))
         {
             var text = replica.IsReplicaOf(master)
                 ? "The link to the master is down."

@@ -14,25 +14,26 @@ public static class StaleInstances
     /// </summary>
     public static ImmutableArray<StaleInstance> Find(ObservedSet set)
     {
-        var sentinels =
-            from one in set.Watching
-            from other in one.Sentinels
-            where !set.Answers(other)
-            group (By: one.Endpoint, other.Endpoint, other.IsDown) by other.Id into same
-            where same.All(view => view.IsDown)
-            select new StaleInstance(same.First().Endpoint, true, [.. same.Select(view => view.By)]);
-        var replicas =
-            from one in set.Watching
-            from replica in one.Replicas
-            where !set.AnswersAt(replica.Endpoint)
-            group (By: one.Endpoint, replica.IsDown) by replica.Endpoint into same
-            where same.All(view => view.IsDown)
-            select new StaleInstance(same.Key, false, [.. same.Select(view => view.By)]);
-        return
-        [
-            .. sentinels.OrderBy(Order, StringComparer.Ordinal), .. replicas.OrderBy(Order, StringComparer.Ordinal),
-        ];
+        var sentinels = Reports(set, sentinel => sentinel.Sentinels)
+            .Where(report => !set.Answers(report.Instance))
+            .GroupBy(report => report.Instance.Id);
+        var replicas = Reports(set, sentinel => sentinel.Replicas)
+            .Where(report => !set.AnswersAt(report.Instance.Endpoint))
+            .GroupBy(report => report.Instance.Endpoint);
+        return [.. DownForAll(sentinels, isSentinel: true), .. DownForAll(replicas, isSentinel: false)];
     }
 
-    private static string Order(StaleInstance one) => one.Endpoint;
+    private static IEnumerable<Report> Reports(
+        ObservedSet set, Func<ObservedSentinel, IEnumerable<KnownInstance>> known) =>
+        set.Watching.SelectMany(known, (sentinel, instance) => new Report(sentinel.Endpoint, instance));
+
+    private static IEnumerable<StaleInstance> DownForAll(
+        IEnumerable<IEnumerable<Report>> byInstance, bool isSentinel) =>
+        byInstance.Where(reports => reports.All(report => report.Instance.IsDown))
+            .Select(reports => new StaleInstance(
+                reports.First().Instance.Endpoint, isSentinel, [.. reports.Select(report => report.Sentinel)]))
+            .OrderBy(stale => stale.Endpoint, StringComparer.Ordinal);
+
+    /// <summary>What one Sentinel says about one instance.</summary>
+    private sealed record Report(string Sentinel, KnownInstance Instance);
 }

@@ -4,7 +4,8 @@ using System.Globalization;
 namespace RedisInfra.Model.Zookeeper;
 
 /// <summary>The voting servers, as the ensemble stores them in <c>/zookeeper/config</c>.</summary>
-/// <param name="Version">Its version. Each change raises it, and a change based on an older version is refused.</param>
+/// <param name="Version">The configuration's version. Each change raises it, and a change based on an older version is
+/// refused.</param>
 /// <param name="Servers">The servers, by their numbers.</param>
 public sealed record ZookeeperConfiguration(long Version, ImmutableArray<ZookeeperServer> Servers)
 {

@@ -12,20 +12,20 @@ namespace RedisInfra.Model.Zookeeper;
 public static class ZookeeperPlanner
 {
     /// <param name="where">The ensemble, for messages.</param>
-    /// <param name="now">The current voters.</param>
+    /// <param name="current">The current voters.</param>
     /// <param name="roles">The role that each server reports; a missing one doesn't answer.</param>
     /// <param name="desired">The declared voters.</param>
     public static ZookeeperPlan Plan(
-        string where, ZookeeperConfiguration now, IReadOnlyDictionary<int, ZookeeperRole> roles,
+        string where, ZookeeperConfiguration current, IReadOnlyDictionary<int, ZookeeperRole> roles,
         IReadOnlyList<ZookeeperServer> desired)
     {
-        var findings = Check(where, now, desired);
+        var findings = Check(where, current, desired);
         if (!findings.IsEmpty)
             return new ZookeeperPlan.Refused(findings);
-        var steps = Steps(now, desired);
+        var steps = Steps(current, desired);
         if (steps.IsEmpty)
             return new ZookeeperPlan.Balanced();
-        return Obstacle(now, roles, steps[0]) is { } reason
+        return Obstacle(current, roles, steps[0]) is { } reason
             ? new ZookeeperPlan.NotReady(reason)
             : new ZookeeperPlan.Steps(steps);
     }
@@ -53,13 +53,13 @@ public static class ZookeeperPlanner
 
     /// <summary>Lists the steps, whether they can be taken now or not.</summary>
     public static ImmutableArray<ZookeeperStep> Steps(
-        ZookeeperConfiguration now, IReadOnlyList<ZookeeperServer> desired)
+        ZookeeperConfiguration current, IReadOnlyList<ZookeeperServer> desired)
     {
         var stays = desired.Select(server => server.Id).ToHashSet();
-        var votes = now.Voters.Select(server => server.Id).ToHashSet();
+        var votes = current.Voters.Select(server => server.Id).ToHashSet();
         return
         [
-            .. now.Servers.Where(server => !stays.Contains(server.Id)).OrderByDescending(server => server.Id)
+            .. current.Servers.Where(server => !stays.Contains(server.Id)).OrderByDescending(server => server.Id)
                 .Select(server => new ZookeeperStep.Leave(server)),
             .. desired.Where(server => !votes.Contains(server.Id)).OrderBy(server => server.Id)
                 .Select(server => new ZookeeperStep.Join(server)),
@@ -67,33 +67,33 @@ public static class ZookeeperPlanner
     }
 
     /// <summary>The sizes of the ensemble during the steps: "5 -> 4 -> 3".</summary>
-    public static string Sizes(ZookeeperConfiguration now, IEnumerable<ZookeeperStep> steps)
+    public static string Sizes(ZookeeperConfiguration current, IEnumerable<ZookeeperStep> steps)
     {
-        var sizes = new List<int> { now.Voters.Count() };
+        var sizes = new List<int> { current.Voters.Count() };
         foreach (var step in steps)
         {
-            now = step.Apply(now);
-            sizes.Add(now.Voters.Count());
+            current = step.Apply(current);
+            sizes.Add(current.Voters.Count());
         }
 
         return string.Join(" -> ", sizes);
     }
 
     private static ImmutableArray<Diagnostic> Check(
-        string where, ZookeeperConfiguration now, IReadOnlyList<ZookeeperServer> desired)
+        string where, ZookeeperConfiguration current, IReadOnlyList<ZookeeperServer> desired)
     {
-        var found = ImmutableArray.CreateBuilder<Diagnostic>();
+        var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
         if (desired.Count % 2 == 0)
         {
-            found.Add(ServerErrors.InvalidVoterCount.At(
+            refusals.Add(ServerErrors.InvalidVoterCount.At(
                 where,
                 $"{desired.Count} servers are declared.",
                 remedy: $"Declare {desired.Count + 1} or {Math.Max(1, desired.Count - 1)}."));
         }
 
-        if (!now.Voters.Any(voter => desired.Any(server => server.Id == voter.Id)))
+        if (!current.Voters.Any(voter => desired.Any(server => server.Id == voter.Id)))
         {
-            found.Add(ServerErrors.TooManyRemovedAtOnce.At(
+            refusals.Add(ServerErrors.TooManyRemovedAtOnce.At(
                 where,
                 "None of the declared servers is a voter now.",
                 cause: "Only the voters have the data, so one of them must stay.",
@@ -102,26 +102,27 @@ public static class ZookeeperPlanner
 
         foreach (var server in desired)
         {
-            var other = now.Servers.FirstOrDefault(one => one.Id == server.Id);
+            var other = current.Servers.FirstOrDefault(listed => listed.Id == server.Id);
             if (other is not null && other.Host != server.Host)
             {
-                found.Add(ZookeeperErrors.ServerRenamed.At(
+                refusals.Add(ZookeeperErrors.ServerRenamed.At(
                     where, $"Server {server.Id} is {other.Host} in the ensemble, but is declared as {server.Host}."));
             }
         }
 
-        return found.ToImmutable();
+        return refusals.ToImmutable();
     }
 
     /// <summary>Returns why a step can't be taken yet; null if it can.</summary>
     private static string? Obstacle(
-        ZookeeperConfiguration now, IReadOnlyDictionary<int, ZookeeperRole> roles, ZookeeperStep step)
+        ZookeeperConfiguration current, IReadOnlyDictionary<int, ZookeeperRole> roles, ZookeeperStep step)
     {
-        var needed = step.Apply(now).Servers.Where(server => server.Votes);
+        var needed = step.Apply(current).Servers.Where(server => server.Votes);
         var missing = needed.Where(server => roles.GetValueOrDefault(server.Id) == ZookeeperRole.None).ToList();
-        return missing.Count == 0
-            ? null
-            : $"{step}, which waits until {Amounts.List(missing.Select(one => $"server {one.Id} ({one.Pod})"))} "
-                + (missing.Count == 1 ? "is up" : "are up");
+        if (missing.Count == 0)
+            return null;
+
+        var names = Amounts.List(missing.Select(server => $"server {server.Id} ({server.Pod})"));
+        return $"{step}, which waits until {names} {(missing.Count == 1 ? "is up" : "are up")}";
     }
 }

@@ -6,8 +6,8 @@ namespace RedisInfra.Model.Zookeeper;
 /// One server in the ensemble's configuration: <c>server.1=host:2888:3888:participant;0.0.0.0:2181</c> (ZooKeeper,
 /// "Dynamic Reconfiguration").
 /// </summary>
-/// <param name="Id">Its number, from 1: the ordinal of its pod plus 1.</param>
-/// <param name="Host">Its stable name.</param>
+/// <param name="Id">The server's number, from 1: the ordinal of its pod plus 1.</param>
+/// <param name="Host">The server's stable name.</param>
 /// <param name="Votes">False for an observer: it has the data but doesn't count for a majority.</param>
 public sealed record ZookeeperServer(int Id, string Host, bool Votes = true)
 {
@@ -22,7 +22,7 @@ public sealed record ZookeeperServer(int Id, string Host, bool Votes = true)
 
     private const string Prefix = "server.";
 
-    /// <summary>The name of its pod: the first part of its host name.</summary>
+    /// <summary>The name of the server's pod: the first part of its host name.</summary>
     public string Pod => Host.Split('.', 2)[0];
 
     /// <summary>Reads a line of a configuration; null if it doesn't describe a server.</summary>
@@ -35,9 +35,11 @@ public sealed record ZookeeperServer(int Id, string Host, bool Votes = true)
         var parts = address.Split(':');
         if (parts.Length is not (3 or 4) || parts[0].Length == 0)
             return null;
-        return int.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var id) && id > 0
-            ? new ZookeeperServer(id, parts[0], parts.Length == 3 || parts[3] != "observer")
-            : null;
+        if (!int.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var id) || id <= 0)
+            return null;
+
+        var isObserver = parts is [_, _, _, "observer"];
+        return new ZookeeperServer(id, parts[0], Votes: !isObserver);
     }
 
     /// <summary>The line of a configuration.</summary>

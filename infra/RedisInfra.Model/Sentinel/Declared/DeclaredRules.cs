@@ -10,8 +10,8 @@ public static class DeclaredRules
     /// <summary>The least number of Sentinels that tolerates a failure.</summary>
     public const int FewestSentinels = 3;
 
-    private const int FewestMembers = 2;
-    private const int SmallestQuorum = 2;
+    private const int MinMembers = 2;
+    private const int MinQuorum = 2;
 
     /// <summary>Lists the errors of a declaration.</summary>
     public static ImmutableArray<Diagnostic> Check(DeclaredSet set) =>
@@ -36,18 +36,18 @@ public static class DeclaredRules
     private static IEnumerable<Diagnostic> Quorum(DeclaredSet set)
     {
         var count = set.Sentinels.Length;
-        if (set.Quorum >= SmallestQuorum && set.Quorum < count)
+        if (set.Quorum >= MinQuorum && set.Quorum < count)
             yield break;
         yield return SentinelErrors.InvalidQuorum.At(
             set.Where,
             $"The quorum is {set.Quorum} of {Amounts.Count(count, "Sentinel")}.",
             cause: QuorumRisk(set.Quorum, count),
-            remedy: $"Set it to {Math.Max(SmallestQuorum, (count / 2) + 1)}, their majority.");
+            remedy: $"Set it to {Math.Max(MinQuorum, (count / 2) + 1)}, their majority.");
     }
 
     private static string QuorumRisk(int quorum, int sentinels)
     {
-        if (quorum < SmallestQuorum)
+        if (quorum < MinQuorum)
             return "One isolated Sentinel would start a failover of a working master.";
         if (quorum > sentinels)
             return "No failover could ever start.";
@@ -57,34 +57,37 @@ public static class DeclaredRules
     private static IEnumerable<Diagnostic> Members(DeclaredSet set)
     {
         var replicas = set.Members.Length - 1;
-        if (set.Members.Length < FewestMembers)
+        if (set.Members.Length < MinMembers)
         {
             yield return SentinelErrors.InvalidMembers.At(
                 set.Where,
                 $"The set has {Amounts.Count(set.Members.Length, "server")}, so no replica could replace the master.");
         }
-        if (set.MinReplicas is { } least && (least < 0 || least > Math.Max(replicas, 0)))
+        if (set.MinReplicas is { } minReplicas && (minReplicas < 0 || minReplicas > Math.Max(replicas, 0)))
         {
             yield return ServerErrors.TooFewReplicasToWrite.At(
                 set.Where,
-                $"The set has {Amounts.Count(Math.Max(replicas, 0), "replica")}, and min-replicas-to-write is {least}.",
+                $"The set has {Amounts.Count(Math.Max(replicas, 0), "replica")}, "
+                    + $"and min-replicas-to-write is {minReplicas}.",
                 remedy: $"Set it to {Math.Max(replicas - 1, 0)}, which tolerates a failure, or declare more members.");
         }
     }
 
     private static IEnumerable<Diagnostic> Names(DeclaredSet set)
     {
-        var all = set.Members.Concat(set.Sentinels).ToList();
-        foreach (var twice in all.GroupBy(one => one.Name).Where(group => group.Count() > 1))
+        var instances = set.Members.Concat(set.Sentinels).ToList();
+        foreach (var duplicates in instances.GroupBy(instance => instance.Name).Where(group => group.Count() > 1))
         {
             yield return SentinelErrors.InvalidMembers.At(
-                set.Where, $"The name {twice.Key} is used {twice.Count()} times.", remedy: "Give each its own name.");
+                set.Where, $"The name {duplicates.Key} is used {duplicates.Count()} times.",
+                remedy: "Give each its own name.");
         }
-        foreach (var twice in all.GroupBy(one => one.Endpoint).Where(group => group.Count() > 1))
+        foreach (var duplicates in instances.GroupBy(instance => instance.Endpoint).Where(group => group.Count() > 1))
         {
             yield return SentinelErrors.InvalidMembers.At(
                 set.Where,
-                $"{string.Join(", ", twice.Select(member => member.Name))} have the same address {twice.Key}.",
+                $"{string.Join(", ", duplicates.Select(member => member.Name))} have the same address "
+                    + $"{duplicates.Key}.",
                 remedy: "Give each its own host or port.");
         }
         if (set.MasterName.Length == 0 || set.MasterName.Any(letter => !IsPlain(letter)))

@@ -88,8 +88,12 @@ public sealed record DeclaredSet(
         }),
     ];
 
-    private static IEnumerable<(string Option, string Value)> Given(params (string Option, int? Value)[] all) =>
-        from one in all
-        where one.Value is not null
-        select (one.Option, one.Value!.Value.ToString(CultureInfo.InvariantCulture));
+    private static IEnumerable<(string Option, string Value)> Given(params (string Option, int? Value)[] options)
+    {
+        foreach (var (option, value) in options)
+        {
+            if (value is not null)
+                yield return (option, value.Value.ToString(CultureInfo.InvariantCulture));
+        }
+    }
 }

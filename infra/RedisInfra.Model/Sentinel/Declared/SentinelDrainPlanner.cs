@@ -6,34 +6,34 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Sentinel.Declared;
 
 /// <summary>
-/// Plans the steps before pods are removed: leaving servers can't be promoted any more, and a leaving master hands
-/// over. Leaving Sentinels need no step: when they are gone, the agents make the others forget them.
+/// Plans the steps before pods are removed: leaving servers can't be promoted any more, and a leaving master switches
+/// over. Leaving Sentinels need no step: when they are gone, the agents make the other Sentinels forget them.
 /// </summary>
 public static class SentinelDrainPlanner
 {
-    /// <summary>The plan.</summary>
-    /// <param name="seen">The observed members of both declarations, and all instances that they know.</param>
+    /// <param name="observed">The observed members of both declarations, and all instances that they know.</param>
     /// <param name="before">The former declaration.</param>
     /// <param name="declared">The new declaration.</param>
-    public static SentinelSetPlan Plan(ObservedSet seen, DeclaredSet before, DeclaredSet declared)
+    public static SentinelSetPlan Plan(ObservedSet observed, DeclaredSet before, DeclaredSet declared)
     {
         var servers = Leaving(before.Members, declared.Members);
         var sentinels = Leaving(before.Sentinels, declared.Sentinels);
         if (servers.IsEmpty && sentinels.IsEmpty)
             return new SentinelSetPlan.Settled();
-        var refused = Whole(before, declared).Concat(SentinelSetRefusals.Denied(seen)).ToImmutableArray();
+        var refused = CheckTooManyRemoved(before, declared)
+            .Concat(SentinelSetRefusals.Denied(observed)).ToImmutableArray();
         if (!refused.IsEmpty)
             return new SentinelSetPlan.Refused(refused);
-        var view = new SentinelSetView(seen, declared, [.. servers, .. sentinels]);
-        if (!seen.Watching.Any())
+        var view = new SentinelSetView(observed, declared, [.. servers, .. sentinels]);
+        if (!observed.Watching.Any())
         {
             return new SentinelSetPlan.NotReady([ServerErrors.Unreachable.At(
                 declared.Where,
                 "No Sentinel answers, so the present master isn't known.",
                 remedy: "Start the Sentinels.")]);
         }
-        var unclear = SentinelHealth.Check(seen).Where(SentinelHealth.IsUnclear).ToImmutableArray();
-        if (seen.Master is not { } master || !unclear.IsEmpty)
+        var unclear = SentinelHealth.Check(observed).Where(SentinelHealth.IsUnclear).ToImmutableArray();
+        if (observed.Master is not { } master || !unclear.IsEmpty)
             return new SentinelSetPlan.NotReady(unclear);
         var staying = view.Watching.Count();
         if (!sentinels.IsEmpty && staying < Majority(before))
@@ -44,7 +44,7 @@ public static class SentinelDrainPlanner
                 cause: $"A failover needs {Majority(before)} until the removed ones are forgotten.",
                 remedy: "Check their pods, and run up again.")]);
         }
-        if (view.IsLeaving(master.Endpoint) && !view.Members.Any(one => CanTakeOver(view, one, master)))
+        if (view.IsLeaving(master.Endpoint) && !view.Members.Any(server => CanBePromoted(view, server, master)))
         {
             return new SentinelSetPlan.Refused([ServerErrors.NoReplicaToPromote.At(
                 declared.Where,
@@ -57,10 +57,10 @@ public static class SentinelDrainPlanner
     /// <summary>Members that aren't declared any more, by name.</summary>
     public static ImmutableArray<DeclaredMember> Leaving(
         ImmutableArray<DeclaredMember> before, ImmutableArray<DeclaredMember> after) =>
-        [.. before.Where(one => after.All(other => other.Name != one.Name))];
+        [.. before.Where(member => after.All(other => other.Name != member.Name))];
 
     /// <summary>Refuses to replace all servers, or too many Sentinels, at once.</summary>
-    private static IEnumerable<Diagnostic> Whole(DeclaredSet before, DeclaredSet declared)
+    private static IEnumerable<Diagnostic> CheckTooManyRemoved(DeclaredSet before, DeclaredSet declared)
     {
         var servers = before.Members.Length - Leaving(before.Members, declared.Members).Length;
         var sentinels = before.Sentinels.Length - Leaving(before.Sentinels, declared.Sentinels).Length;
@@ -92,31 +92,37 @@ public static class SentinelDrainPlanner
 
     private static int Majority(DeclaredSet set) => (set.Sentinels.Length / 2) + 1;
 
-    private static bool CanTakeOver(SentinelSetView view, ObservedServer one, ObservedServer master) =>
-        one is { IsMaster: false, IsLinkUp: true, Priority: > 0 } && view.Follows(one, master);
+    /// <summary>Whether some Sentinel hasn't learned yet that the server's priority is 0.</summary>
+    private static bool MayStillBePromoted(ObservedSet set, ObservedServer server) => set.Watching
+        .SelectMany(sentinel => sentinel.Replicas)
+        .Any(replica => replica.Priority > 0 && set.Identity(replica.Endpoint) == server.RunId);
+
+    private static bool CanBePromoted(SentinelSetView view, ObservedServer server, ObservedServer master) =>
+        server is { IsMaster: false, IsLinkUp: true, Priority: > 0 } && view.Follows(server, master);
 
     private static IEnumerable<SentinelSetStep> Steps(SentinelSetView view, ObservedServer master)
     {
-        var seen = view.Seen;
+        var observed = view.Seen;
         // Settings that fewer members can't fulfil are lowered before members leave.
-        foreach (var one in view.Watching.Where(one => one.Quorum > view.Declared.Quorum))
-            yield return new SentinelSetStep.Set(one.Endpoint, "quorum", $"{view.Declared.Quorum}", $"{one.Quorum}");
-        foreach (var one in seen.Answering.Where(one => WriteFence.In(one.Settings) is null))
+        var quorum = view.Declared.Quorum;
+        foreach (var sentinel in view.Watching.Where(sentinel => sentinel.Quorum > quorum))
+            yield return new SentinelSetStep.Set(sentinel.Endpoint, "quorum", $"{quorum}", $"{sentinel.Quorum}");
+        foreach (var server in observed.Answering.Where(server => WriteFence.In(server.Settings) is null))
         {
-            var was = one.Settings.GetValueOrDefault("min-replicas-to-write", "");
-            if (view.Declared.MinReplicas is { } least && int.TryParse(was, out var now) && now > least)
-                yield return new SentinelSetStep.Configure(one.Endpoint, "min-replicas-to-write", $"{least}", was);
+            const string Setting = WriteFence.ReplicasSetting;
+            var current = server.Settings.GetValueOrDefault(Setting, "");
+            if (view.Declared.MinReplicas is { } least && int.TryParse(current, out var number) && number > least)
+                yield return new SentinelSetStep.Configure(server.Endpoint, Setting, $"{least}", current);
         }
-        var leaving = seen.Answering.Where(one => view.IsLeaving(one.Endpoint)).ToList();
-        foreach (var one in leaving)
+        var leaving = observed.Answering.Where(server => view.IsLeaving(server.Endpoint)).ToList();
+        foreach (var server in leaving)
         {
-            var was = one.Settings.GetValueOrDefault("replica-priority", $"{one.Priority}");
-            if (was != "0")
-                yield return new SentinelSetStep.Configure(one.Endpoint, "replica-priority", "0", was);
+            var current = server.Settings.GetValueOrDefault("replica-priority", $"{server.Priority}");
+            if (current != "0")
+                yield return new SentinelSetStep.Configure(server.Endpoint, "replica-priority", "0", current);
         }
-        var unheard = leaving.Where(one => one.RunId != master.RunId && seen.Watching.Any(sentinel =>
-            sentinel.Replicas.Any(replica => replica.Priority > 0 && seen.Identity(replica.Endpoint) == one.RunId)))
-            .Select(one => one.Endpoint).ToImmutableArray();
+        var unheard = leaving.Where(server => server.RunId != master.RunId && MayStillBePromoted(observed, server))
+            .Select(server => server.Endpoint).ToImmutableArray();
         if (!unheard.IsEmpty)
             yield return new SentinelSetStep.Heard(unheard);
         if (view.IsLeaving(master.Endpoint))

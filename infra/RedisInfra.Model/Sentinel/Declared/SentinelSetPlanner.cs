@@ -14,26 +14,25 @@ public static class SentinelSetPlanner
 {
     private const string Priority = "replica-priority";
 
-    /// <summary>The plan.</summary>
-    /// <param name="seen">The observed declared instances, and all instances that they know.</param>
+    /// <param name="observed">The observed declared instances, and all instances that they know.</param>
     /// <param name="declared">The declaration.</param>
     /// <param name="leaving">Instances that aren't declared any more: their end is awaited, not refused.</param>
     public static SentinelSetPlan Plan(
-        ObservedSet seen, DeclaredSet declared, IReadOnlyCollection<DeclaredMember> leaving)
+        ObservedSet observed, DeclaredSet declared, IReadOnlyCollection<DeclaredMember> leaving)
     {
-        if (seen.Answering.Any(one => WriteFence.In(one.Settings) is not null))
+        if (observed.Answering.Any(server => WriteFence.In(server.Settings) is not null))
         {
             return new SentinelSetPlan.Refused([TakeoverErrors.AlreadyFenced.At(
                 declared.Where, "A takeover has fenced this Sentinel set, so it is left as it is.",
                 remedy: "When that takeover has finished, remove this deployment.")]);
         }
-        var view = new SentinelSetView(seen, declared, leaving);
+        var view = new SentinelSetView(observed, declared, leaving);
         var refused = DeclaredRules.Check(declared).AddRange(SentinelSetRefusals.Find(view));
         if (!refused.IsEmpty)
             return new SentinelSetPlan.Refused(refused);
-        var missing = Missing(seen, declared).ToImmutableArray();
-        if (seen.Master is not { } master)
-            return new SentinelSetPlan.NotReady([.. missing, .. SentinelHealth.Check(seen).Where(IsError)]);
+        var missing = Missing(observed, declared).ToImmutableArray();
+        if (observed.Master is not { } master)
+            return new SentinelSetPlan.NotReady([.. missing, .. SentinelHealth.Check(observed).Where(IsError)]);
 
         ImmutableArray<SentinelSetStep> settings =
             [.. SentinelSettings(view, isComplete: missing.IsEmpty), .. ServerSettings(view)];
@@ -48,7 +47,7 @@ public static class SentinelSetPlanner
 
         // A Sentinel that was reset can't fail over until it knows all others and all replicas again. Until then the
         // set has other findings, so only one Sentinel is reset at a time.
-        var sentinel = StaleInstances.Find(seen)[0].KnownBy[0];
+        var sentinel = StaleInstances.Find(observed)[0].KnownBy[0];
         return new SentinelSetPlan.Steps([new SentinelSetStep.ForgetReplicas(sentinel)]);
     }
 
@@ -85,35 +84,37 @@ public static class SentinelSetPlanner
         }
     }
 
-    private static IEnumerable<Diagnostic> Missing(ObservedSet seen, DeclaredSet declared)
+    private static IEnumerable<Diagnostic> Missing(ObservedSet observed, DeclaredSet declared)
     {
-        foreach (var one in declared.Sentinels)
+        foreach (var member in declared.Sentinels)
         {
-            var found = seen.Sentinels.FirstOrDefault(other => other.Endpoint == one.Endpoint);
-            if (found?.Problem is null && found is not null)
-                continue;
-            yield return Gone("sentinel", one, found?.Problem ?? "it wasn't asked");
+            var sentinel = observed.Sentinels.FirstOrDefault(other => other.Endpoint == member.Endpoint);
+            if (sentinel is not { Problem: null })
+                yield return Unavailable("sentinel", member, sentinel?.Problem ?? "it wasn't asked");
         }
-        foreach (var one in declared.Members)
+
+        foreach (var member in declared.Members)
         {
-            var found = seen.Servers.FirstOrDefault(other => other.Endpoint == one.Endpoint);
-            if (found is { Problem: null, IsLoading: false })
-                continue;
-            yield return Gone("server", one, found?.Problem
-                ?? (found is null ? "it wasn't asked" : "it is still loading its data"));
+            var server = observed.Servers.FirstOrDefault(other => other.Endpoint == member.Endpoint);
+            if (server is null)
+                yield return Unavailable("server", member, "it wasn't asked");
+            else if (server.Problem is not null || server.IsLoading)
+                yield return Unavailable("server", member, server.Problem ?? "it is still loading its data");
         }
     }
 
-    private static Diagnostic Gone(string kind, DeclaredMember member, string problem) => ServerErrors.Unreachable.At(
-        $"{kind} {member.Name} ({member.Endpoint})", $"This {kind} isn't available: {problem.TrimEnd('.')}.");
+    private static Diagnostic Unavailable(string kind, DeclaredMember member, string problem) =>
+        ServerErrors.Unreachable.At(
+            $"{kind} {member.Name} ({member.Endpoint})", $"This {kind} isn't available: {problem.TrimEnd('.')}.");
 
     private static IEnumerable<Diagnostic> Unsettled(SentinelSetView view, ObservedServer master)
     {
-        foreach (var found in SentinelHealth.Check(view.Seen).Where(IsError))
-            yield return found;
-        var gone = view.Seen.Answering.Where(one => view.IsLeaving(one.Endpoint)).Select(one => one.Endpoint)
-            .Concat(view.LeavingSentinels.Where(one => one.IsWatching).Select(one => one.Endpoint));
-        foreach (var endpoint in gone)
+        foreach (var finding in SentinelHealth.Check(view.Seen).Where(IsError))
+            yield return finding;
+        var leavingServers = view.Seen.Answering.Select(server => server.Endpoint).Where(view.IsLeaving);
+        var leavingSentinels = view.LeavingSentinels.Where(sentinel => sentinel.IsWatching)
+            .Select(sentinel => sentinel.Endpoint);
+        foreach (var endpoint in leavingServers.Concat(leavingSentinels))
         {
             yield return SentinelErrors.Undeclared.At(
                 endpoint,
@@ -121,13 +122,14 @@ public static class SentinelSetPlanner
                 cause: "Until it stops, the others would discover it again.",
                 remedy: "Check why its pod still exists.");
         }
-        foreach (var one in view.Watching)
+        foreach (var sentinel in view.Watching)
         {
-            var known = one.Replicas.Select(replica => view.Seen.Identity(replica.Endpoint)).ToHashSet();
-            foreach (var server in view.Members.Where(two => two.RunId != master.RunId && !known.Contains(two.RunId)))
+            var known = sentinel.Replicas.Select(replica => view.Seen.Identity(replica.Endpoint)).ToHashSet();
+            var replicas = view.Members.Where(member => member.RunId != master.RunId);
+            foreach (var server in replicas.Where(replica => !known.Contains(replica.RunId)))
             {
                 yield return SentinelErrors.PeerUnknown.At(
-                    $"sentinel {one.Endpoint}",
+                    $"sentinel {sentinel.Endpoint}",
                     $"This Sentinel doesn't know the replica {server.Endpoint}.",
                     cause: "It couldn't promote that replica.",
                     remedy: "Wait 10 s, until it asks the master again. If the error remains, check the replica's "
@@ -136,5 +138,5 @@ public static class SentinelSetPlanner
         }
     }
 
-    private static bool IsError(Diagnostic found) => found.Severity == Severity.Error;
+    private static bool IsError(Diagnostic finding) => finding.Severity == Severity.Error;
 }

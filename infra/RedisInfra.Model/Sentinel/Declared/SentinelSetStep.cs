@@ -27,7 +27,7 @@ public abstract record SentinelSetStep
     /// <param name="Servers">The servers: "host:port" each.</param>
     public sealed record Heard(ImmutableArray<string> Servers) : SentinelSetStep;
 
-    /// <summary>Hand the master's role over to a staying replica.</summary>
+    /// <summary>Switch over to a staying replica.</summary>
     /// <param name="Master">The master: "host:port".</param>
     public sealed record Switchover(string Master) : SentinelSetStep;
 

@@ -12,12 +12,14 @@ internal sealed class SentinelSetView
 
     public SentinelSetView(ObservedSet seen, DeclaredSet declared, IEnumerable<DeclaredMember> leaving)
     {
-        (Seen, Declared) = (seen, declared);
-        Members = Servers(declared.Members);
-        Sentinels = At(declared.Sentinels);
+        Seen = seen;
+        Declared = declared;
+        Members = AnsweringServers(declared.Members);
+        Sentinels = AnsweringSentinels(declared.Sentinels);
         _ours = Identities(declared.Members);
         _leaving = Identities(leaving).Except(_ours);
-        LeavingSentinels = [.. At(leaving).Where(one => Sentinels.All(other => other.Id != one.Id))];
+        LeavingSentinels =
+            [.. AnsweringSentinels(leaving).Where(sentinel => Sentinels.All(other => other.Id != sentinel.Id))];
     }
 
     public ObservedSet Seen { get; }
@@ -34,7 +36,7 @@ internal sealed class SentinelSetView
     public ImmutableArray<ObservedSentinel> LeavingSentinels { get; }
 
     /// <summary>Declared Sentinels that watch the master.</summary>
-    public IEnumerable<ObservedSentinel> Watching => Sentinels.Where(one => one.IsWatching);
+    public IEnumerable<ObservedSentinel> Watching => Sentinels.Where(sentinel => sentinel.IsWatching);
 
     /// <summary>Whether the address belongs to a declared server.</summary>
     public bool IsOurs(string endpoint) => _ours.Contains(endpoint) || _ours.Contains(Seen.Identity(endpoint));
@@ -44,26 +46,26 @@ internal sealed class SentinelSetView
         !IsOurs(endpoint) && (_leaving.Contains(endpoint) || _leaving.Contains(Seen.Identity(endpoint)));
 
     /// <summary>Whether a server replicates that master, whichever address either uses for the other.</summary>
-    public bool Follows(ObservedServer one, ObservedServer master) => one.IsReplicaOf(master)
-        || (!one.IsMaster && Seen.Identity(one.Follows) == master.RunId);
+    public bool Follows(ObservedServer server, ObservedServer master) => server.IsReplicaOf(master)
+        || (!server.IsMaster && Seen.Identity(server.Follows) == master.RunId);
 
     /// <summary>Whether a Sentinel knows the server.</summary>
-    public bool IsKnown(ObservedServer server) => Seen.Watching.Any(one =>
-        Seen.Identity(one.Master) == server.RunId
-        || one.Replicas.Any(replica => Seen.Identity(replica.Endpoint) == server.RunId));
+    public bool IsKnown(ObservedServer server) => Seen.Watching.Any(sentinel =>
+        Seen.Identity(sentinel.Master) == server.RunId
+        || sentinel.Replicas.Any(replica => Seen.Identity(replica.Endpoint) == server.RunId));
 
     private ImmutableHashSet<string> Identities(IEnumerable<DeclaredMember> members) =>
-        [.. members.SelectMany(one => (string[])[one.Endpoint, Seen.Identity(one.Endpoint)])];
+        [.. members.SelectMany(member => (string[])[member.Endpoint, Seen.Identity(member.Endpoint)])];
 
-    private ImmutableArray<ObservedServer> Servers(IEnumerable<DeclaredMember> members) =>
+    private ImmutableArray<ObservedServer> AnsweringServers(IEnumerable<DeclaredMember> members) =>
     [
-        .. members.Select(member => Seen.Servers.FirstOrDefault(one => one.Endpoint == member.Endpoint))
-            .OfType<ObservedServer>().Where(one => one.Problem is null),
+        .. members.Select(member => Seen.Servers.FirstOrDefault(server => server.Endpoint == member.Endpoint))
+            .OfType<ObservedServer>().Where(server => server.Problem is null),
     ];
 
-    private ImmutableArray<ObservedSentinel> At(IEnumerable<DeclaredMember> members) =>
+    private ImmutableArray<ObservedSentinel> AnsweringSentinels(IEnumerable<DeclaredMember> members) =>
     [
-        .. members.Select(member => Seen.Sentinels.FirstOrDefault(one => one.Endpoint == member.Endpoint))
-            .OfType<ObservedSentinel>().Where(one => one.Problem is null),
+        .. members.Select(member => Seen.Sentinels.FirstOrDefault(sentinel => sentinel.Endpoint == member.Endpoint))
+            .OfType<ObservedSentinel>().Where(sentinel => sentinel.Problem is null),
     ];
 }

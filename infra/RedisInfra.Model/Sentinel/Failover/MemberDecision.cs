@@ -1,7 +1,6 @@
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>A step of a member's agent, and the reason for it.</summary>
-/// <param name="Step">What is done.</param>
 /// <param name="Reason">Why. It stays the same while the agent waits for the same thing.</param>
 public sealed record MemberDecision(MemberStep Step, string Reason)
 {

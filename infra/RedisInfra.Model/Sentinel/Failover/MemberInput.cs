@@ -6,7 +6,6 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <param name="Port">The port at which members replicate.</param>
 /// <param name="Last">The previous decision.</param>
 /// <param name="Since">For how long that has been the same.</param>
-/// <param name="Now">The time.</param>
 public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {

@@ -3,9 +3,9 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>What agents tell each other about a member. Names in JSON never change.</summary>
-/// <param name="Host">Its host name.</param>
+/// <param name="Host">The member's host name.</param>
 /// <param name="Phase">Unless it is running, the rest is from the last time it was.</param>
-/// <param name="Term">The term of its data.</param>
+/// <param name="Term">The term of the member's data.</param>
 public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
 {
     /// <summary>A replica confirms its offset every second.</summary>
@@ -14,7 +14,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>The numbers of the last terms that its data has been in; null if its agent didn't answer.</summary>
     public IReadOnlyList<long>? PastTerms { get; init; }
 
-    /// <summary>Whether it is a master.</summary>
+    /// <summary>Whether the member is a master.</summary>
     public bool IsMaster { get; init; }
 
     /// <summary>The host that a replica copies, or tries to; null for a master.</summary>
@@ -26,10 +26,10 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>Whether a replica has all data of <see cref="Upstream"/>, and gets its writes.</summary>
     public bool IsLinkUp { get; init; }
 
-    /// <summary>Whether its command FAILOVER is at work. Writes wait meanwhile.</summary>
+    /// <summary>Whether the member's command FAILOVER is at work. Writes wait meanwhile.</summary>
     public bool IsSwitchingOver { get; init; }
 
-    /// <summary>What it holds.</summary>
+    /// <summary>What the member holds.</summary>
     public Contents Contents { get; init; }
 
     /// <summary>The stream of writes that its data is from.</summary>
@@ -47,29 +47,31 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>The replicas that are connected to it.</summary>
     public IReadOnlyList<string>? Replicas { get; init; }
 
-    /// <summary>Those of <see cref="Replicas"/> that are up to date.</summary>
+    /// <summary>The <see cref="Replicas"/> that are up to date.</summary>
     public IReadOnlyList<string>? InSync { get; init; }
 
-    /// <summary>Whether it is a replica with a priority above 0.</summary>
+    /// <summary>Whether the member is a replica with a priority above 0.</summary>
     public bool IsPromotable { get; init; }
 
-    /// <summary>Whether it refuses writes because it can't write its files.</summary>
+    /// <summary>Whether the member refuses writes because it can't write its files.</summary>
     public bool HasDiskError { get; init; }
 
-    /// <summary>Whether it has loaded an append-only file at its start.</summary>
+    /// <summary>Whether the member has loaded an append-only file at its start.</summary>
     public bool IsFromAof { get; init; }
 
-    /// <summary>Whether it has had the set's data since its start. Only then may Sentinels change its role.</summary>
+    /// <summary>
+    /// Whether the member has had the set's data since its start. Only then may Sentinels change its role.
+    /// </summary>
     public bool HasJoined { get; init; }
 
-    /// <summary>Whether its pod is about to stop.</summary>
+    /// <summary>Whether the member's pod is about to stop.</summary>
     public bool IsLeaving { get; init; }
 
-    /// <summary>Whether it is about to make itself the master.</summary>
+    /// <summary>Whether the member is about to make itself the master.</summary>
     public bool IsCandidate { get; init; }
 
     /// <summary>What a server says, without what only its agent knows.</summary>
-    /// <param name="host">Its host name.</param>
+    /// <param name="host">The member's host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
     public static MemberReport From(string host, InfoText info) =>
         new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
@@ -87,7 +89,8 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
             InSync =
             [
-                .. info.Replicas.Where(one => one.Text("state") == "online" && one.Number("lag") <= MaxLagSeconds)
+                .. info.Replicas.Where(replica => replica.Text("state") == "online")
+                    .Where(replica => replica.Number("lag") <= MaxLagSeconds)
                     .Select(replica => replica.Text("ip")),
             ],
             IsPromotable = info.Number("slave_priority") > 0,

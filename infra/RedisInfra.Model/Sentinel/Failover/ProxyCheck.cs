@@ -6,16 +6,19 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// A question of HAProxy to the agent of a member: <c>/master/HOST/TERM</c> or <c>/replica/HOST/TERM</c>. The agent
 /// holds its answer back until it has news, so that proxies follow a new master at once, and still ask seldom.
 /// </summary>
-/// <param name="IsForMaster">Whether it asks for a master of a later term, and not for a replica.</param>
-/// <param name="Host">The member that it means. Its address may belong to another pod by now.</param>
+/// <param name="IsForMaster">Whether the proxy asks for a master of a later term, and not for a replica.</param>
+/// <param name="Host">The member that the proxy means. Its address may belong to another pod by now.</param>
 /// <param name="KnownTerm">The number of the term whose master it uses; 0 if it knows none.</param>
 public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
 {
     /// <summary>The first part of the path.</summary>
-    public const string Master = "master", Replica = "replica";
+    public const string Master = "master";
+    public const string Replica = "replica";
 
-    /// <summary>The status codes of the answer. With the second, a replica mustn't get new readers.</summary>
-    public const int Yes = 200, Unfit = 202, No = 503;
+    /// <summary>The status codes of the answer. With Unfit, a replica mustn't get new readers.</summary>
+    public const int Yes = 200;
+    public const int Unfit = 202;
+    public const int No = 503;
 
     /// <summary>The header of the answer with the number of the member's term.</summary>
     public const string TermHeader = "term";
@@ -24,20 +27,34 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
     public static readonly TimeSpan Hold = TimeSpan.FromSeconds(2);
 
     /// <summary>Null if the path is none of these.</summary>
-    public static ProxyCheck? Parse(string path) => path.Split('/') is ["", Master or Replica, var host, var term] parts
-        && long.TryParse(term, NumberStyles.None, CultureInfo.InvariantCulture, out var known)
-            ? new(parts[1] == Master, host, known) : null;
+    public static ProxyCheck? Parse(string path)
+    {
+        if (path.Split('/') is not ["", Master or Replica, var host, var term] parts)
+            return null;
+
+        var isNumber = long.TryParse(term, NumberStyles.None, CultureInfo.InvariantCulture, out var knownTerm);
+        return isNumber ? new(IsForMaster: parts[1] == Master, host, knownTerm) : null;
+    }
 
     /// <summary>The status code of the answer.</summary>
-    public int AnswerOf(MemberReport member) => member switch
+    public int AnswerOf(MemberReport member)
     {
-        _ when member.Host != Host || member.Phase == MemberPhase.Unreachable || member.IsSwitchingOver => No,
-        { Phase: MemberPhase.Running, IsMaster: true } =>
-            IsForMaster && member.Term.Master == Host && member.Term.Number > KnownTerm ? Yes : No,
-        _ when IsForMaster => No,
-        { Phase: MemberPhase.Running, IsLinkUp: true, HasJoined: true, IsLeaving: false } => Yes,
-        _ => Unfit,
-    };
+        if (member.Host != Host || member.Phase == MemberPhase.Unreachable || member.IsSwitchingOver)
+            return No;
+
+        var isRunningMaster = member is { Phase: MemberPhase.Running, IsMaster: true };
+        if (IsForMaster)
+        {
+            var leadsLaterTerm = member.Term.Master == Host && member.Term.Number > KnownTerm;
+            return isRunningMaster && leadsLaterTerm ? Yes : No;
+        }
+
+        if (isRunningMaster)
+            return No;
+
+        var isFit = member is { Phase: MemberPhase.Running, IsLinkUp: true, HasJoined: true, IsLeaving: false };
+        return isFit ? Yes : Unfit;
+    }
 
     /// <summary>Whether the proxy needs this answer at once.</summary>
     public bool IsUrgent(int answer) => KnownTerm == 0 || (IsForMaster && answer == Yes);

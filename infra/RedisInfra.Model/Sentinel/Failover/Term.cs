@@ -10,8 +10,8 @@ public sealed record Term(long Number, string Master, string ReplicationId = "")
     public static Term None { get; } = new(-1, "");
 
     /// <summary>
-    /// The number of an earlier term from which on masters have only changed by handovers, so that no write was left
-    /// behind; null if this one didn't begin with a handover.
+    /// The number of an earlier term from which on masters have only changed by switchovers, so that no write was left
+    /// behind; null if this one didn't begin with a switchover.
     /// </summary>
     public long? CompleteSince { get; init; }
 

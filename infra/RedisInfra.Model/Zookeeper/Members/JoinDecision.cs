@@ -5,16 +5,18 @@ namespace RedisInfra.Model.Zookeeper.Members;
 /// <param name="Reason">Why, for people.</param>
 public sealed record JoinDecision(bool Starts, string Reason)
 {
-    /// <summary>Its first list of servers; null if it keeps the one on its volume.</summary>
+    /// <summary>The server's first list of servers; null if it keeps the one on its volume.</summary>
     public string? Servers { get; init; }
 
-    /// <summary>Whether it may vote without data. Otherwise such servers could outvote those with data.</summary>
+    /// <summary>
+    /// Whether the server may vote without data. Otherwise such servers could outvote those with data.
+    /// </summary>
     public bool VotesEmpty { get; init; }
 
-    /// <summary>Whether its files are renamed first, so that it copies all data from the leader.</summary>
+    /// <summary>Whether the server's files are renamed first, so that it copies all data from the leader.</summary>
     public bool SetsDataAside { get; init; }
 
-    /// <summary>Whether it waits because its files are newer than those of the ensemble that serves.</summary>
+    /// <summary>Whether the server waits because its files are newer than those of the ensemble that serves.</summary>
     public bool IsAhead { get; init; }
 
     /// <summary>Whether the others accept TLS. Those that haven't restarted since it was switched on don't.</summary>

@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Zookeeper.Members;
 
 /// <summary>What the agent of a ZooKeeper server knows while its server waits for the start.</summary>
 /// <param name="Own">What the server's volumes hold.</param>
-/// <param name="Host">Its host name.</param>
+/// <param name="Host">The server's host name.</param>
 /// <param name="Declared">The declared number of servers.</param>
 public sealed record JoinInput(SavedState Own, string Host, int Declared)
 {

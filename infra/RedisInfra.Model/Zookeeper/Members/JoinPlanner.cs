@@ -9,7 +9,9 @@ namespace RedisInfra.Model.Zookeeper.Members;
 public static class JoinPlanner
 {
     /// <summary>The ports of a server: for clients, for followers, and for elections.</summary>
-    public const int ClientPort = 2181, PeerPort = 2888, ElectionPort = 3888;
+    public const int ClientPort = ZookeeperServer.ClientPort;
+    public const int PeerPort = ZookeeperServer.PeerPort;
+    public const int ElectionPort = ZookeeperServer.ElectionPort;
 
     private const string Guide = "docs/reference/zookeeper.md#servers-with-old-files";
     private const string ServerPrefix = "server.";
@@ -17,12 +19,11 @@ public static class JoinPlanner
     /// <summary>The upper half of a zxid is the epoch of its leader.</summary>
     private const int CounterBits = 32;
 
-    /// <summary>The decision.</summary>
     public static JoinDecision Next(JoinInput input)
     {
         // Only a server that has a leader lists the others.
         var serving = input.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
-        var decision = serving is null ? WithoutLeader(input) : Join(input, serving);
+        var decision = serving is null ? PlanWithoutLeader(input) : Join(input, serving);
         var acceptsTls = input.Configurations.All(
             answer => Lines(answer, "secureClientPort=") is [not "secureClientPort=-1"]);
         return decision with { MayUseTls = acceptsTls };
@@ -30,46 +31,47 @@ public static class JoinPlanner
 
     private static JoinDecision Join(JoinInput input, string serving)
     {
-        var own = input.Own;
-        if (own.HasData && (own.Version > VersionOf(serving) || own.Epoch > LeaderEpoch(input)))
+        var saved = input.Own;
+        var isAhead = saved.HasData && (saved.Version > VersionOf(serving) || saved.Epoch > LeaderEpoch(input));
+        if (isAhead)
             return Ahead();
 
         var members = Ids(serving);
         var list = string.Concat(Lines(serving, ServerPrefix).Select(line => $"{line}\n"));
-        if (!members.Contains(own.Id))
+        if (!members.Contains(saved.Id))
         {
             // A leader only compares zxids, so it could take the data of another ensemble for a part of its own.
             return Start("it joins the running ensemble, and copies its data") with
             {
                 Servers = list + LineOf(input, "observer"),
-                SetsDataAside = own.HasData,
+                SetsDataAside = saved.HasData,
             };
         }
 
-        if (members.SetEquals(Ids(own.Servers)))
+        if (members.SetEquals(Ids(saved.Servers)))
             return Start("its volume has the list of servers");
         return Start("it returns to the running ensemble, and copies its list of servers") with { Servers = list };
     }
 
-    private static JoinDecision WithoutLeader(JoinInput input)
+    private static JoinDecision PlanWithoutLeader(JoinInput input)
     {
-        var own = input.Own;
+        var saved = input.Own;
         // It would win the election that the others are holding.
         if (input.WasAhead)
             return Ahead();
-        if (!own.HasData)
-            return Found(input);
+        if (!saved.HasData)
+            return PlanEmptyServer(input);
 
         var isFormed = input.FormedSize > 0;
-        var isJoining = isFormed && own.Id > input.FormedSize;
-        if (isJoining || !Ids(own.Servers).Contains(own.Id))
-            return Wait($"server {own.Id} has no vote yet: it waits for the other servers to elect a leader");
-        if (isFormed && Voters(own).IsSupersetOf(Enumerable.Range(1, input.FormedSize)))
+        var isJoining = isFormed && saved.Id > input.FormedSize;
+        if (isJoining || !Ids(saved.Servers).Contains(saved.Id))
+            return Wait($"server {saved.Id} has no vote yet: it waits for the other servers to elect a leader");
+        if (isFormed && Voters(saved).IsSupersetOf(Enumerable.Range(1, input.FormedSize)))
             return Start("its volume has the list of servers");
-        return Reunite(input);
+        return PlanWithUnconfirmedList(input);
     }
 
-    private static JoinDecision Found(JoinInput input)
+    private static JoinDecision PlanEmptyServer(JoinInput input)
     {
         if (input.Own.Id != 1 || input.FormedSize > 0)
             return Wait($"server {input.Own.Id} has no data: it waits for the other servers");
@@ -88,22 +90,22 @@ public static class JoinPlanner
     /// Decides for a server whose list may be from another time than those of the others, as after a destroy. Two
     /// lists can each have a majority of their own, so all lists are compared first.
     /// </summary>
-    private static JoinDecision Reunite(JoinInput input)
+    private static JoinDecision PlanWithUnconfirmedList(JoinInput input)
     {
-        var own = input.Own;
+        var saved = input.Own;
         if (Unreachable(input) is [_, ..] missing)
             return Wait($"it compares its files with those of all other servers first. {NoAnswer(missing)}");
 
-        var voters = input.Peers.Append(own).Where(server => server.HasData && Votes(server)).ToList();
+        var voters = input.Peers.Append(saved).Where(server => server.HasData && Votes(server)).ToList();
         foreach (var older in voters.OrderBy(server => server.Id))
         {
             if (voters.Find(server => Contradicts(server, older)) is { } newer)
                 return Wait($"servers {older.Id} and {newer.Id} have the files of different ensembles: see {Guide}");
         }
 
-        var hasLeft = voters.Exists(other => other.Version >= own.Version && !Voters(other).Contains(own.Id));
+        var hasLeft = voters.Exists(other => other.Version >= saved.Version && !Voters(other).Contains(saved.Id));
         return hasLeft
-            ? Wait($"server {own.Id} has left the ensemble: it waits for the other servers to elect a leader")
+            ? Wait($"server {saved.Id} has left the ensemble: it waits for the other servers to elect a leader")
             : Start("its volume has the list of servers");
     }
 
@@ -151,7 +153,8 @@ public static class JoinPlanner
     private static long VersionOf(string answer) => HexNumber(answer, "version=") ?? 0;
 
     private static long? HexNumber(string text, string start) => Lines(text, start) is [var line]
-        ? long.Parse(line[start.Length..], NumberStyles.HexNumber, CultureInfo.InvariantCulture) : null;
+        ? long.Parse(line[start.Length..], NumberStyles.HexNumber, CultureInfo.InvariantCulture)
+        : null;
 
     private static string[] Lines(string text, string start) =>
         Array.FindAll(text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal));
