@@ -16,15 +16,21 @@ public static class DeadReplicas
     /// <returns>Null while this isn't known: not every master has marked them as failed.</returns>
     public static IReadOnlyList<Member>? Find(ObservedCluster observed)
     {
-        var silent = observed.Unreachable.ToList();
+        var unreachable = observed.Unreachable.ToList();
         var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
-        if (silent.Count == 0 || owners.Count == 0 || silent.Any(view => view.Reason != UnreachableReason.Unreachable))
+        var hasOtherProblem = unreachable.Any(view => view.Reason != UnreachableReason.Unreachable);
+        if (unreachable.Count == 0 || owners.Count == 0 || hasOtherProblem)
             return [];
-        var areDead = observed.ClaimedSlots.Equals(SlotSet.All)
-            && silent.All(view => owners.Any(owner => owner.Member.Shard == view.Member.Shard))
-            && owners.Select(owner => owner.Peers.Where(record => observed.ById(record.Id) is null).ToList())
-                .All(missing => missing.Count >= silent.Count && missing.All(FormationPredecessors.IsGone));
-        return areDead ? [.. silent.Select(view => view.Member)] : null;
+
+        var haveMasters = unreachable.All(view => owners.Any(owner => owner.Member.Shard == view.Member.Shard));
+        var areDead = observed.ClaimedSlots.Equals(SlotSet.All) && haveMasters && owners.All(HasMarkedAllAsFailed);
+        return areDead ? [.. unreachable.Select(view => view.Member)] : null;
+
+        bool HasMarkedAllAsFailed(NodeView.Live owner)
+        {
+            var missing = owner.Peers.Where(record => observed.ById(record.Id) is null).ToList();
+            return missing.Count >= unreachable.Count && missing.All(FormationPredecessors.IsGone);
+        }
     }
 
     /// <summary>The warning that an update continues without them.</summary>

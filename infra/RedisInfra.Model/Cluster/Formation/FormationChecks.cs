@@ -16,26 +16,27 @@ internal static class FormationChecks
     /// <summary>Reports members that won't answer until their configuration is corrected.</summary>
     public static ImmutableArray<Diagnostic> Denied(ObservedCluster observed, DesiredCluster desired) =>
     [
-        .. observed.Unreachable.Where(view => view.Reason is not (UnreachableReason.Unreachable or UnreachableReason.Loading))
+        .. observed.Unreachable
+            .Where(view => view.Reason is not (UnreachableReason.Unreachable or UnreachableReason.Loading))
             .Select(view => Denied(desired, view)),
     ];
 
     /// <summary>Returns what gossip must still settle, or null.</summary>
-    public static string? Unsettled(FormationInput situation) =>
-        Contested(situation) ?? Vanishing(situation) ?? UndeclaredHandshake(situation);
+    public static string? Unsettled(FormationInput input) =>
+        Contested(input) ?? Vanishing(input) ?? UndeclaredHandshake(input);
 
     /// <summary>
     /// Waits while two members claim the same slots: during a failover, until the old master has heard of it.
     /// </summary>
-    public static string? Contested(FormationInput situation)
+    public static string? Contested(FormationInput input)
     {
-        var seen = SlotSet.Empty;
-        foreach (var view in situation.Owners)
+        var claimed = SlotSet.Empty;
+        foreach (var view in input.Owners)
         {
-            var twice = seen.Intersect(view.Self.Slots);
-            if (!twice.IsEmpty)
-                return $"{view.Member.Name} and another member both claim slots {twice}; they will soon agree";
-            seen = seen.Union(view.Self.Slots);
+            var contested = claimed.Intersect(view.Self.Slots);
+            if (!contested.IsEmpty)
+                return $"{view.Member.Name} and another member both claim slots {contested}; they will soon agree";
+            claimed = claimed.Union(view.Self.Slots);
         }
         return null;
     }
@@ -44,13 +45,11 @@ internal static class FormationChecks
     /// Waits for the old id of a node that lost its disk: it has a new id now, and the others mark the old one as
     /// failed only after a while.
     /// </summary>
-    private static string? Vanishing(FormationInput situation)
+    private static string? Vanishing(FormationInput input)
     {
-        foreach (var view in situation.Observed.Live)
+        foreach (var view in input.Observed.Live)
         {
-            var gone = view.Peers.FirstOrDefault(record => FormationPredecessors.Is(situation, record)
-                ? !FormationPredecessors.IsGone(record)
-                : !record.IsFailing && situation.Observed.ById(record.Id) is null && IsLingering(situation, record));
+            var gone = view.Peers.FirstOrDefault(record => IsAboutToFail(input, record));
             if (gone is not null)
                 return $"{view.Member.Name} has lost the undeclared {gone.Id.Short} and hasn't marked it as failed yet";
         }
@@ -61,53 +60,65 @@ internal static class FormationChecks
     /// Whether an undeclared node is dead, or about to be marked so, and owns nothing in a cluster that works without
     /// it.
     /// </summary>
-    public static bool IsLingering(FormationInput situation, NodeRecord record) =>
-        situation.Exists && record.Slots.IsEmpty && (record.IsFailing || !record.IsConnected);
+    public static bool IsLingering(FormationInput input, NodeRecord record)
+    {
+        var seemsDead = record.IsFailing || !record.IsConnected;
+        return input.Exists && record.Slots.IsEmpty && seemsDead;
+    }
+
+    private static bool IsAboutToFail(FormationInput input, NodeRecord record)
+    {
+        if (FormationPredecessors.Is(input, record))
+            return !FormationPredecessors.IsGone(record);
+
+        var isUndeclared = input.Observed.ById(record.Id) is null;
+        return isUndeclared && !record.IsFailing && IsLingering(input, record);
+    }
 
     /// <summary>
     /// Waits while a member meets an undeclared address. The node has no id yet, so its address is compared; if nothing
     /// answers there, the record expires.
     /// </summary>
-    private static string? UndeclaredHandshake(FormationInput situation)
+    private static string? UndeclaredHandshake(FormationInput input)
     {
-        var members = situation.Observed.Live.Select(view => view.Self.Id).ToHashSet();
-        var addresses = situation.Observed.Live.SelectMany(view => view.Records)
+        var members = input.Observed.Live.Select(view => view.Self.Id).ToHashSet();
+        var addresses = input.Observed.Live.SelectMany(view => view.Records)
             .Where(record => members.Contains(record.Id)).Select(record => record.Address)
-            .Concat(situation.Observed.Live.Select(
+            .Concat(input.Observed.Live.Select(
                 view => new ServerAddress(view.Member.GossipIp ?? "", view.Self.Port)))
-            .Concat(situation.Desired.Members.Select(member => member.Address)).ToHashSet();
-        foreach (var view in situation.Observed.Live)
+            .Concat(input.Desired.Members.Select(member => member.Address)).ToHashSet();
+        foreach (var view in input.Observed.Live)
         {
-            var strange = view.Records.FirstOrDefault(record =>
+            var handshake = view.Records.FirstOrDefault(record =>
                 record.IsHandshake && !addresses.Contains(record.Address));
-            if (strange is not null)
-                return $"{view.Member.Name} is meeting {strange.Address}; waiting to see which node that is";
+            if (handshake is not null)
+                return $"{view.Member.Name} is meeting {handshake.Address}; waiting to see which node that is";
         }
         return null;
     }
 
     /// <summary>Reports differences from a newly formed cluster that aren't errors.</summary>
     public static ImmutableArray<Diagnostic> Differences(
-        FormationInput situation, IEnumerable<HealthFinding> findings)
+        FormationInput input, IEnumerable<HealthFinding> findings)
     {
-        var cluster = Where(situation);
+        var cluster = Where(input);
         // A finding that all members share is reported once; findings for information only (a new shard without
         // slots) aren't.
-        var found = findings.Where(finding => finding.Severity > Severity.Info).GroupBy(finding => finding.What)
+        var differences = findings.Where(finding => finding.Severity > Severity.Info).GroupBy(finding => finding.What)
             .Select(same => ClusterErrors.UnusualLayout.At(
                 cluster, $"The cluster differs from a new one: {same.First()}."))
             .ToList();
-        var fewest = SlotRange.SlotCount / situation.Desired.Shards.Length;
-        foreach (var view in situation.Owners.OrderBy(view => view.Member.Name, StringComparer.Ordinal))
+        var evenShare = SlotRange.SlotCount / input.Desired.Shards.Length;
+        foreach (var view in input.Owners.OrderBy(view => view.Member.Name, StringComparer.Ordinal))
         {
             var count = view.Self.Slots.Count;
-            if (count == fewest || count == fewest + 1)
+            if (count == evenShare || count == evenShare + 1)
                 continue;
-            found.Add(ClusterErrors.UnevenSlots.At(
+            differences.Add(ClusterErrors.UnevenSlots.At(
                 cluster,
-                $"{view.Member.Name} owns {count} slots instead of an even share of {fewest} or {fewest + 1}."));
+                $"{view.Member.Name} owns {count} slots instead of an even share of {evenShare} or {evenShare + 1}."));
         }
-        return [.. found];
+        return [.. differences];
     }
 
     private static Diagnostic Denied(DesiredCluster desired, NodeView.Unreachable view)
@@ -122,5 +133,5 @@ internal static class FormationChecks
         };
     }
 
-    private static string Where(FormationInput situation) => $"Redis Cluster \"{situation.Desired.Name}\"";
+    private static string Where(FormationInput input) => $"Redis Cluster \"{input.Desired.Name}\"";
 }

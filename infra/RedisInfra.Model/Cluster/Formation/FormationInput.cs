@@ -37,8 +37,13 @@ internal sealed record FormationInput(ObservedCluster Observed, DesiredCluster D
     {
         var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
         var covered = observed.ClaimedSlots.Equals(SlotSet.All);
-        var masters = desired.Shards.Select(shard => (shard.Index, View: MasterOf(observed, shard)))
-            .Where(pair => pair.View is not null).ToImmutableDictionary(pair => pair.Index, pair => pair.View!);
+        var masters = ImmutableDictionary<int, NodeView.Live>.Empty;
+        foreach (var shard in desired.Shards)
+        {
+            if (MasterOf(observed, shard) is { } master)
+                masters = masters.Add(shard.Index, master);
+        }
+
         return new FormationInput(observed, desired)
         {
             IsCovered = covered,

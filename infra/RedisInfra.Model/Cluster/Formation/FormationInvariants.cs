@@ -21,18 +21,18 @@ internal static class FormationInvariants
     /// Checks the plan's predicted result: each of the 16384 slots has one owner, epochs differ, and replicas follow
     /// only owners of slots and masters of new shards.
     /// </summary>
-    public static void CheckExit(FormationInput situation, ImmutableArray<FormationStep> steps)
+    public static void CheckExit(FormationInput input, ImmutableArray<FormationStep> steps)
     {
-        var owned = situation.Owners.ToDictionary(view => view.Member.Name, view => view.Self.Slots);
+        var owned = input.Owners.ToDictionary(view => view.Member.Name, view => view.Self.Slots);
         foreach (var step in steps.OfType<FormationStep.AddSlots>())
         {
             if (owned.Values.Any(slots => slots.Overlaps(step.Slots)))
                 throw Bug($"{step.Slots} would get a second owner");
             owned[step.Member.Name] = owned.GetValueOrDefault(step.Member.Name, SlotSet.Empty).Union(step.Slots);
         }
-        var all = owned.Values.Aggregate(SlotSet.Empty, (sum, slots) => sum.Union(slots));
-        if (!all.Equals(SlotSet.All))
-            throw Bug($"slots {SlotSet.All.Except(all)} would have no owner");
+        var covered = owned.Values.Aggregate(SlotSet.Empty, (sum, slots) => sum.Union(slots));
+        if (!covered.Equals(SlotSet.All))
+            throw Bug($"slots {SlotSet.All.Except(covered)} would have no owner");
         if (owned.Values.Sum(slots => slots.Count) != SlotRange.SlotCount)
             throw Bug("slots would have two owners");
 
@@ -44,9 +44,9 @@ internal static class FormationInvariants
         {
             if (owned.ContainsKey(step.Member.Name))
                 throw Bug($"{step.Member.Name} owns slots and would become a replica");
-            if (!owned.ContainsKey(step.Master.Name) && !situation.IsNewMaster(situation.View(step.Master)))
+            if (!owned.ContainsKey(step.Master.Name) && !input.IsNewMaster(input.View(step.Master)))
                 throw Bug($"{step.Master.Name} owns no slots and would get a replica");
-            if (situation.View(step.Member).KeyCount > 0)
+            if (input.View(step.Member).KeyCount > 0)
                 throw Bug($"{step.Member.Name} holds keys and would become a replica");
         }
         var phases = steps.Select(step => step.Phase).ToList();

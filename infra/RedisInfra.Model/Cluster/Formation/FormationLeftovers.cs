@@ -8,25 +8,32 @@ namespace RedisInfra.Model.Cluster.Formation;
 /// </summary>
 internal static class FormationLeftovers
 {
-    public static IReadOnlyList<NodeView.Live> Find(FormationInput situation) =>
-        situation.Exists ? [.. situation.Observed.Live.Where(view => IsLeftover(situation.Observed, view))] : [];
+    public static IReadOnlyList<NodeView.Live> Find(FormationInput input) =>
+        input.Exists ? [.. input.Observed.Live.Where(view => IsLeftover(input.Observed, view))] : [];
 
     /// <summary>
-    /// The steps for members that have left and are declared again, because the change was set back before their pods
-    /// were deleted. They join as new members. The keys of a replica also exist at its master.
+    /// The steps for members that have left and are declared again, because the change was rolled back before their
+    /// pods were deleted. They join as new members. The keys of a replica also exist at its master.
     /// </summary>
-    public static IEnumerable<FormationStep> Returns(FormationInput situation)
+    public static IEnumerable<FormationStep> Returns(FormationInput input)
     {
-        var timeout = situation.Desired.NodeTimeoutMs ?? situation.Observed.Live.Min(view => view.NodeTimeoutMs);
-        var retired = situation.Observed.Live.Where(view => view.IsRetired && situation.Exists
-            && (!situation.Observed.HasOwnData(view) || view.Self.IsReplica)
-            && !situation.Owners.Any(owner => owner.Knows(view.Self.Id)));
-        foreach (var view in retired)
+        var timeout = input.Desired.NodeTimeoutMs ?? input.Observed.Live.Min(view => view.NodeTimeoutMs);
+        foreach (var view in input.Observed.Live.Where(view => MayReturn(input, view)))
         {
             yield return new FormationStep.Reset(view.Member) { Reason = "it has left, and is declared again" };
             yield return new FormationStep.SetConfig(
                 view.Member, FormationDefaults.NodeTimeout, timeout, FormationPhase.Prepare, "it is a member again");
         }
+    }
+
+    private static bool MayReturn(FormationInput input, NodeView.Live view)
+    {
+        if (!view.IsRetired || !input.Exists)
+            return false;
+
+        var losesNothing = !input.Observed.HasOwnData(view) || view.Self.IsReplica;
+        var isForgotten = !input.Owners.Any(owner => owner.Knows(view.Self.Id));
+        return losesNothing && isForgotten;
     }
 
     private static bool IsLeftover(ObservedCluster observed, NodeView.Live view)

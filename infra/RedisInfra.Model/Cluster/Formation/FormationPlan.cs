@@ -25,44 +25,45 @@ public static class FormationPlan
         var denied = FormationChecks.Denied(observed, desired);
         if (denied.Length > 0)
             return new FormationResult.Refused(denied);
-        var silent = observed.Unreachable.ToList();
-        if (silent.Count > 0)
+        var unreachable = observed.Unreachable.ToList();
+        if (unreachable.Count > 0)
         {
-            return new FormationResult.NotReady(string.Join("; ",
-                silent.Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})")));
+            var reasons = unreachable.Select(
+                view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})");
+            return new FormationResult.NotReady(string.Join("; ", reasons));
         }
-        var situation = FormationInput.Create(observed, desired);
-        if (FormationLeftovers.Returns(situation).ToImmutableArray() is { IsEmpty: false } returns)
+        var input = FormationInput.Create(observed, desired);
+        if (FormationLeftovers.Returns(input).ToImmutableArray() is { IsEmpty: false } returns)
             return new FormationResult.Steps(returns, true);
-        if (FormationPredecessors.Inherit(situation) is { } loss)
+        if (FormationPredecessors.Inherit(input) is { } loss)
             return loss;
-        var refused = FormationRefusals.Find(situation);
+        var refused = FormationRefusals.Find(input);
         if (refused.Length > 0)
             return new FormationResult.Refused(refused);
-        if (FormationChecks.Unsettled(situation) is { } reason)
+        if (FormationChecks.Unsettled(input) is { } reason)
             return new FormationResult.NotReady(reason);
 
         // Resetting changes ids, so everything else is planned afterwards.
-        var leftovers = FormationLeftovers.Find(situation);
+        var leftovers = FormationLeftovers.Find(input);
         if (leftovers.Count > 0)
             return new FormationResult.Steps([.. leftovers.Select(view => new FormationStep.Reset(view.Member))], true);
 
-        var steps = FormationStepBuilder.Build(situation);
+        var steps = FormationStepBuilder.Build(input);
         if (steps.Length > 0)
         {
-            FormationInvariants.CheckExit(situation, steps);
-            return new FormationResult.Steps(steps, situation.IsResumed) { NewMasters = NewMasters(situation) };
+            FormationInvariants.CheckExit(input, steps);
+            return new FormationResult.Steps(steps, input.IsResumed) { NewMasters = NewMasters(input) };
         }
         var findings = ClusterHealth.Check(observed, allowsEmptyShards: true);
         var errors = findings.Where(finding => finding.Severity == Severity.Error).ToList();
         if (errors.Count > 0)
             return new FormationResult.NotReady(Summary(errors));
-        var differences = FormationChecks.Differences(situation, findings);
+        var differences = FormationChecks.Differences(input, findings);
         return differences.Length == 0 ? new FormationResult.Formed() : new FormationResult.Adopt(differences);
     }
 
-    private static ImmutableArray<Member> NewMasters(FormationInput situation) =>
-        [.. situation.NewShards.Order().Select(shard => situation.Masters[shard].Member)];
+    private static ImmutableArray<Member> NewMasters(FormationInput input) =>
+        [.. input.NewShards.Order().Select(shard => input.Masters[shard].Member)];
 
     private static string Summary(List<HealthFinding> errors)
     {

@@ -15,67 +15,86 @@ namespace RedisInfra.Model.Cluster.Formation;
 internal static class FormationPredecessors
 {
     /// <summary>Whether an undeclared node is a former id of a declared member.</summary>
-    public static bool Is(FormationInput situation, NodeRecord record) =>
-        situation.Observed.ById(record.Id) is null && (string.IsNullOrEmpty(record.Hostname)
-            // Another node answers where it was.
-            ? record.Flags.HasFlag(NodeFlags.NoAddress) || situation.Observed.Live.Any(view => IsAt(view, record))
-            : situation.Desired.Members.Any(member => member.Host == record.Hostname)
-                // Or a member reports its name, as one with an address outside of its Kubernetes cluster does.
-                || situation.Observed.Live.Any(view => view.Self.IsNamedLike(record)));
+    public static bool Is(FormationInput input, NodeRecord record)
+    {
+        var observed = input.Observed;
+        if (observed.ById(record.Id) is not null)
+            return false;
 
-    private static bool IsAt(NodeView.Live view, NodeRecord record) => record.Ip.Length > 0
-        && record.Port == view.Self.Port
-        && (record.Ip == view.Self.Ip || record.Ip == view.Member.GossipIp || record.Ip == view.Member.Host);
+        // Without a name, the only sign is that another member answers at the record's address.
+        if (string.IsNullOrEmpty(record.Hostname))
+            return record.Flags.HasFlag(NodeFlags.NoAddress) || observed.Live.Any(view => IsAt(view, record));
+
+        // A member with an address outside of its Kubernetes cluster reports another name than its declared host.
+        return input.Desired.Members.Any(member => member.Host == record.Hostname)
+            || observed.Live.Any(view => view.Self.IsNamedLike(record));
+    }
+
+    private static bool IsAt(NodeView.Live view, NodeRecord record)
+    {
+        string?[] addresses = [view.Self.Ip, view.Member.GossipIp, view.Member.Host];
+        return record.Ip.Length > 0 && record.Port == view.Self.Port && addresses.Contains(record.Ip);
+    }
 
     /// <summary>
-    /// Decides about slots whose owner lost its disk; null if there are none. A replica takes them over. Without a
+    /// Decides about slots whose owner lost its disk; null if there are none. A replica is promoted. Without a
     /// replica the keys are lost, and only the user may decide to give them up.
     /// </summary>
-    public static FormationResult? Inherit(FormationInput situation)
+    public static FormationResult? Inherit(FormationInput input)
     {
-        var free = SlotSet.All.Except(situation.Observed.ClaimedSlots);
-        var gone = situation.Observed.Live.SelectMany(view => view.Peers)
-            .Where(record => record.Slots.Overlaps(free) && Is(situation, record)).DistinctBy(record => record.Id)
-            .Select(record => new FormationStep.TakeOver(Heirs(situation, record), record.Slots)).ToList();
-        if (gone.Count == 0)
+        var free = SlotSet.All.Except(input.Observed.ClaimedSlots);
+        var takeovers = input.Observed.Live.SelectMany(view => view.Peers)
+            .Where(record => record.Slots.Overlaps(free) && Is(input, record)).DistinctBy(record => record.Id)
+            .Select(record => new FormationStep.TakeOver(Heirs(input, record), record.Slots)).ToList();
+        if (takeovers.Count == 0)
             return null;
-        var lost = gone.Where(step => step.Heirs.IsEmpty).ToImmutableArray();
+        var lost = takeovers.Where(step => step.Heirs.IsEmpty).ToImmutableArray();
         if (lost.IsEmpty)
         {
-            var stuck = gone.Where(step => IsNeverCalledDead(situation, step)).ToImmutableArray<FormationStep>();
-            return stuck.IsEmpty ? new FormationResult.NotReady(string.Join("; ", gone.Select(Words)))
+            var stuck = takeovers.Where(step => NeverGetsElection(input, step)).ToImmutableArray<FormationStep>();
+            return stuck.IsEmpty
+                ? new FormationResult.NotReady(string.Join("; ", takeovers.Select(Describe)))
                 : new FormationResult.Steps(stuck, true);
         }
         return new FormationResult.Refused([.. lost.Select(step => ClusterErrors.SlotsWithoutOwner.At(
-            $"Redis Cluster \"{situation.Desired.Name}\"",
+            $"Redis Cluster \"{input.Desired.Name}\"",
             $"Slots {step.Slots} have no owner: their master has lost its disk, and no replica has their keys.",
             cause: "Giving them to an empty member would make the loss final.",
             remedy: $"Restore the master's disk and restart it. {DestructiveAdvice.AbandonSlots()}."))]);
     }
 
-    /// <summary>Its replicas with keys, or all if none has any. After a restart, offsets don't show which.</summary>
-    private static ImmutableArray<Member> Heirs(FormationInput situation, NodeRecord record)
+    /// <summary>
+    /// A master's replicas with keys, or all if none has any. After a restart, offsets don't show which.
+    /// </summary>
+    private static ImmutableArray<Member> Heirs(FormationInput input, NodeRecord record)
     {
-        var replicas = situation.Observed.Live.Where(view => view.Self.Master == record.Id).ToList();
+        var replicas = input.Observed.Live.Where(view => view.Self.Master == record.Id).ToList();
         var areEmpty = replicas.All(view => view.KeyCount == 0);
         return [.. replicas.Where(view => areEmpty || view.KeyCount > 0).Select(view => view.Member)];
     }
 
-    private static bool IsNeverCalledDead(FormationInput situation, FormationStep.TakeOver step) =>
-        step.Heirs.Select(situation.View).Any(view => view.Peers.Any(record =>
+    /// <summary>A master without an address is never marked as failed, so its replicas start no election.</summary>
+    private static bool NeverGetsElection(FormationInput input, FormationStep.TakeOver step) =>
+        step.Heirs.Select(input.View).Any(view => view.Peers.Any(record =>
             record.Id == view.Self.Master && record.Flags.HasFlag(NodeFlags.NoAddress)));
 
-    private static string Words(FormationStep.TakeOver step) =>
+    private static string Describe(FormationStep.TakeOver step) =>
         $"{Amounts.List(step.Heirs.Select(member => member.Name))} must take over slots {step.Slots}: their master "
         + "has lost its disk";
 
     /// <summary>Steps that make nodes forget old ids that all of them have marked as failed.</summary>
-    public static IEnumerable<FormationStep.Forget> Forgets(FormationInput situation) =>
-        from view in situation.Observed.Live
-        let gone = view.Peers.Where(record => IsGone(record) && Is(situation, record)).Select(record => record.Id)
-            .ToImmutableArray()
-        where situation.Exists && gone.Length > 0
-        select new FormationStep.Forget(view.Member, gone);
+    public static IEnumerable<FormationStep.Forget> Forgets(FormationInput input)
+    {
+        if (!input.Exists)
+            yield break;
+
+        foreach (var view in input.Observed.Live)
+        {
+            var gone = view.Peers.Where(record => IsGone(record) && Is(input, record)).ToList();
+            if (gone.Count > 0)
+                yield return new FormationStep.Forget(view.Member, [.. gone.Select(record => record.Id)]);
+        }
+    }
 
     /// <summary>
     /// Whether a node is marked as failed and owns nothing. Before that, nodes would tell each other about it again.

@@ -7,20 +7,23 @@ internal static class FormationSettings
 {
     private const int FormingTimeout = FormationDefaults.FormingNodeTimeoutMs;
 
-    /// <summary>With the short timeout, all ping all four times a second. More members would do nothing else.</summary>
-    private const int MostMembersForShortTimeout = 32;
+    /// <summary>
+    /// With the short timeout, each member pings all others four times a second. In a larger cluster, members would do
+    /// nothing else.
+    /// </summary>
+    private const int MaxMembersForShortTimeout = 32;
 
     /// <summary>
     /// Sets the fast values. An existing cluster keeps its timeout: with data under load, 500 ms could cause failovers.
     /// Of its masters, only those of new shards, which hold nothing, send to new replicas without delay.
     /// </summary>
-    public static IEnumerable<FormationStep> Lower(FormationInput situation)
+    public static IEnumerable<FormationStep> Lower(FormationInput input)
     {
-        foreach (var view in situation.Observed.Live)
+        foreach (var view in input.Observed.Live)
         {
-            if (GetsShortTimeout(situation) && view.NodeTimeoutMs != FormingTimeout)
+            if (GetsShortTimeout(input) && view.NodeTimeoutMs != FormingTimeout)
                 yield return Set(view, FormationDefaults.NodeTimeout, FormingTimeout, "gossip settles sooner");
-            if (NeedsNoDelay(situation, view) && view.SyncDelaySec != 0)
+            if (NeedsNoDelay(input, view) && view.SyncDelaySec != 0)
                 yield return Set(view, FormationDefaults.SyncDelay, 0, "new replicas needn't wait for each other");
         }
     }
@@ -28,40 +31,40 @@ internal static class FormationSettings
     /// <summary>
     /// Restores the former values; with <paramref name="lowered"/> also those that the same plan lowers.
     /// </summary>
-    public static IEnumerable<FormationStep> Restore(FormationInput situation, bool lowered)
+    public static IEnumerable<FormationStep> Restore(FormationInput input, bool lowered)
     {
         const string Reason = "as it was before forming";
-        var timeouts = situation.Observed.Live.Select(view => view.NodeTimeoutMs)
+        var timeouts = input.Observed.Live.Select(view => view.NodeTimeoutMs)
             .Where(value => value != FormingTimeout);
         // Without a declared timeout, 500 ms must come from an interrupted run.
-        var known = timeouts.DefaultIfEmpty(FormationDefaults.NodeTimeoutMs).Max();
+        var usual = timeouts.DefaultIfEmpty(FormationDefaults.NodeTimeoutMs).Max();
         // Only masters had it lowered. All members share one configuration, so a replica still has the value that an
         // interrupted run changed.
-        var delay = situation.Observed.Live.Max(view => view.SyncDelaySec);
-        foreach (var view in situation.Observed.Live)
+        var delay = input.Observed.Live.Max(view => view.SyncDelaySec);
+        foreach (var view in input.Observed.Live)
         {
-            var own = view.NodeTimeoutMs == FormingTimeout ? known : view.NodeTimeoutMs;
-            var wanted = situation.Desired.NodeTimeoutMs ?? own;
-            if ((lowered && GetsShortTimeout(situation)) || view.NodeTimeoutMs != wanted)
+            var former = view.NodeTimeoutMs == FormingTimeout ? usual : view.NodeTimeoutMs;
+            var wanted = input.Desired.NodeTimeoutMs ?? former;
+            if ((lowered && GetsShortTimeout(input)) || view.NodeTimeoutMs != wanted)
                 yield return Set(view, FormationDefaults.NodeTimeout, wanted, Reason, FormationPhase.Restore);
-            if (!CanHaveReplicas(situation, view) || delay == 0)
+            if (!CanHaveReplicas(input, view) || delay == 0)
                 continue;
-            if ((lowered && NeedsNoDelay(situation, view)) || view.SyncDelaySec == 0)
+            if ((lowered && NeedsNoDelay(input, view)) || view.SyncDelaySec == 0)
                 yield return Set(view, FormationDefaults.SyncDelay, delay, Reason, FormationPhase.Restore);
         }
     }
 
-    private static bool GetsShortTimeout(FormationInput situation) =>
-        !situation.Exists && situation.Observed.Views.Length <= MostMembersForShortTimeout;
+    private static bool GetsShortTimeout(FormationInput input) =>
+        !input.Exists && input.Observed.Views.Length <= MaxMembersForShortTimeout;
 
-    private static bool NeedsNoDelay(FormationInput situation, NodeView.Live view) =>
-        CanHaveReplicas(situation, view) && (!situation.Exists || situation.IsNewMaster(view));
+    private static bool NeedsNoDelay(FormationInput input, NodeView.Live view) =>
+        CanHaveReplicas(input, view) && (!input.Exists || input.IsNewMaster(view));
 
-    private static bool CanHaveReplicas(FormationInput situation, NodeView.Live view) =>
-        situation.IsMaster(view) && situation.Desired.Shards[view.Member.Shard].Members.Length > 1;
+    private static bool CanHaveReplicas(FormationInput input, NodeView.Live view) =>
+        input.IsMaster(view) && input.Desired.Shards[view.Member.Shard].Members.Length > 1;
 
     private static FormationStep.SetConfig Set(
         NodeView.Live view, string parameter, int value, string reason,
-            FormationPhase phase = FormationPhase.Prepare) =>
+        FormationPhase phase = FormationPhase.Prepare) =>
         new(view.Member, parameter, value, phase, reason);
 }

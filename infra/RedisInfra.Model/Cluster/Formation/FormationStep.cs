@@ -14,11 +14,9 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     public virtual Member? Target => null;
 
     /// <summary><c>CONFIG SET</c>.</summary>
-    /// <param name="Member">The member.</param>
     /// <param name="Parameter">The name of the parameter.</param>
     /// <param name="Value">Its value.</param>
     /// <param name="Phase">Prepare for the temporary value, Restore for the lasting one.</param>
-    /// <param name="Reason">The reason.</param>
     public sealed record SetConfig(Member Member, string Parameter, int Value, FormationPhase Phase, string Reason)
         : FormationStep(Phase, Reason)
     {
@@ -42,7 +40,6 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     /// <summary>
     /// <c>CLUSTER SET-CONFIG-EPOCH</c>: epochs differ from the start, so that no collision must be resolved.
     /// </summary>
-    /// <param name="Member">The member.</param>
     /// <param name="Epoch">Its epoch, from 1.</param>
     public sealed record SetConfigEpoch(Member Member, long Epoch)
         : FormationStep(FormationPhase.Prepare, "epochs must differ before nodes meet")
@@ -87,7 +84,6 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     /// <param name="Member">The member that meets.</param>
     /// <param name="Others">The members that it doesn't know yet.</param>
     /// <param name="Phase">Meet, or Announce after a role changed.</param>
-    /// <param name="Reason">The reason.</param>
     public sealed record Meet(Member Member, ImmutableArray<Member> Others, FormationPhase Phase, string Reason)
         : FormationStep(Phase, Reason)
     {

@@ -19,10 +19,10 @@ public static class ClusterHealth
     public static ImmutableArray<HealthFinding> Check(ObservedCluster observed, bool allowsEmptyShards = false)
     {
         var findings = new List<HealthFinding>();
-        foreach (var silent in observed.Unreachable)
+        foreach (var unreachable in observed.Unreachable)
         {
-            findings.Add(new HealthFinding(HealthCode.MemberUnreachable, silent.Member.Name,
-                $"{Describe(silent.Reason)} ({silent.Detail})"));
+            findings.Add(new HealthFinding(HealthCode.MemberUnreachable, unreachable.Member.Name,
+                $"{Describe(unreachable.Reason)} ({unreachable.Detail})"));
         }
         foreach (var view in observed.Live)
         {
@@ -118,30 +118,30 @@ public static class ClusterHealth
         foreach (var record in view.Peers.Where(record => observed.ById(record.Id) is null))
         {
             if (observed.Unreachable.Any())
-                continue; // It may be the silent member; that is a finding already.
-            var stale = record.IsFailing && record.Slots.IsEmpty;
-            var note = stale ? " (down, without slots)" : "";
+                continue; // It may be the unreachable member; that is a finding already.
+            var isStale = record.IsFailing && record.Slots.IsEmpty;
+            var suffix = isStale ? " (down, without slots)" : "";
             findings.Add(new(HealthCode.NodeUndeclared, name,
-                $"knows {record.Id.Short} at {record.Address}, which isn't declared{note}",
-                stale ? Severity.Warning : Severity.Error));
+                $"knows {record.Id.Short} at {record.Address}, which isn't declared{suffix}",
+                isStale ? Severity.Warning : Severity.Error));
         }
     }
 
     private static void CheckSlots(ObservedCluster observed, List<HealthFinding> findings)
     {
-        var seen = SlotSet.Empty;
+        var claimed = SlotSet.Empty;
         foreach (var view in observed.Live)
         {
-            var twice = seen.Intersect(view.Self.Slots);
-            if (!twice.IsEmpty)
+            var contested = claimed.Intersect(view.Self.Slots);
+            if (!contested.IsEmpty)
             {
                 findings.Add(new(HealthCode.SlotsDisputed, view.Member.Name,
-                    $"claims slots {twice}, as another member does"));
+                    $"claims slots {contested}, as another member does"));
             }
 
-            seen = seen.Union(view.Self.Slots);
+            claimed = claimed.Union(view.Self.Slots);
         }
-        var uncovered = SlotSet.All.Except(seen);
+        var uncovered = SlotSet.All.Except(claimed);
         if (uncovered.IsEmpty)
             return;
         var nobody = observed.Unreachable.Any() ? "no member that answers" : "no member";

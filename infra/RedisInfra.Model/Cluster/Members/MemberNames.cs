@@ -4,7 +4,7 @@ using RedisInfra.Redis.ClusterNodes;
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>The DNS names of the pods of a cluster, as one of them sees them.</summary>
-/// <param name="Host">Its own name.</param>
+/// <param name="Host">The pod's own name.</param>
 /// <param name="ShardPeers">The other declared members of its shard.</param>
 /// <param name="Others">The declared members of other shards.</param>
 public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, IReadOnlyList<string> Others)

@@ -1,8 +1,6 @@
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>A step and the reason for it, which is logged and answers probes.</summary>
-/// <param name="Step">What is done.</param>
-/// <param name="Reason">Why.</param>
 /// <param name="Replica">The host of the replica that is told to take over; else null.</param>
 public sealed record NodeDecision(NodeStep Step, string Reason, string? Replica = null)
 {

@@ -4,7 +4,7 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>What a member says about itself. One that doesn't answer, or loads its data, has no report.</summary>
-/// <param name="Nodes">What its server knows; null if no server runs, and there is no data for one.</param>
+/// <param name="Nodes">What the member's server knows; null if no server runs, and there is no data for one.</param>
 public sealed record NodeReport(NodeTable? Nodes)
 {
     /// <summary>Whether no server runs, and it has neither data nor a cluster.</summary>
@@ -13,7 +13,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="ServerContents.HasData"/>
     public bool HasData { get; init; }
 
-    /// <summary>The history of its data.</summary>
+    /// <summary>The history of the member's data.</summary>
     public string ReplicationId { get; init; } = "";
 
     /// <summary>How much of this history it has.</summary>
@@ -22,16 +22,16 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>The history that its own one continues, and how much of that it has.</summary>
     public (string Id, long Offset) Previous { get; init; }
 
-    /// <summary>Whether it is a replica whose link to its master is up.</summary>
+    /// <summary>Whether the member is a replica whose link to its master is up.</summary>
     public bool IsLinkUp { get; init; }
 
-    /// <summary>Whether it is a replica that hasn't had a link since its start.</summary>
+    /// <summary>Whether the member is a replica that hasn't had a link since its start.</summary>
     public bool HasRestarted { get; init; }
 
-    /// <summary>Whether it is about to stop, has left the cluster, or is declared never to take over.</summary>
+    /// <summary>Whether the member is about to stop, has left the cluster, or is declared never to take over.</summary>
     public bool Declines { get; init; }
 
-    /// <summary>Whether it refuses writes because it can't write its files.</summary>
+    /// <summary>Whether the member refuses writes because it can't write its files.</summary>
     public bool HasDiskError { get; init; }
 
     /// <summary>Reads the answers of a server.</summary>
@@ -48,9 +48,15 @@ public sealed record NodeReport(NodeTable? Nodes)
             HasRestarted = info.Number("master_link_down_since_seconds") < 0,
         };
 
-    /// <summary>How much it has of a history; 0 of one that isn't its own.</summary>
-    public long OffsetIn(string? id) => id == ReplicationId ? Offset : id == Previous.Id ? Previous.Offset : 0;
+    /// <summary>How much the member has of a history; 0 of one that isn't its own.</summary>
+    public long OffsetIn(string? id)
+    {
+        if (id == ReplicationId)
+            return Offset;
 
-    /// <summary>Whether it is a replica of this node.</summary>
+        return id == Previous.Id ? Previous.Offset : 0;
+    }
+
+    /// <summary>Whether the member is a replica of this node.</summary>
     public bool Follows(NodeRecord master) => Nodes?.Self?.Master == master.Id;
 }

@@ -4,18 +4,26 @@ namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>What a member knows about its cluster.</summary>
 /// <param name="Lines">The nodes, without those that it is only just meeting.</param>
-/// <param name="CurrentEpoch">The latest epoch that it has heard of.</param>
+/// <param name="CurrentEpoch">The latest epoch that the member has heard of.</param>
 public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoch = 0)
 {
-    /// <summary>Its own line; null if it has never run.</summary>
+    /// <summary>The member's own line; null if it has never run.</summary>
     public NodeRecord? Self => Lines.FirstOrDefault(line => line.IsMyself);
 
-    /// <summary>Whether it knows another member.</summary>
+    /// <summary>Whether the member knows another member.</summary>
     public bool IsMember => Self is not null && Lines.Count > 1;
 
     /// <summary>The master and the replicas of its shard, without itself.</summary>
-    public IEnumerable<NodeRecord> ShardPeers => (Self?.Master ?? Self?.Id) is { } master
-        ? Lines.Where(line => !line.IsMyself && (line.Id == master || line.Master == master)) : [];
+    public IEnumerable<NodeRecord> ShardPeers
+    {
+        get
+        {
+            if ((Self?.Master ?? Self?.Id) is not { } master)
+                return [];
+
+            return Lines.Where(line => !line.IsMyself && (line.Id == master || line.Master == master));
+        }
+    }
 
     /// <summary>Reads CLUSTER NODES or nodes.conf, which is empty if the member has never run.</summary>
     /// <exception cref="FormatException">A line isn't as documented. That must not look like a new member.</exception>
@@ -26,8 +34,8 @@ public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoc
     public NodeRecord? Find(NodeId? id) => Lines.FirstOrDefault(line => line.Id == id);
 
     /// <summary>The same knowledge for another member.</summary>
-    /// <param name="member">Its line.</param>
-    /// <param name="owner">The master that it follows if it has neither slots nor a master.</param>
+    /// <param name="member">The member's line.</param>
+    /// <param name="owner">The master that the member follows if it has neither slots nor a master.</param>
     public NodeTable For(NodeRecord member, NodeRecord? owner)
     {
         var master = member.HasSlots ? null : member.Master ?? owner?.Id;

@@ -13,9 +13,9 @@ public static class RejoinPlanner
     /// The members that haven't answered since a time. A link counts as connected while Redis still tries the old
     /// address, and a node only counts as failing after the node timeout.
     /// </summary>
-    public static IEnumerable<NodeRecord> Lost(NodeTable own, long sinceMilliseconds)
+    public static IEnumerable<NodeRecord> Lost(NodeTable known, long sinceMilliseconds)
     {
-        return own.Lines.Where(line => !line.IsMyself && line.Hostname is not null && IsLost(line));
+        return known.Lines.Where(line => !line.IsMyself && line.Hostname is not null && IsLost(line));
 
         bool IsLost(NodeRecord line) => line.IsFailing || line.Flags.HasFlag(NodeFlags.NoAddress)
             || !line.IsConnected || line.PongReceivedMs <= sinceMilliseconds;
@@ -25,17 +25,32 @@ public static class RejoinPlanner
     /// The IP for CLUSTER MEET; null unless the answer is from this member, and it knows this node. So clusters never
     /// merge, and a node that was removed while it was away stays removed.
     /// </summary>
-    public static string? AddressOf(NodeRecord lost, NodeTable own, NodeTable answer) =>
-        answer.Self is { Ip: not "" } other && other.Id == lost.Id && answer.Find(own.Self?.Id) is not null
-            ? other.Ip : null;
+    public static string? AddressOf(NodeRecord lost, NodeTable known, NodeTable answer)
+    {
+        if (answer.Self is not { Ip: not "" } author || author.Id != lost.Id)
+            return null;
+
+        var knowsThisMember = answer.Find(known.Self?.Id) is not null;
+        return knowsThisMember ? author.Ip : null;
+    }
 
     /// <summary>The id for CLUSTER REPLICATE if a replica still connects to an old address of its master.</summary>
-    /// <param name="own">What it knows.</param>
-    /// <param name="replication">Its answer to INFO replication.</param>
-    public static string? MovedMaster(NodeTable own, InfoText replication) =>
-        replication.Text("master_link_status") == "down" && own.Find(own.Self?.Master) is { Ip: not "" } master
-            && master.Ip != replication.Text("master_host") ? master.Id.Value : null;
+    /// <param name="known">What the member knows.</param>
+    /// <param name="replication">The member's answer to INFO replication.</param>
+    public static string? MovedMaster(NodeTable known, InfoText replication)
+    {
+        var isLinkDown = replication.Text("master_link_status") == "down";
+        if (!isLinkDown || known.Find(known.Self?.Master) is not { Ip: not "" } master)
+            return null;
+
+        return master.Ip == replication.Text("master_host") ? null : master.Id.Value;
+    }
 
     /// <summary>The pause before a round. A member may be missing for hours.</summary>
-    public static TimeSpan Pause(int round) => TimeSpan.FromSeconds(round < 120 ? 1 : round < 150 ? 10 : 60);
+    public static TimeSpan Pause(int round) => round switch
+    {
+        < 120 => TimeSpan.FromSeconds(1),
+        < 150 => TimeSpan.FromSeconds(10),
+        _ => TimeSpan.FromSeconds(60),
+    };
 }

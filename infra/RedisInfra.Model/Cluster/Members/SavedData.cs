@@ -13,7 +13,8 @@ public abstract record SavedData
     public bool IsEmpty => this is None or Snapshot { Offset: < 0 };
 
     /// <summary>The snapshot with this head.</summary>
-    public static Snapshot From(SnapshotHead head) => head.IsEmpty ? new(-1) : new(head.Offset ?? 0, head.ReplicationId);
+    public static Snapshot From(SnapshotHead head) =>
+        head.IsEmpty ? new(-1) : new(head.Offset ?? 0, head.ReplicationId);
 
     /// <summary>There are no files, or they are never up to date, because no persistence is declared.</summary>
     public sealed record None : SavedData;

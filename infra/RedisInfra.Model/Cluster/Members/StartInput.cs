@@ -31,7 +31,8 @@ public sealed record StartInput(
     /// said so, but it has data all along.
     /// </summary>
     public IEnumerable<NodeRecord> ShardPeers =>
-        Known.ShardPeers.Union(Known.Lines.Where(line => !line.IsMyself && Names.ShardPeers.Contains(Names.HostOf(line))));
+        Known.ShardPeers.Union(
+            Known.Lines.Where(line => !line.IsMyself && Names.ShardPeers.Contains(Names.HostOf(line))));
 
     /// <summary>The other members of its shard, known or declared.</summary>
     public IReadOnlyList<string> Shard => [.. Known.ShardPeers.Select(Names.HostOf).Union(Names.ShardPeers)];

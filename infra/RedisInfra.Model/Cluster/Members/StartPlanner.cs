@@ -81,7 +81,8 @@ public static class StartPlanner
             var identities = nodes.Lines.Where(line => !line.IsMyself && names.HostOf(line) == names.Host);
             if (identities.MaxBy(line => line.PongReceivedMs) is not { } self)
                 continue;
-            var master = nodes.Lines.LastOrDefault(line => line.HasSlots && names.ShardPeers.Contains(names.HostOf(line)));
+            var master = nodes.Lines
+                .LastOrDefault(line => line.HasSlots && names.ShardPeers.Contains(names.HostOf(line)));
             var reason = $"this member has lost its disk: {host} knows it as {self.Id}";
             return RecoverIdentity(nodes.For(self, master), reason);
         }

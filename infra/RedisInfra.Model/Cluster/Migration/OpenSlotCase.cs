@@ -5,7 +5,6 @@ using RedisInfra.Redis.ClusterNodes;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>A slot that is open at one or more nodes.</summary>
-/// <param name="Slot">The slot.</param>
 /// <param name="Claimants">Masters that own it in their own view, the highest config epoch first.</param>
 /// <param name="Ends">The masters at which it is open.</param>
 internal sealed record OpenSlotCase(
@@ -15,9 +14,12 @@ internal sealed record OpenSlotCase(
     /// Whether a master may only import the slot because of its restart. Redis 7 does that with each slot of which it
     /// loads keys, such as a source that has lost its last second (hazard 18).
     /// </summary>
-    public bool IsOpenedByStart(NodeView.Live view, OpenSlotCounts counts) =>
-        counts.FromDisk.Contains(view.Member.Name) && Ends.Any(end => end.At == view && end.IsImporting)
-            && !Ends.Any(end => !end.IsImporting && end.PeerMaster == view);
+    public bool IsOpenedByStart(NodeView.Live view, OpenSlotCounts counts)
+    {
+        var imports = Ends.Any(end => end.At == view && end.IsImporting);
+        var isDestinationOfAMove = Ends.Any(end => !end.IsImporting && end.PeerMaster == view);
+        return counts.FromDisk.Contains(view.Member.Name) && imports && !isDestinationOfAMove;
+    }
 
     /// <summary>A master at which the slot is open.</summary>
     /// <param name="At">The master.</param>

@@ -19,7 +19,7 @@ public sealed record OpenSlotCounts(ImmutableDictionary<(string Member, int Slot
     /// <summary>The counts without masters that only have copies of the owner's keys.</summary>
     public OpenSlotCounts Without(IEnumerable<OpenSlotBystander> repeating) => this with
     {
-        Keys = Keys.SetItems(repeating.Select(one => KeyValuePair.Create((one.Member.Name, one.Slot), 0L))),
+        Keys = Keys.SetItems(repeating.Select(copy => KeyValuePair.Create((copy.Member.Name, copy.Slot), 0L))),
     };
 
     /// <summary>The number of keys that a member holds of a slot, or null if unknown.</summary>

@@ -12,19 +12,19 @@ namespace RedisInfra.Model.Cluster.Migration;
 internal static class OpenSlotEvidence
 {
     public static void Judge(
-        OpenSlotInput scene, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
+        OpenSlotInput input, OpenSlotCase open, OpenSlotCounts counts, OpenSlotVerdicts verdicts)
     {
-        var uncounted = scene.Masters.Where(view => counts.KeysAt(view.Member.Name, open.Slot) is null).ToList();
+        var uncounted = input.Masters.Where(view => counts.KeysAt(view.Member.Name, open.Slot) is null).ToList();
         foreach (var view in uncounted)
             verdicts.Uncounted(open, view);
         if (uncounted.Count > 0)
             return;
-        if (open.Ends.Any(end => end.PeerMaster is null) && scene.Observed.Unreachable.Any())
+        if (open.Ends.Any(end => end.PeerMaster is null) && input.Observed.Unreachable.Any())
         {
             verdicts.Unsettled(open, "the node at the other end may be one that doesn't answer");
             return;
         }
-        var slot = new Counted(open, counts, scene.Masters);
+        var slot = new CountedSlot(open, counts, input.Masters);
         switch (open.Claimants.Length)
         {
             case 0:
@@ -35,10 +35,10 @@ internal static class OpenSlotEvidence
                     remedy: ClusterErrors.OpenSlotUndecidable.Remedy));
                 break;
             case 1:
-                Owned(slot, open.Claimants[0], verdicts);
+                JudgeOwned(slot, open.Claimants[0], verdicts);
                 break;
             case 2 when open.Claimants[0].Self.ConfigEpoch > open.Claimants[1].Self.ConfigEpoch:
-                Committed(slot, open.Claimants[0], open.Claimants[1], verdicts);
+                JudgeCommitted(slot, open.Claimants[0], open.Claimants[1], verdicts);
                 break;
             default:
                 verdicts.Unsettled(open, $"{Names(open.Claimants)} claim the same slots; they will soon agree");
@@ -50,8 +50,8 @@ internal static class OpenSlotEvidence
     /// Handles a move that the destination has committed but the source doesn't know of. Once told, the source deletes
     /// the keys it still has.
     /// </summary>
-    private static void Committed(
-        Counted slot, NodeView.Live owner, NodeView.Live source, OpenSlotVerdicts verdicts)
+    private static void JudgeCommitted(
+        CountedSlot slot, NodeView.Live owner, NodeView.Live source, OpenSlotVerdicts verdicts)
     {
         if (slot.Keys(source) > 0)
         {
@@ -66,7 +66,7 @@ internal static class OpenSlotEvidence
         verdicts.Announce(slot.Open, owner, source);
     }
 
-    private static void Owned(Counted slot, NodeView.Live owner, OpenSlotVerdicts verdicts)
+    private static void JudgeOwned(CountedSlot slot, NodeView.Live owner, OpenSlotVerdicts verdicts)
     {
         var holders = slot.Masters.Where(view => view != owner && slot.Keys(view) > 0).ToList();
         if (holders.Count > 1)
@@ -76,7 +76,7 @@ internal static class OpenSlotEvidence
         }
         if (holders.Count == 1)
         {
-            Held(slot, owner, holders[0], verdicts);
+            JudgeSplit(slot, owner, holders[0], verdicts);
             return;
         }
         var others = slot.Open.Ends.Where(end => end.At != owner).ToList();
@@ -87,13 +87,14 @@ internal static class OpenSlotEvidence
             return;
         }
         foreach (var end in slot.Open.Ends)
-            verdicts.Close(slot.Open, end.At, Unneeded(end));
+            verdicts.Close(slot.Open, end.At, WhyUnneeded(end));
     }
 
     /// <summary>
     /// Handles a slot of which one other node has keys: either it got them from the owner, or their origin is unknown.
     /// </summary>
-    private static void Held(Counted slot, NodeView.Live owner, NodeView.Live holder, OpenSlotVerdicts verdicts)
+    private static void JudgeSplit(
+        CountedSlot slot, NodeView.Live owner, NodeView.Live holder, OpenSlotVerdicts verdicts)
     {
         if (slot.Open.IsOpenedByStart(holder, slot.Counts))
         {
@@ -116,28 +117,29 @@ internal static class OpenSlotEvidence
             return;
         }
         foreach (var end in slot.Open.Ends.Where(end => end.At != holder && end.At != owner))
-            verdicts.Close(slot.Open, end.At, Unneeded(end));
+            verdicts.Close(slot.Open, end.At, WhyUnneeded(end));
         if (outgoing is not null && outgoing.PeerMaster != holder)
             verdicts.Close(slot.Open, owner, $"{outgoing.Peer} holds no keys of it, but {holder.Member.Name} does");
-        verdicts.Finish(slot.Open, owner, holder, (outgoing, incoming) switch
+        var reason = (outgoing, incoming) switch
         {
             (not null, not null) => "it is open at both ends",
             (null, _) => $"{holder.Member.Name} imports it and holds keys of it; its owner lost the flag in a failover",
             _ => $"{holder.Member.Name} holds keys of it; it lost the flag in a failover",
-        });
+        };
+        verdicts.Finish(slot.Open, owner, holder, reason);
     }
 
     /// <summary>Closes the slot at nodes that aren't part of its move; refuses if one of them has keys.</summary>
-    private static bool CloseOthers(Counted slot, NodeView.Live[] parts, OpenSlotVerdicts verdicts)
+    private static bool CloseOthers(CountedSlot slot, NodeView.Live[] participants, OpenSlotVerdicts verdicts)
     {
-        var holders = slot.Masters.Where(view => !parts.Contains(view) && slot.Keys(view) > 0).ToList();
+        var holders = slot.Masters.Where(view => !participants.Contains(view) && slot.Keys(view) > 0).ToList();
         if (holders.Count > 0)
         {
-            verdicts.Refuse(slot.Open, KeysElsewhere(parts[0], holders));
+            verdicts.Refuse(slot.Open, KeysElsewhere(participants[0], holders));
             return false;
         }
-        foreach (var end in slot.Open.Ends.Where(end => !parts.Contains(end.At)))
-            verdicts.Close(slot.Open, end.At, Unneeded(end));
+        foreach (var end in slot.Open.Ends.Where(end => !participants.Contains(end.At)))
+            verdicts.Close(slot.Open, end.At, WhyUnneeded(end));
         return true;
     }
 
@@ -146,14 +148,14 @@ internal static class OpenSlotEvidence
             OpenSlotVerdicts.Where,
             $"{owner.Member.Name} owns these slots, and some of their keys are on {Names(holders)}.");
 
-    private static string Unneeded(OpenSlotCase.End end) => end.IsImporting
+    private static string WhyUnneeded(OpenSlotCase.End end) => end.IsImporting
         ? $"{end.At.Member.Name} imports it from {end.Peer} but holds no keys that its owner lacks"
         : $"{end.At.Member.Name} migrates it to {end.Peer}, which holds no keys of it";
 
     private static string Names(IEnumerable<NodeView.Live> views) =>
         string.Join(" and ", views.Select(view => view.Member.Name).Order(StringComparer.Ordinal));
 
-    private sealed record Counted(
+    private sealed record CountedSlot(
         OpenSlotCase Open, OpenSlotCounts Counts, ImmutableArray<NodeView.Live> Masters)
     {
         public long Keys(NodeView.Live view) => Counts.KeysAt(view.Member.Name, Open.Slot) ?? 0;

@@ -21,17 +21,20 @@ public static class OpenSlotPlan
     /// </summary>
     public static ImmutableArray<OpenSlotBystander> Bystanders(ObservedCluster observed, OpenSlotCounts counts)
     {
-        var scene = OpenSlotInput.Create(observed);
-        return
-        [
-            .. from open in scene.Cases
-               where open.Claimants.Length > 0
-               from view in scene.Masters
-               where counts.KeysAt(view.Member.Name, open.Slot) > 0 && !open.Claimants.Contains(view)
-                   && (open.IsOpenedByStart(view, counts)
-                       || !open.Ends.Any(end => end.At == view || end.PeerMaster == view))
-               select new OpenSlotBystander(open.Slot, view.Member, open.Claimants[0].Member),
-        ];
+        var input = OpenSlotInput.Create(observed);
+        var bystanders = ImmutableArray.CreateBuilder<OpenSlotBystander>();
+        foreach (var open in input.Cases.Where(open => open.Claimants.Length > 0))
+        {
+            var holders = input.Masters.Where(view => counts.KeysAt(view.Member.Name, open.Slot) > 0);
+            foreach (var holder in holders.Where(view => !open.Claimants.Contains(view)))
+            {
+                var takesPart = open.Ends.Any(end => end.At == holder || end.PeerMaster == holder);
+                if (!takesPart || open.IsOpenedByStart(holder, counts))
+                    bystanders.Add(new OpenSlotBystander(open.Slot, holder.Member, open.Claimants[0].Member));
+            }
+        }
+
+        return bystanders.ToImmutable();
     }
 
     /// <summary>Decides what to do with every open slot.</summary>
@@ -39,10 +42,10 @@ public static class OpenSlotPlan
     /// <param name="counts">The number of keys that every master holds of these slots.</param>
     public static OpenSlotResolution Resolve(ObservedCluster observed, OpenSlotCounts counts)
     {
-        var scene = OpenSlotInput.Create(observed);
-        var verdicts = new OpenSlotVerdicts(scene);
-        foreach (var open in scene.Cases)
-            OpenSlotEvidence.Judge(scene, open, counts, verdicts);
+        var input = OpenSlotInput.Create(observed);
+        var verdicts = new OpenSlotVerdicts(input);
+        foreach (var open in input.Cases)
+            OpenSlotEvidence.Judge(input, open, counts, verdicts);
         return verdicts.ToResolution();
     }
 }

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>Collects the decisions about slots, and groups equal refusals.</summary>
-internal sealed class OpenSlotVerdicts(OpenSlotInput scene)
+internal sealed class OpenSlotVerdicts(OpenSlotInput input)
 {
     /// <summary>The place of a refusal. Equal refusals are reported once, with their slots after this word.</summary>
     public const string Where = "slots";
@@ -18,7 +18,7 @@ internal sealed class OpenSlotVerdicts(OpenSlotInput scene)
     public void Announce(OpenSlotCase open, NodeView.Live owner, NodeView.Live source)
     {
         // The source first: redis #7116.
-        var others = scene.Masters.Where(view => view != owner && view != source && !Knows(view, owner, open.Slot));
+        var others = input.Masters.Where(view => view != owner && view != source && !Knows(view, owner, open.Slot));
         _steps.Add(new OpenSlotStep.Announce(open.Slot, owner.Member,
             [source.Member, .. others.Select(view => view.Member)],
             $"{owner.Member.Name} owns it with a later config epoch than {source.Member.Name}, which holds no keys"));
@@ -36,12 +36,15 @@ internal sealed class OpenSlotVerdicts(OpenSlotInput scene)
 
     public void Unsettled(OpenSlotCase open, string reason) => _unsettled.Add((open.Slot, reason));
 
-    public OpenSlotResolution ToResolution() => new(
-        [.. _steps.OrderBy(Rank).ThenBy(Ends, StringComparer.Ordinal).ThenBy(step => step.Slot)],
-        [.. _refusals.GroupBy(found => found.Finding, found => found.Slot)
+    public OpenSlotResolution ToResolution()
+    {
+        var steps = _steps.OrderBy(Rank).ThenBy(Ends, StringComparer.Ordinal).ThenBy(step => step.Slot);
+        var refusals = _refusals.GroupBy(refusal => refusal.Finding, refusal => refusal.Slot)
             .Select(slots => slots.Key with { Where = $"{Where} {Slots(slots)}" })
-            .OrderBy(found => found.Code, StringComparer.Ordinal).ThenBy(found => found.Where, StringComparer.Ordinal)],
-        Waiting());
+            .OrderBy(refusal => refusal.Code, StringComparer.Ordinal)
+            .ThenBy(refusal => refusal.Where, StringComparer.Ordinal);
+        return new([.. steps], [.. refusals], Waiting());
+    }
 
     private static bool Knows(NodeView.Live view, NodeView.Live owner, int slot) =>
         view.Records.Any(record => record.Id == owner.Self.Id && record.Slots.Contains(slot));
@@ -66,12 +69,11 @@ internal sealed class OpenSlotVerdicts(OpenSlotInput scene)
 
     private string? Waiting()
     {
-        var reasons = _unsettled.GroupBy(found => found.Reason)
-            .Select(group => $"{group.Key}: slots {Slots(group.Select(found => found.Slot))}")
-            .Concat(_uncounted.GroupBy(found => found.Member, StringComparer.Ordinal)
-                .Select(group => $"{group.Key} hasn't reported how many keys it holds of the open slots "
-                    + Slots(group.Select(found => found.Slot))))
-            .Order(StringComparer.Ordinal).ToList();
+        var unsettled = _unsettled.GroupBy(entry => entry.Reason, entry => entry.Slot)
+            .Select(slots => $"{slots.Key}: slots {Slots(slots)}");
+        var uncounted = _uncounted.GroupBy(entry => entry.Member, entry => entry.Slot, StringComparer.Ordinal)
+            .Select(slots => $"{slots.Key} hasn't reported how many keys it holds of the open slots {Slots(slots)}");
+        var reasons = unsettled.Concat(uncounted).Order(StringComparer.Ordinal).ToList();
         return reasons.Count == 0 ? null : string.Join("; ", reasons);
     }
 }

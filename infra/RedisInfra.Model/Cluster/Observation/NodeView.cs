@@ -10,14 +10,13 @@ namespace RedisInfra.Model.Cluster.Observation;
 public abstract record NodeView(Member Member)
 {
     /// <summary>The member answered: its own view of the cluster, which may differ from the others'.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="Records">Its <c>CLUSTER NODES</c>; exactly one is itself.</param>
-    /// <param name="IsStateOk">Whether it reports <c>cluster_state:ok</c>.</param>
-    /// <param name="KeyCount">The number of its keys.</param>
+    /// <param name="Records">The member's <c>CLUSTER NODES</c>; exactly one is itself.</param>
+    /// <param name="IsStateOk">Whether the member reports <c>cluster_state:ok</c>.</param>
+    /// <param name="KeyCount">The number of the member's keys.</param>
     /// <param name="IsMasterLinkUp">For a replica: whether it is connected to its master. True for a master.</param>
-    /// <param name="Version">Its version: <c>7.0.15</c>.</param>
-    /// <param name="NodeTimeoutMs">Its cluster-node-timeout in milliseconds.</param>
-    /// <param name="SyncDelaySec">Its repl-diskless-sync-delay in seconds.</param>
+    /// <param name="Version">The member's version: <c>7.0.15</c>.</param>
+    /// <param name="NodeTimeoutMs">The member's cluster-node-timeout in milliseconds.</param>
+    /// <param name="SyncDelaySec">The member's repl-diskless-sync-delay in seconds.</param>
     /// <param name="FunctionsDigest">A digest of its loaded functions; "" if it has none or doesn't support
     /// them.</param>
     public sealed record Live(
@@ -34,10 +33,12 @@ public abstract record NodeView(Member Member)
         /// </remarks>
         public const int RetiredTimeoutMs = 1_000_000_000;
 
-        /// <summary>What it holds. A member that is loading is <see cref="Unreachable"/>.</summary>
+        /// <summary>What the member holds. A member that is loading is <see cref="Unreachable"/>.</summary>
         public ServerContents Contents => new(KeyCount, HasFunctions: FunctionsDigest.Length > 0);
 
-        /// <summary>Whether it has left its cluster, and only redirects clients until its pod is deleted.</summary>
+        /// <summary>
+        /// Whether the member has left its cluster, and only redirects clients until its pod is deleted.
+        /// </summary>
         public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;
 
         /// <summary>
@@ -47,7 +48,7 @@ public abstract record NodeView(Member Member)
         public bool AllowsReplicaMigration { get; init; }
 
         /// <summary>
-        /// Whether a running or killed run of ours has set this to no, and noted at the node that it was yes.
+        /// Whether a running or killed run of ours has set this to no, and recorded at the member that it was yes.
         /// </summary>
         public bool IsRoleKept { get; init; }
 
@@ -56,10 +57,10 @@ public abstract record NodeView(Member Member)
         /// </summary>
         public ImmutableArray<SlotTask> SlotTasks { get; init; } = [];
 
-        /// <summary>Its run_id, which changes with each start; "" if it doesn't say.</summary>
+        /// <summary>The member's run_id, which changes with each start; "" if it doesn't say.</summary>
         public string RunId { get; init; } = "";
 
-        /// <summary>How many manual failovers have asked it to hand over since its start.</summary>
+        /// <summary>How many manual failovers have asked the member to switch over since its start.</summary>
         public long Switchovers { get; init; }
 
         /// <summary>Whether each SETSLOT waits there until replicas have it (Valkey 8 and later).</summary>
@@ -68,7 +69,7 @@ public abstract record NodeView(Member Member)
         /// <summary>The best method to move slots at this server.</summary>
         public MigrationMethod Method => MigrationMethods.ForVersion(Version);
 
-        /// <summary>Its <c>CLUSTER NODES</c>; exactly one is itself.</summary>
+        /// <summary>The member's <c>CLUSTER NODES</c>; exactly one is itself.</summary>
         public ImmutableArray<NodeRecord> Records
         {
             get;
@@ -79,13 +80,13 @@ public abstract record NodeView(Member Member)
             }
         } = Records;
 
-        /// <summary>Its record of itself.</summary>
+        /// <summary>The member's record of itself.</summary>
         public NodeRecord Self { get; private init; } = SelfOf(Records);
 
-        /// <summary>Its records of other nodes, without those being met.</summary>
+        /// <summary>The member's records of other nodes, without those being met.</summary>
         public IEnumerable<NodeRecord> Peers => Records.Where(record => !record.IsMyself && !record.IsHandshake);
 
-        /// <summary>Whether it knows the node by its id.</summary>
+        /// <summary>Whether the member knows the node by its id.</summary>
         public bool Knows(NodeId id) => Records.Any(record => record.Id == id && !record.IsHandshake);
 
         /// <summary>
@@ -95,7 +96,7 @@ public abstract record NodeView(Member Member)
         public bool HasLost(Live other) =>
             Records.Any(record => record.Id == other.Self.Id && record is { IsFailing: true, IsMyself: false });
 
-        /// <summary>Whether it knows the node and its address.</summary>
+        /// <summary>Whether the member knows the node and its address.</summary>
         public bool Finds(Live other) => Knows(other.Self.Id) && !HasLost(other);
 
         // Stored, because it is read a thousand times while a view may have a thousand records.
@@ -104,8 +105,6 @@ public abstract record NodeView(Member Member)
     }
 
     /// <summary>The member didn't answer usefully.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="Reason">The reason.</param>
     /// <param name="Detail">The error, without secrets.</param>
     public sealed record Unreachable(Member Member, UnreachableReason Reason, string Detail) : NodeView(Member);
 }

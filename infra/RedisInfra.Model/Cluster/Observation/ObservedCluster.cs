@@ -49,11 +49,11 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     /// <summary>The owners that other nodes report for slots that no member claims, as a part of a sentence.</summary>
     public string Hearsay(SlotSet slots)
     {
-        var output = Live.SelectMany(view => view.Peers.Where(record => record.Slots.Overlaps(slots))
+        var reports = Live.SelectMany(view => view.Peers.Where(record => record.Slots.Overlaps(slots))
                 .Select(record => (Owner: NameOf(record.Id), By: view.Member.Name)))
             .GroupBy(pair => pair.Owner, pair => pair.By)
             .Select(group => $"{group.Key}'s according to {string.Join(", ", group)}").ToList();
-        return output.Count == 0 ? "" : $" (they are {string.Join("; ", output)})";
+        return reports.Count == 0 ? "" : $" (they are {string.Join("; ", reports)})";
     }
 
     /// <summary>The name of a node in messages: its member's name, else the first digits of its id.</summary>

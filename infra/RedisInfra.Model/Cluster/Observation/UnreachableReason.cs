@@ -6,13 +6,13 @@ public enum UnreachableReason
     /// <summary>No connection, or no answer in time. May be temporary.</summary>
     Unreachable,
 
-    /// <summary>It is loading its data. Temporary.</summary>
+    /// <summary>The member is loading its data. Temporary.</summary>
     Loading,
 
-    /// <summary>It refused the password, the user, or a command that the user may not run. Permanent.</summary>
+    /// <summary>The member refused the password, the user, or a command that the user may not run. Permanent.</summary>
     AccessDenied,
 
-    /// <summary>It doesn't run with cluster-enabled yes. Permanent.</summary>
+    /// <summary>The member doesn't run with cluster-enabled yes. Permanent.</summary>
     NotClustered,
 
     /// <summary>TLS failed: wrong name or CA, or one side doesn't use TLS. Permanent.</summary>

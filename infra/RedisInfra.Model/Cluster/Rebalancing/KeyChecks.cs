@@ -14,12 +14,12 @@ internal static class KeyChecks
     /// <summary>
     /// The cost of moving each slot, in bytes; a slot that can't be moved costs far more than any other.
     /// </summary>
-    public static long[] Costs(RebalanceInput situation, ClusterLoad load, MigrationMethod method)
+    public static long[] Costs(RebalanceInput input, ClusterLoad load, MigrationMethod method)
     {
         long[] costs = [.. load.Slots.Select(slot => slot.Bytes)];
         if (method != MigrationMethod.Windows)
             return costs;
-        var limit = Math.Min(Limit(situation), Room(load));
+        var limit = Math.Min(Limit(input), Room(load));
         foreach (var key in load.BigKeys.Where(key => key.Bytes > limit))
             costs[key.Slot] = RebalanceDefaults.TooBigBytes;
         return costs;
@@ -54,12 +54,12 @@ internal static class KeyChecks
         $"The key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move.";
 
     /// <summary>The biggest key that may be moved with MIGRATE, in bytes.</summary>
-    private static long Limit(RebalanceInput situation)
+    private static long Limit(RebalanceInput input)
     {
-        var limits = situation.Request.Limits;
+        var limits = input.Request.Limits;
         if (limits.MaxKeyBytes is { } bytes)
             return bytes;
-        long timeoutMs = situation.PlannedMasters.Select(master => master.View?.NodeTimeoutMs ?? 0).Where(ms => ms > 0)
+        long timeoutMs = input.PlannedMasters.Select(master => master.View?.NodeTimeoutMs ?? 0).Where(ms => ms > 0)
             .DefaultIfEmpty(Formation.FormationDefaults.NodeTimeoutMs).Min();
         return timeoutMs / RebalanceDefaults.NodeTimeoutParts * limits.BytesPerSecond / MillisecondsPerSecond;
     }

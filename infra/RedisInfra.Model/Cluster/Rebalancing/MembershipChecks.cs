@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
@@ -10,55 +11,58 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class MembershipChecks
 {
     /// <summary>Lists the reasons why no slot may be moved among these members.</summary>
-    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput situation, ViewScan scan) =>
+    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput input, ViewScan scan) =>
     [
-        .. TooFew(situation), .. SharedProcesses(situation), .. Undeclared(situation, scan), .. Masterless(situation),
+        .. TooFew(input), .. SharedProcesses(input), .. Undeclared(input, scan), .. Masterless(input),
     ];
 
     /// <summary>Returns the reason to wait, or null: moving right after a node has joined is hazard 1.</summary>
-    public static string? Unsettled(RebalanceInput situation, ViewScan scan) =>
-        scan.Unsettled ?? Collision(situation);
+    public static string? Unsettled(RebalanceInput input, ViewScan scan) =>
+        scan.Unsettled ?? Collision(input);
 
-    private static IEnumerable<Diagnostic> TooFew(RebalanceInput situation)
+    private static IEnumerable<Diagnostic> TooFew(RebalanceInput input)
     {
-        var shards = situation.Request.Desired.Shards.Count(shard => shard.Weight > 0);
+        var shards = input.Request.Desired.Shards.Count(shard => shard.Weight > 0);
         if (shards >= DesiredCluster.MinShards)
             yield break;
         yield return ClusterErrors.TooFewMasters.At(
-            situation.Where, $"Only {Amounts.Count(shards, "master")} would be left with slots.");
+            input.Where, $"Only {Amounts.Count(shards, "master")} would be left with slots.");
     }
 
-    private static IEnumerable<Diagnostic> SharedProcesses(RebalanceInput situation) =>
-        situation.Live.GroupBy(view => view.Self.Id, NodeIdComparer.Instance).Where(group => group.Count() > 1)
+    private static IEnumerable<Diagnostic> SharedProcesses(RebalanceInput input) =>
+        input.Live.GroupBy(view => view.Self.Id, NodeIdComparer.Instance).Where(group => group.Count() > 1)
             .Select(group => ServerErrors.SameServer.At(
-                situation.Where, $"{Names(group)} are the same server {group.Key.Short}."));
+                input.Where, $"{Names(group)} are the same server {group.Key.Short}."));
 
-    private static IEnumerable<Diagnostic> Undeclared(RebalanceInput situation, ViewScan scan) =>
-        scan.Strangers.Where(stranger => stranger.Record is { IsFailing: false, IsConnected: true }
-                && !(stranger.Record.Slots.IsEmpty && situation.Request.Departed.Contains(stranger.Record.Id)))
-            .Select(stranger => ClusterErrors.UndeclaredMember.At(
-                situation.Where,
-                $"{stranger.SeenBy} knows {stranger.Record.Id.Short} at {stranger.Record.Address}, which isn't "
+    private static IEnumerable<Diagnostic> Undeclared(RebalanceInput input, ViewScan scan) =>
+        scan.UndeclaredPeers.Where(peer => peer.Record is { IsFailing: false, IsConnected: true })
+            .Where(peer => !HasDeparted(input, peer.Record))
+            .Select(peer => ClusterErrors.UndeclaredMember.At(
+                input.Where,
+                $"{peer.SeenBy} knows {peer.Record.Id.Short} at {peer.Record.Address}, which isn't "
                     + "declared.",
                 cause: "An undeclared member isn't checked, and may own or import slots.",
                 remedy: "Declare it, or remove it from the cluster first."));
 
+    private static bool HasDeparted(RebalanceInput input, NodeRecord record) =>
+        record.Slots.IsEmpty && input.Request.Departed.Contains(record.Id);
+
     /// <summary>Reports shards that have no master: all of their members follow masters of other shards.</summary>
-    private static IEnumerable<Diagnostic> Masterless(RebalanceInput situation)
+    private static IEnumerable<Diagnostic> Masterless(RebalanceInput input)
     {
-        var served = situation.PlannedMasters.Select(master => master.Shard?.Index).ToHashSet();
-        return situation.Request.Desired.Shards.Where(shard => shard.Weight > 0 && !served.Contains(shard.Index))
+        var served = input.PlannedMasters.Select(master => master.Shard?.Index).ToHashSet();
+        return input.Request.Desired.Shards.Where(shard => shard.Weight > 0 && !served.Contains(shard.Index))
             .Select(shard => ClusterErrors.ShardWithoutMaster.At(
-                situation.Where,
+                input.Where,
                 $"All members of shard {shard.Index} ({Names(shard.Members)}) are replicas, so none of them can take "
                     + "slots.",
-                remedy: Mixed(situation, shard) ?? StartOver(situation, shard)));
+                remedy: AdviseUnmixing(input, shard) ?? AdviseStartOver(input, shard)));
     }
 
-    private static string StartOver(RebalanceInput situation, Shard shard)
+    private static string AdviseStartOver(RebalanceInput input, Shard shard)
     {
-        var members = situation.Live.Where(view => view.Member.Shard == shard.Index);
-        return $"One of them has to start over as a new master. {ResetChoice.Advise(situation.Observed, members)}. "
+        var members = input.Live.Where(view => view.Member.Shard == shard.Index);
+        return $"One of them has to start over as a new master. {ResetChoice.Advise(input.Observed, members)}. "
             + "Then form the cluster again.";
     }
 
@@ -67,15 +71,15 @@ internal static class MembershipChecks
     /// master in the other. Neither step loses data: master and replica agree on the failover while their link is up,
     /// and a replica of a living master has only a copy.
     /// </summary>
-    private static string? Mixed(RebalanceInput situation, Shard shard)
+    private static string? AdviseUnmixing(RebalanceInput input, Shard shard)
     {
-        foreach (var replica in situation.Live.Where(view =>
+        foreach (var replica in input.Live.Where(view =>
             view.Member.Shard == shard.Index && view.Self.IsReplica && view.IsMasterLinkUp))
         {
-            if (replica.Self.Master is not { } id || !situation.ById.TryGetValue(id, out var master))
+            if (replica.Self.Master is not { } id || !input.ById.TryGetValue(id, out var master))
                 continue;
             // The shard that its master belongs to must have another one, which keeps that shard's slots.
-            var home = situation.Live.FirstOrDefault(view => view.Member.Shard == master.Member.Shard
+            var home = input.Live.FirstOrDefault(view => view.Member.Shard == master.Member.Shard
                 && view.Self is { IsMaster: true, Slots.IsEmpty: false } && view.Self.Id != master.Self.Id);
             var isMixed = master is { Self: { IsMaster: true, Slots.IsEmpty: false } }
                 && master.Member.Shard != shard.Index && home is not null;
@@ -93,9 +97,9 @@ internal static class MembershipChecks
     /// Waits while two masters have the same epoch: the nodes settle it among themselves, and until then claims aren't
     /// final (hazard 8).
     /// </summary>
-    private static string? Collision(RebalanceInput situation)
+    private static string? Collision(RebalanceInput input)
     {
-        var equal = situation.Live.Where(view => view.Self.IsMaster).GroupBy(view => view.Self.ConfigEpoch)
+        var equal = input.Live.Where(view => view.Self.IsMaster).GroupBy(view => view.Self.ConfigEpoch)
             .FirstOrDefault(group => group.Count() > 1);
         return equal is null ? null : $"{Names(equal)} have the same config epoch {equal.Key}; they will soon agree";
     }

@@ -9,12 +9,12 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class MethodChecks
 {
     /// <summary>The requested method, or the best one that all masters support.</summary>
-    public static MigrationMethod Choose(RebalanceInput situation)
+    public static MigrationMethod Choose(RebalanceInput input)
     {
-        if (situation.Request.Method is { } method)
+        if (input.Request.Method is { } method)
             return method;
         var methods =
-            situation.PlannedMasters.Select(master => master.View?.Method).OfType<MigrationMethod>().Distinct()
+            input.PlannedMasters.Select(master => master.View?.Method).OfType<MigrationMethod>().Distinct()
             .ToList();
         return methods.Count == 1 ? methods[0] : MigrationMethod.Windows;
     }
@@ -57,8 +57,8 @@ internal static class MethodChecks
     {
         var versions = draft.Input.PlannedMasters.Where(master => master.View is not null)
             .ToDictionary(master => master.Name, master => master.View!.Version, StringComparer.Ordinal);
-        return draft.Moves.Where(move => move.Keys > 0 && versions.TryGetValue(move.To.Name, out var reader)
-                && !ServerVersion.Parse(reader).CanRead(ServerVersion.Parse(versions[move.From.Name])))
+        return draft.Moves.Where(move => move.Keys > 0 && versions.ContainsKey(move.To.Name))
+            .Where(move => !CanRead(reader: versions[move.To.Name], writer: versions[move.From.Name]))
             .OrderBy(move => move.From.Name, StringComparer.Ordinal)
             .ThenBy(move => move.To.Name, StringComparer.Ordinal)
             .Select(move => ServerErrors.ServerTooOld.At(
@@ -66,5 +66,8 @@ internal static class MethodChecks
                 $"Keys must move from {move.From.Name}, which runs {versions[move.From.Name]}, to {move.To.Name}, "
                     + $"which runs {versions[move.To.Name]}.",
                 cause: $"{move.To.Name} can't read them."));
+
+        static bool CanRead(string reader, string writer) =>
+            ServerVersion.Parse(reader).CanRead(ServerVersion.Parse(writer));
     }
 }

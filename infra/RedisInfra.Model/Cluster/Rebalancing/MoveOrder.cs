@@ -23,8 +23,8 @@ internal static class MoveOrder
         foreach (var round in rounds)
         {
             // A stable sort: equal ones keep the order above.
-            foreach (var move in round.OrderBy(move => got[move.To.Name] * SlotRange.SlotCount / toGet[move.To.Name])
-                .ToList())
+            var neediestFirst = round.OrderBy(move => got[move.To.Name] * SlotRange.SlotCount / toGet[move.To.Name]);
+            foreach (var move in neediestFirst.ToList())
             {
                 got[move.To.Name] += move.Slots.Count;
                 yield return move;
@@ -32,31 +32,35 @@ internal static class MoveOrder
         }
     }
 
-    /// <summary>Finds the first round in which both members are free; one bit for each round.</summary>
+    /// <summary>Books the first round in which both members are free, and returns its number.</summary>
+    /// <param name="busy">For each member, one bit for each round in which it is busy.</param>
     private static int Book(Dictionary<string, List<ulong>> busy, string from, string to)
     {
-        const int Bits = 64;
-        var (a, b) = (Rounds(busy, from), Rounds(busy, to));
-        for (var word = 0; ; word++)
-        {
-            while (a.Count <= word)
-                a.Add(0);
-            while (b.Count <= word)
-                b.Add(0);
-            var free = ~(a[word] | b[word]);
-            if (free == 0)
-                continue;
-            var bit = free & (~free + 1);
-            a[word] |= bit;
-            b[word] |= bit;
-            return word * Bits + BitOperations.TrailingZeroCount(bit);
-        }
+        const int BitsPerWord = 64;
+        var source = Rounds(busy, from);
+        var destination = Rounds(busy, to);
+        var word = 0;
+        while ((WordAt(source, word) | WordAt(destination, word)) == ulong.MaxValue)
+            word++;
+
+        var firstFree = BitOperations.TrailingZeroCount(~(source[word] | destination[word]));
+        source[word] |= 1UL << firstFree;
+        destination[word] |= 1UL << firstFree;
+        return (word * BitsPerWord) + firstFree;
+    }
+
+    /// <summary>Extends the list if it is too short.</summary>
+    private static ulong WordAt(List<ulong> words, int index)
+    {
+        while (words.Count <= index)
+            words.Add(0);
+        return words[index];
     }
 
     private static List<ulong> Rounds(Dictionary<string, List<ulong>> busy, string name)
     {
-        if (!busy.TryGetValue(name, out var rounds))
-            busy[name] = rounds = [];
-        return rounds;
+        if (!busy.ContainsKey(name))
+            busy[name] = [];
+        return busy[name];
     }
 }

@@ -12,38 +12,38 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class OwnershipChecks
 {
     /// <summary>Returns the disagreement that must settle first, or null.</summary>
-    public static string? Unsettled(RebalanceInput situation, ViewScan scan) =>
-        Contested(situation) ?? scan.Disputed ?? FailoverDue(situation, scan);
+    public static string? Unsettled(RebalanceInput input, ViewScan scan) =>
+        Contested(input) ?? scan.Disputed ?? FailoverDue(input, scan);
 
     /// <summary>Refuses while slots have no owner: the former owner may come back with their keys.</summary>
-    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput situation)
+    public static ImmutableArray<Diagnostic> Refusals(RebalanceInput input)
     {
-        var uncovered = Uncovered(situation);
+        var uncovered = Uncovered(input);
         if (uncovered.IsEmpty)
             return [];
         return
         [
             ClusterErrors.SlotsWithoutOwner.At(
-                situation.Where,
-                $"Slots {uncovered} have no owner{situation.Observed.Hearsay(uncovered)}.",
+                input.Where,
+                $"Slots {uncovered} have no owner{input.Observed.Hearsay(uncovered)}.",
                 remedy: $"Bring back the member that had them. {DestructiveAdvice.AbandonSlots()}."),
         ];
     }
 
     /// <summary>Returns a node that isn't ready although every slot has an owner, or null.</summary>
-    public static string? NotServing(RebalanceInput situation)
+    public static string? NotServing(RebalanceInput input)
     {
-        var down = situation.Live.FirstOrDefault(view => !view.IsStateOk);
+        var down = input.Live.FirstOrDefault(view => !view.IsStateOk);
         return down is null ? null : $"{down.Member.Name} doesn't report cluster_state:ok yet";
     }
 
-    private static SlotSet Uncovered(RebalanceInput situation) => SlotSet.All.Except(
-        SlotSet.FromRanges(situation.Live.SelectMany(view => view.Self.Slots.Ranges)));
+    private static SlotSet Uncovered(RebalanceInput input) => SlotSet.All.Except(
+        SlotSet.FromRanges(input.Live.SelectMany(view => view.Self.Slots.Ranges)));
 
-    private static string? Contested(RebalanceInput situation)
+    private static string? Contested(RebalanceInput input)
     {
         var owners = new NodeView.Live?[SlotRange.SlotCount];
-        foreach (var view in situation.Live)
+        foreach (var view in input.Live)
         {
             foreach (var slot in view.Self.Slots)
             {
@@ -55,16 +55,16 @@ internal static class OwnershipChecks
         return null;
     }
 
-    /// <summary>Waits for the replica of a dead node to take over its slots.</summary>
-    private static string? FailoverDue(RebalanceInput situation, ViewScan scan)
+    /// <summary>Waits for the replica of a dead node to be promoted.</summary>
+    private static string? FailoverDue(RebalanceInput input, ViewScan scan)
     {
-        if (Uncovered(situation).IsEmpty)
+        if (Uncovered(input).IsEmpty)
             return null;
-        foreach (var stranger in scan.Strangers.Where(stranger => !stranger.Record.Slots.IsEmpty))
+        foreach (var peer in scan.UndeclaredPeers.Where(peer => !peer.Record.Slots.IsEmpty))
         {
-            var replica = situation.Live.FirstOrDefault(view => view.Self.Master == stranger.Record.Id);
+            var replica = input.Live.FirstOrDefault(view => view.Self.Master == peer.Record.Id);
             if (replica is not null)
-                return $"{stranger.Record.Id.Short} is down and {replica.Member.Name} is about to take over";
+                return $"{peer.Record.Id.Short} is down and {replica.Member.Name} is about to take over";
         }
         return null;
     }

@@ -5,7 +5,6 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>A master that takes part in a plan: it gives slots, takes slots, or keeps its own.</summary>
-/// <param name="Member">The member.</param>
 /// <param name="View">Its view, or null for a new member that doesn't exist yet.</param>
 /// <param name="Shard">Its shard, or null if it must give up all slots.</param>
 internal sealed record PlannedMaster(Member Member, NodeView.Live? View, Shard? Shard)

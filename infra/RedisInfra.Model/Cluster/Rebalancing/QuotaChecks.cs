@@ -11,7 +11,7 @@ internal static class QuotaChecks
         var planned = draft.Input.PlannedMasters;
         for (var i = 0; i < planned.Length; i++)
         {
-            if (planned[i].Shard is not { } shard || draft.Quotas.Of[i] > 0 || shard.Weight == 0)
+            if (planned[i].Shard is not { } shard || draft.Quotas.Counts[i] > 0 || shard.Weight == 0)
                 continue;
             yield return ServerErrors.InvalidWeight.At(
                 draft.Input.Where,

@@ -16,24 +16,24 @@ internal sealed record RebalanceDraft(
     /// <summary>Number of runs of slots that were examined; a test limits it.</summary>
     public required int Looks { get; init; }
 
-    public static RebalanceDraft Create(RebalanceInput situation, ViewScan scan, ClusterLoad load)
+    public static RebalanceDraft Create(RebalanceInput input, ViewScan scan, ClusterLoad load)
     {
-        var planned = situation.PlannedMasters;
+        var planned = input.PlannedMasters;
         var quotas = SlotQuotas.For(planned);
-        var method = MethodChecks.Choose(situation);
+        var method = MethodChecks.Choose(input);
         var map = new SlotMap(planned);
-        var leaves = Leaving(situation, quotas, map, KeyChecks.Costs(situation, load, method));
+        var leaves = Leaving(input, quotas, map, KeyChecks.Costs(input, load, method));
         var assignment = SlotAssignment.Compute(planned, quotas, map, leaves);
-        return new RebalanceDraft(situation, scan, load, quotas)
+        return new RebalanceDraft(input, scan, load, quotas)
         {
             Method = method,
             Looks = assignment.Looks,
-            Moves = [.. MoveOrder.Sort(MovesOf(situation, load, quotas, map, assignment.To))],
+            Moves = [.. MoveOrder.Sort(MovesOf(input, load, quotas, map, assignment.To))],
         };
     }
 
     /// <summary>Number of slots that a master has above its quota; negative if it needs more.</summary>
-    public int Spare(int master) => Input.PlannedMasters[master].Owned.Count - Quotas.Of[master]
+    public int Spare(int master) => Input.PlannedMasters[master].Owned.Count - Quotas.Counts[master]
         - (Quotas.Undecided.Contains(master) ? 1 : 0);
 
     public ImmutableArray<Diagnostic> Refusals() =>
@@ -47,19 +47,19 @@ internal sealed record RebalanceDraft(
         [.. MethodChecks.Warnings(this), .. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
             .. ShardChecks.Warnings(this)])
     {
-        KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters.Where((_, i) => Quotas.Of[i] == 0)
+        KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters.Where((_, i) => Quotas.Counts[i] == 0)
             .Select(master => master.Member)),
     };
 
-    private static bool[] Leaving(RebalanceInput situation, SlotQuotas quotas, SlotMap map, long[] costs)
+    private static bool[] Leaving(RebalanceInput input, SlotQuotas quotas, SlotMap map, long[] costs)
     {
-        var planned = situation.PlannedMasters;
+        var planned = input.PlannedMasters;
         bool[] takes = [.. planned.Select((master, i) =>
-            quotas.Of[i] > master.Owned.Count || quotas.Undecided.Contains(i))];
+            quotas.Counts[i] > master.Owned.Count || quotas.Undecided.Contains(i))];
         var leaves = new bool[SlotRange.SlotCount];
         for (var i = 0; i < planned.Length; i++)
         {
-            var count = planned[i].Owned.Count - quotas.Of[i];
+            var count = planned[i].Owned.Count - quotas.Counts[i];
             if (count <= 0)
                 continue;
             foreach (var slot in SlotChoice.Leaving(map, takes, planned[i].Owned, costs, count))
@@ -69,22 +69,26 @@ internal sealed record RebalanceDraft(
     }
 
     private static List<SlotMove> MovesOf(
-        RebalanceInput situation, ClusterLoad load, SlotQuotas quotas, SlotMap map, IReadOnlyList<int> to)
+        RebalanceInput input, ClusterLoad load, SlotQuotas quotas, SlotMap map,
+        IReadOnlyList<int> newOwners)
     {
-        var gets = to.Where(master => master != SlotMap.Nobody).CountBy(master => master).ToDictionary();
-        var pairs = Enumerable.Range(0, SlotRange.SlotCount).Where(slot => to[slot] != SlotMap.Nobody)
-            .GroupBy(slot => (From: map[slot], To: to[slot]));
+        var slotsReceived = newOwners.Where(master => master != SlotMap.Nobody).CountBy(master => master)
+            .ToDictionary();
+        var pairs = Enumerable.Range(0, SlotRange.SlotCount).Where(slot => newOwners[slot] != SlotMap.Nobody)
+            .GroupBy(slot => (From: map[slot], To: newOwners[slot]));
         var moves = new List<SlotMove>();
         foreach (var pair in pairs)
         {
-            var from = situation.PlannedMasters[pair.Key.From];
-            var taker = situation.PlannedMasters[pair.Key.To];
+            var from = input.PlannedMasters[pair.Key.From];
+            var destination = input.PlannedMasters[pair.Key.To];
             var slots = SlotSet.FromSlots(pair);
-            var held = load.LoadOf(slots);
-            var gives = from.Shard is null ? $"{from.Name} must own none"
-                : $"{from.Name} owns {from.Owned.Count} of {quotas.Of[pair.Key.From]}";
-            moves.Add(new SlotMove(from.Member, taker.Member, slots, held.Keys, held.Bytes,
-                $"{gives} and {taker.Name} {taker.Owned.Count} of {taker.Owned.Count + gets[pair.Key.To]}"));
+            var data = load.LoadOf(slots);
+            var gives = from.Shard is null
+                ? $"{from.Name} must own none"
+                : $"{from.Name} owns {from.Owned.Count} of {quotas.Counts[pair.Key.From]}";
+            var finalCount = destination.Owned.Count + slotsReceived[pair.Key.To];
+            var reason = $"{gives} and {destination.Name} {destination.Owned.Count} of {finalCount}";
+            moves.Add(new SlotMove(from.Member, destination.Member, slots, data.Keys, data.Bytes, reason));
         }
         return moves;
     }

@@ -54,7 +54,7 @@ internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest
 
     private static bool IsAbsent(NodeView view) => view switch
     {
-        NodeView.Unreachable silent => silent.Reason == UnreachableReason.Unreachable,
+        NodeView.Unreachable unreachable => unreachable.Reason == UnreachableReason.Unreachable,
         NodeView.Live live => live.Records.Length == 1 && live.Self.Slots.IsEmpty && live.KeyCount == 0,
         _ => false,
     };

@@ -28,7 +28,8 @@ internal static class RebalanceInvariants
         var pairs = new HashSet<(int, int)>();
         foreach (var move in moves)
         {
-            var (from, to) = (numbers[move.From.Name], numbers[move.To.Name]);
+            var from = numbers[move.From.Name];
+            var to = numbers[move.To.Name];
             if (move.Slots.IsEmpty)
                 throw Bug($"a move from {move.From.Name} to {move.To.Name} is empty");
             if (!pairs.Add((from, to)))
@@ -55,8 +56,11 @@ internal static class RebalanceInvariants
                 owners[slot] = master;
             }
         }
-        var without = Array.IndexOf(owners, SlotMap.Nobody);
-        return without < 0 ? owners : throw Bug($"slot {without} has no owner");
+        var unowned = Array.IndexOf(owners, SlotMap.Nobody);
+        if (unowned >= 0)
+            throw Bug($"slot {unowned} has no owner");
+
+        return owners;
     }
 
     private static void CheckQuotas(ImmutableArray<PlannedMaster> planned, SlotQuotas quotas, int[] owners)
@@ -67,11 +71,12 @@ internal static class RebalanceInvariants
         var extras = quotas.Extras;
         for (var master = 0; master < planned.Length; master++)
         {
-            var over = owned[master] - quotas.Of[master];
+            var quota = quotas.Counts[master];
+            var over = owned[master] - quota;
             if (over == 1 && quotas.Undecided.Contains(master))
                 extras--;
             else if (over != 0)
-                throw Bug($"{planned[master].Name} would own {owned[master]} slots instead of {quotas.Of[master]}");
+                throw Bug($"{planned[master].Name} would own {owned[master]} slots instead of {quota}");
         }
         if (extras != 0)
             throw Bug($"{extras} slots would have no new owner");

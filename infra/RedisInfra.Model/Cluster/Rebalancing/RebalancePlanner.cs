@@ -26,31 +26,31 @@ public static class RebalancePlanner
         var denied = FormationChecks.Denied(observed, request.Desired);
         if (denied.Length > 0)
             return new RebalanceResult.Refused(denied);
-        var situation = RebalanceInput.Create(observed, request);
-        if (UnreachableReasons(situation) is { } silent)
-            return new RebalanceResult.NotReady(silent);
+        var input = RebalanceInput.Create(observed, request);
+        if (UnreachableReasons(input) is { } unreachable)
+            return new RebalanceResult.NotReady(unreachable);
 
-        var scan = ViewScan.From(situation);
-        var refused = MembershipChecks.Refusals(situation, scan);
+        var scan = ViewScan.From(input);
+        var refused = MembershipChecks.Refusals(input, scan);
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
-        if (MembershipChecks.Unsettled(situation, scan) is { } unsettled)
+        if (MembershipChecks.Unsettled(input, scan) is { } unsettled)
             return new RebalanceResult.NotReady(unsettled);
         if (OpenSlotPlan.IsOpen(observed))
-            return scan.Disputed is { } other ? new RebalanceResult.NotReady(other) : Resume(situation, counts);
-        if (OwnershipChecks.Unsettled(situation, scan) is { } disputed)
+            return scan.Disputed is { } other ? new RebalanceResult.NotReady(other) : Resume(input, counts);
+        if (OwnershipChecks.Unsettled(input, scan) is { } disputed)
             return new RebalanceResult.NotReady(disputed);
-        var unowned = OwnershipChecks.Refusals(situation);
+        var unowned = OwnershipChecks.Refusals(input);
         if (unowned.Length > 0)
             return new RebalanceResult.Refused(unowned);
-        if (OwnershipChecks.NotServing(situation) is { } down)
+        if (OwnershipChecks.NotServing(input) is { } down)
             return new RebalanceResult.NotReady(down);
-        return Moves(situation, scan, load);
+        return Moves(input, scan, load);
     }
 
-    private static RebalanceResult Moves(RebalanceInput situation, ViewScan scan, ClusterLoad load)
+    private static RebalanceResult Moves(RebalanceInput input, ViewScan scan, ClusterLoad load)
     {
-        var draft = RebalanceDraft.Create(situation, scan, load);
+        var draft = RebalanceDraft.Create(input, scan, load);
         var refused = draft.Refusals();
         if (refused.Length > 0)
             return new RebalanceResult.Refused(refused);
@@ -58,27 +58,27 @@ public static class RebalancePlanner
             return tasks;
         if (draft.Moves.IsEmpty)
             return new RebalanceResult.Balanced();
-        RebalanceInvariants.CheckExit(situation.PlannedMasters, draft.Quotas, draft.Moves);
+        RebalanceInvariants.CheckExit(input.PlannedMasters, draft.Quotas, draft.Moves);
         return new RebalanceResult.Steps(draft.ToPlan());
     }
 
-    private static RebalanceResult Resume(RebalanceInput situation, OpenSlotCounts counts)
+    private static RebalanceResult Resume(RebalanceInput input, OpenSlotCounts counts)
     {
-        var resolution = OpenSlotPlan.Resolve(situation.Observed, counts);
+        var resolution = OpenSlotPlan.Resolve(input.Observed, counts);
         if (resolution.Refusals.Length > 0)
             return new RebalanceResult.Refused(resolution.Refusals);
         if (resolution.Waiting is { } reason)
             return new RebalanceResult.NotReady(reason);
         return new RebalanceResult.Resume(resolution.Steps)
         {
-            KeepRole = RoleKeepers.Find(situation, RoleKeepers.EmptiedBy(situation, resolution.Steps)),
+            KeepRole = RoleKeepers.Find(input, RoleKeepers.EmptiedBy(input, resolution.Steps)),
         };
     }
 
-    private static string? UnreachableReasons(RebalanceInput situation)
+    private static string? UnreachableReasons(RebalanceInput input)
     {
-        var silent = situation.Observed.Unreachable.Where(view => !situation.Assumed.Contains(view.Member.Name))
+        var unreachable = input.Observed.Unreachable.Where(view => !input.Assumed.Contains(view.Member.Name))
             .Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})").ToList();
-        return silent.Count == 0 ? null : string.Join("; ", silent);
+        return unreachable.Count == 0 ? null : string.Join("; ", unreachable);
     }
 }

@@ -27,7 +27,6 @@ public sealed record RebalanceRequest(DesiredCluster Desired)
     /// <summary>The method; null for the best that all masters support.</summary>
     public MigrationMethod? Method { get; init; }
 
-    /// <summary>The limits.</summary>
     public RebalanceLimits Limits { get; init; } = new();
 
     /// <summary>All members that must answer: staying, then leaving ones, in the order of observation.</summary>

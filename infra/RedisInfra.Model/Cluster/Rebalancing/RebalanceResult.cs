@@ -16,7 +16,6 @@ public abstract record RebalanceResult
     public sealed record Balanced : RebalanceResult;
 
     /// <summary>Slots must move.</summary>
-    /// <param name="Plan">The plan.</param>
     public sealed record Steps(RebalancePlan Plan) : RebalanceResult;
 
     /// <summary>A stopped move must be finished or closed first; then a new plan is made.</summary>

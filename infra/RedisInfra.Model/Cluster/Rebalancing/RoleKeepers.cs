@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Slots;
 
@@ -12,31 +13,35 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class RoleKeepers
 {
     /// <summary>Members that need the setting no: emptied masters and their replicas.</summary>
-    public static ImmutableArray<Member> Find(RebalanceInput situation, IEnumerable<Member> emptied)
+    public static ImmutableArray<Member> Find(RebalanceInput input, IEnumerable<Member> emptied)
     {
         var names = emptied.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
-        var ids = situation.Live.Where(view => names.Contains(view.Member.Name)).Select(view => view.Self.Id)
+        var ids = input.Live.Where(view => names.Contains(view.Member.Name)).Select(view => view.Self.Id)
             .ToHashSet(NodeIdComparer.Instance);
-        return
-        [
-            .. situation.Live.Where(view => view.AllowsReplicaMigration
-                    && (ids.Contains(view.Self.Id) || (view.Self.Master is { } master && ids.Contains(master))))
-                .Select(view => view.Member).OrderBy(member => member.Name, StringComparer.Ordinal),
-        ];
+        var keepers = input.Live.Where(view => view.AllowsReplicaMigration && IsEmptiedOrItsReplica(view));
+        return [.. keepers.Select(view => view.Member).OrderBy(member => member.Name, StringComparer.Ordinal)];
+
+        bool IsEmptiedOrItsReplica(NodeView.Live view) =>
+            ids.Contains(view.Self.Id) || (view.Self.Master is { } master && ids.Contains(master));
     }
 
     /// <summary>Masters that own nothing after these slots are finished.</summary>
-    public static IEnumerable<Member> EmptiedBy(RebalanceInput situation, ImmutableArray<OpenSlotStep> steps)
+    public static IEnumerable<Member> EmptiedBy(RebalanceInput input, ImmutableArray<OpenSlotStep> steps)
     {
-        var given = steps.Select(step => step switch
+        var givenSlots = steps.ToLookup(SourceOf, step => step.Slot, StringComparer.Ordinal);
+        foreach (var owner in input.Live.Where(view => !view.Self.Slots.IsEmpty))
         {
-            OpenSlotStep.Finish finish => (Name: finish.From.Name, finish.Slot),
-            OpenSlotStep.Announce announce => (Name: announce.Tell[0].Name, announce.Slot),
-            _ => (Name: "", step.Slot),
-        }).GroupBy(given => given.Name).ToDictionary(
-            group => group.Key, group => SlotSet.FromSlots(group.Select(given => given.Slot)), StringComparer.Ordinal);
-        return situation.Live.Where(view => !view.Self.Slots.IsEmpty
-            && given.TryGetValue(view.Member.Name, out var slots) && view.Self.Slots.Except(slots).IsEmpty)
-            .Select(view => view.Member);
+            var given = SlotSet.FromSlots(givenSlots[owner.Member.Name]);
+            if (owner.Self.Slots.Except(given).IsEmpty)
+                yield return owner.Member;
+        }
     }
+
+    /// <summary>The name of the master that gives up the slot; "" if the slot keeps its owner.</summary>
+    private static string SourceOf(OpenSlotStep step) => step switch
+    {
+        OpenSlotStep.Finish finish => finish.From.Name,
+        OpenSlotStep.Announce announce => announce.Tell[0].Name,
+        _ => "",
+    };
 }

@@ -7,30 +7,30 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class ShardChecks
 {
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
-        [.. FewReplicas(draft), .. SharedPlaces(draft), .. SecondOwners(draft), .. Lingering(draft)];
+        [.. FewReplicas(draft), .. SharedLocations(draft), .. SecondOwners(draft), .. Lingering(draft)];
 
     private static IEnumerable<Diagnostic> FewReplicas(RebalanceDraft draft)
     {
-        var situation = draft.Input;
-        var takers = draft.Moves.Select(move => move.To.Name).ToHashSet(StringComparer.Ordinal);
-        var replicas = situation.Live.Where(view => view is { Self.IsReplica: true, IsMasterLinkUp: true })
+        var input = draft.Input;
+        var destinations = draft.Moves.Select(move => move.To.Name).ToHashSet(StringComparer.Ordinal);
+        var replicas = input.Live.Where(view => view is { Self.IsReplica: true, IsMasterLinkUp: true })
             .ToLookup(view => view.Self.Master);
-        foreach (var master in situation.PlannedMasters.Where(master =>
-            takers.Contains(master.Name) && master.View is not null))
+        foreach (var master in input.PlannedMasters.Where(master =>
+            destinations.Contains(master.Name) && master.View is not null))
         {
             var declared = master.Shard!.Members.Length - 1;
             var live = replicas[master.View!.Self.Id].Count();
             if (live >= declared)
                 continue;
             yield return ServerErrors.LittleRedundancy.At(
-                situation.Where,
+                input.Where,
                 $"{master.Name} gets slots, and has {live} of {declared} replicas connected.",
                 cause: "Its data is lost if it fails before they are connected.",
                 remedy: "Wait for its replicas, or accept the risk.");
         }
     }
 
-    private static IEnumerable<Diagnostic> SharedPlaces(RebalanceDraft draft) =>
+    private static IEnumerable<Diagnostic> SharedLocations(RebalanceDraft draft) =>
         draft.Input.Request.Desired.Shards.Where(shard => shard.Members.Length > 1
                 && shard.Members[0].Location is not null
                 && shard.Members.All(member => member.Location == shard.Members[0].Location))
@@ -51,11 +51,11 @@ internal static class ShardChecks
     }
 
     private static IEnumerable<Diagnostic> Lingering(RebalanceDraft draft) =>
-        draft.Scan.Strangers.Where(stranger => stranger.IsLingering)
-            .Select(stranger => ClusterErrors.UnusualLayout.At(
+        draft.Scan.UndeclaredPeers.Where(peer => peer.IsLingering)
+            .Select(peer => ClusterErrors.UnusualLayout.At(
                 draft.Input.Where,
-                $"{stranger.Record.Id.Short} is down and has no slots, but is still known to "
-                    + $"{Amounts.Count(stranger.Seers, "member")}.",
+                $"{peer.Record.Id.Short} is down and has no slots, but is still known to "
+                    + $"{Amounts.Count(peer.KnownByCount, "member")}.",
                 cause: "Slots can move without it.",
                 remedy: "If it will never return, run CLUSTER FORGET for it on every member."));
 }

@@ -10,19 +10,19 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal sealed class SlotAssignment
 {
     private readonly ImmutableArray<PlannedMaster> _planned;
-    private readonly int[] _lacks;
+    private readonly int[] _needed;
     private readonly HashSet<int> _undecided;
     private readonly int[] _to = new int[SlotRange.SlotCount];
     private readonly List<Gap> _gaps = [];
     private readonly List<int>[] _gapsBeside;
-    private readonly Queue<int> _again = [];
+    private readonly Queue<int> _toExamine = [];
     private int _extras;
 
     private SlotAssignment(
         ImmutableArray<PlannedMaster> planned, SlotQuotas quotas, SlotMap map, ReadOnlySpan<bool> leaves)
     {
         _planned = planned;
-        _lacks = [.. planned.Select((master, i) => Math.Max(0, quotas.Of[i] - master.Owned.Count))];
+        _needed = [.. planned.Select((master, i) => Math.Max(0, quotas.Counts[i] - master.Owned.Count))];
         _undecided = [.. quotas.Undecided];
         _extras = quotas.Extras;
         _gapsBeside = [.. planned.Select(_ => new List<int>())];
@@ -58,7 +58,7 @@ internal sealed class SlotAssignment
     {
         var number = _gaps.Count;
         _gaps.Add(gap);
-        _again.Enqueue(number);
+        _toExamine.Enqueue(number);
         if (gap.Left != SlotMap.Nobody)
             _gapsBeside[gap.Left].Add(number);
         if (gap.Right != SlotMap.Nobody && gap.Right != gap.Left)
@@ -77,16 +77,16 @@ internal sealed class SlotAssignment
             var gap = _gaps[next];
             if (!CanTake(gap.Left, gap) || !CanTake(gap.Right, gap))
                 continue;
-            var fromLeft = _lacks[gap.Left] >= _lacks[gap.Right];
+            var fromLeft = _needed[gap.Left] >= _needed[gap.Right];
             Take(gap, fromLeft ? gap.Left : gap.Right, fromLeft);
-            _again.Enqueue(next);
+            _toExamine.Enqueue(next);
         }
         ToOnlyNeighbours();
     }
 
     private void ToOnlyNeighbours()
     {
-        while (_again.TryDequeue(out var number))
+        while (_toExamine.TryDequeue(out var number))
         {
             Looks++;
             var gap = _gaps[number];
@@ -99,34 +99,39 @@ internal sealed class SlotAssignment
         }
     }
 
-    private bool CanTake(int master, Gap gap) =>
-        master != SlotMap.Nobody && gap.Count > 0 && (_lacks[master] > 0 || (gap.Count == 1 && MayHaveExtra(master)));
+    private bool CanTake(int master, Gap gap)
+    {
+        if (master == SlotMap.Nobody || gap.Count <= 0)
+            return false;
+
+        return _needed[master] > 0 || (gap.Count == 1 && MayHaveExtra(master));
+    }
 
     private bool MayHaveExtra(int master) => _extras > 0 && _undecided.Contains(master);
 
     private void Take(Gap gap, int master, bool fromLeft)
     {
         // Take one slot more if that avoids a range of a single slot.
-        if (gap.Count == _lacks[master] + 1 && MayHaveExtra(master))
+        if (gap.Count == _needed[master] + 1 && MayHaveExtra(master))
             GiveExtra(master);
-        var count = Math.Min(gap.Count, _lacks[master]);
+        var count = Math.Min(gap.Count, _needed[master]);
         var first = fromLeft ? gap.First : gap.Last - count + 1;
         Give(master, first, count);
         if (fromLeft)
             gap.First += count;
         else
             gap.Last -= count;
-        if (_lacks[master] > 0)
+        if (_needed[master] > 0)
             return;
         foreach (var beside in _gapsBeside[master])
-            _again.Enqueue(beside);
+            _toExamine.Enqueue(beside);
     }
 
     private void GiveExtra(int master)
     {
         _undecided.Remove(master);
         _extras--;
-        _lacks[master]++;
+        _needed[master]++;
     }
 
     /// <summary>Gives the surplus slots to neighbours, where they don't create a range.</summary>
@@ -152,8 +157,8 @@ internal sealed class SlotAssignment
         for (var rank = 0; rank < byName.Length; rank++)
             ranks[byName[rank]] = rank;
         var needy = new PriorityQueue<int, (int Lacks, int Rank)>();
-        foreach (var master in byName.Where(master => _lacks[master] > 0))
-            Wait(master);
+        foreach (var master in byName.Where(master => _needed[master] > 0))
+            Enqueue(master);
         foreach (var gap in _gaps)
         {
             while (gap.Count > 0)
@@ -166,18 +171,18 @@ internal sealed class SlotAssignment
                     GiveExtra(master);
                 }
                 Take(gap, master, fromLeft: true);
-                if (_lacks[master] > 0)
-                    Wait(master);
+                if (_needed[master] > 0)
+                    Enqueue(master);
             }
         }
 
-        void Wait(int master) => needy.Enqueue(master, (-_lacks[master], ranks[master]));
+        void Enqueue(int master) => needy.Enqueue(master, (-_needed[master], ranks[master]));
     }
 
     private void Give(int master, int first, int count)
     {
         Array.Fill(_to, master, first, count);
-        _lacks[master] -= count;
+        _needed[master] -= count;
     }
 
     /// <summary>A run of moved slots, and the owners of the slots beside it that stay.</summary>

@@ -11,14 +11,14 @@ internal sealed class SlotChoice
     private readonly SlotMap _map;
     private readonly int[] _slots;
     private readonly long[] _bytesBefore;
-    private readonly int[] _joinsBefore;
+    private readonly long[] _joinsBefore;
 
     private SlotChoice(SlotMap map, bool[] takes, SlotSet owned, ReadOnlySpan<long> bytes)
     {
         _map = map;
         _slots = [.. owned];
         _bytesBefore = new long[_slots.Length + 1];
-        _joinsBefore = new int[_slots.Length + 1];
+        _joinsBefore = new long[_slots.Length + 1];
         for (var i = 0; i < _slots.Length; i++)
         {
             _bytesBefore[i + 1] = _bytesBefore[i] + bytes[_slots[i]];
@@ -51,28 +51,31 @@ internal sealed class SlotChoice
         for (var first = 0; first < _slots.Length; first++)
         {
             var end = first + count;
-            var ranges = Cut(first) + Cut(end % _slots.Length) - (int)Within(_joinsBefore, first, end);
+            var ranges = Splits(first) + Splits(end % _slots.Length) - Within(_joinsBefore, first, end);
             var cost = Within(_bytesBefore, first, end) + price * ranges;
-            if (cost >= lowest)
-                continue;
-            (best, lowest) = (first, cost);
+            if (cost < lowest)
+            {
+                best = first;
+                lowest = cost;
+            }
         }
         return best;
     }
 
     /// <summary>1 if the window splits a range before the slot at <paramref name="at"/>.</summary>
-    private int Cut(int at) => at > 0 && _slots[at - 1] + 1 == _slots[at] ? 1 : 0;
+    private int Splits(int at) => at > 0 && _slots[at - 1] + 1 == _slots[at] ? 1 : 0;
 
     /// <summary>Number of neighbours of this slot whose owner may take it.</summary>
     private int Joins(bool[] takes, int slot) => (Takes(takes, slot - 1) ? 1 : 0) + (Takes(takes, slot + 1) ? 1 : 0);
 
-    private bool Takes(bool[] takes, int slot) => _map[slot] is var owner && owner != SlotMap.Nobody && takes[owner];
+    private bool Takes(bool[] takes, int slot)
+    {
+        var owner = _map[slot];
+        return owner != SlotMap.Nobody && takes[owner];
+    }
 
+    /// <summary>The sum over a window, from the sums before each position. The window may wrap around.</summary>
     private long Within(long[] before, int first, int end) => end <= _slots.Length
-        ? before[end] - before[first]
-        : before[^1] - before[first] + before[end - _slots.Length];
-
-    private int Within(int[] before, int first, int end) => end <= _slots.Length
         ? before[end] - before[first]
         : before[^1] - before[first] + before[end - _slots.Length];
 }

@@ -6,7 +6,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// <summary>Slots that move from one master to another.</summary>
 /// <param name="From">The present owner.</param>
 /// <param name="To">The new owner.</param>
-/// <param name="Slots">The slots.</param>
 /// <param name="Keys">Number of keys in them when the plan was made.</param>
 /// <param name="Bytes">Memory of these keys, in bytes.</param>
 /// <param name="Reason">The reason, as a clause.</param>

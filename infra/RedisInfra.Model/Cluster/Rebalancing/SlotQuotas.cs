@@ -6,17 +6,19 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// <summary>
 /// The number of slots that each master will own: its exact share rounded down or up, so that few slots move.
 /// </summary>
-/// <param name="Of">A quota for each master.</param>
-/// <param name="Undecided">Parties with an equal claim to one more slot; <paramref name="Extras"/> of them get
+/// <param name="Counts">A quota for each master.</param>
+/// <param name="Undecided">Masters with an equal claim to one more slot; <paramref name="Extras"/> of them get
 /// it.</param>
 /// <param name="Extras">Number of undecided masters that get one more slot.</param>
-internal sealed record SlotQuotas(ImmutableArray<int> Of, ImmutableArray<int> Undecided, int Extras)
+internal sealed record SlotQuotas(ImmutableArray<int> Counts, ImmutableArray<int> Undecided, int Extras)
 {
-    private const int Wanting = 2;
+    private const int WouldOwnNothing = 0;
+    private const int HasSurplus = 1;
+    private const int NeedsMore = 2;
 
     /// <summary>
     /// Distributes by largest remainder, but masters that own more than their rounded-down share come first, because
-    /// each of them saves a move. Parties with equal remainders are decided later, when slots are assigned, so that no
+    /// each of them saves a move. Masters with equal remainders are decided later, when slots are assigned, so that no
     /// range must be split for one slot.
     /// </summary>
     public static SlotQuotas For(ImmutableArray<PlannedMaster> planned)
@@ -31,10 +33,11 @@ internal sealed record SlotQuotas(ImmutableArray<int> Of, ImmutableArray<int> Un
             .Select(i => new Claim(i, Rank(planned[i], quotas[i]), shares[i] % weights))
             .OrderBy(claim => claim.Rank).ThenByDescending(claim => claim.Remainder)
             .ThenBy(claim => planned[claim.PlannedMaster].Name, StringComparer.Ordinal).ToList();
-        // Parties are undecided if only their names would decide. This matters only for those that receive slots.
+        // Masters are undecided if only their names would decide. This matters only for those that receive slots.
         var last = claims[extras - 1];
-        var equal = last.Rank == Wanting
-            ? claims.FindAll(claim => claim.Rank == Wanting && claim.Remainder == last.Remainder) : [];
+        var equal = last.Rank == NeedsMore
+            ? claims.FindAll(claim => claim.Rank == NeedsMore && claim.Remainder == last.Remainder)
+            : [];
         var decided = equal.Count == 0 ? extras : claims.IndexOf(equal[0]);
         foreach (var claim in claims.Take(decided))
             quotas[claim.PlannedMaster]++;
@@ -45,8 +48,13 @@ internal sealed record SlotQuotas(ImmutableArray<int> Of, ImmutableArray<int> Un
     /// Orders claims: first a master that would have no slot, then one that has more than its rounded-down share, then
     /// one that needs more.
     /// </summary>
-    private static int Rank(PlannedMaster master, int floor) =>
-        floor == 0 ? 0 : master.Owned.Count > floor ? 1 : Wanting;
+    private static int Rank(PlannedMaster master, int floor)
+    {
+        if (floor == 0)
+            return WouldOwnNothing;
+
+        return master.Owned.Count > floor ? HasSurplus : NeedsMore;
+    }
 
     private sealed record Claim(int PlannedMaster, int Rank, long Remainder);
 }

@@ -36,11 +36,11 @@ internal static class TaskChecks
     /// Whether a migration goes from a master with too many slots to one with too few, and doesn't exceed either
     /// number.
     /// </summary>
-    private static bool Helps(RebalanceInput situation, SlotTask task, Dictionary<string, int> spare)
+    private static bool Helps(RebalanceInput input, SlotTask task, Dictionary<string, int> spare)
     {
         if (task.Source is not { } source || task.Destination is not { } destination)
             return false;
-        if (!situation.ById.TryGetValue(source, out var from) || !situation.ById.TryGetValue(destination, out var to))
+        if (!input.ById.TryGetValue(source, out var from) || !input.ById.TryGetValue(destination, out var to))
             return false;
         var left = task.Slots.Except(to.Self.Slots);
         // All slots have arrived, so it is about to end. Its source may have given its last one and be a replica now.
@@ -57,12 +57,12 @@ internal static class TaskChecks
         return true;
     }
 
-    private static string Text(RebalanceInput situation, SlotTask task) =>
-        $"{Name(situation, task.Source)} is moving slots {Shown(task.Slots)} to {Name(situation, task.Destination)} "
+    private static string Text(RebalanceInput input, SlotTask task) =>
+        $"{Name(input, task.Source)} is moving slots {Shown(task.Slots)} to {Name(input, task.Destination)} "
             + $"({task.State})";
 
-    private static string Name(RebalanceInput situation, NodeId? id) =>
-        id is { } known ? situation.NameOf(known) : "a node";
+    private static string Name(RebalanceInput input, NodeId? id) =>
+        id is { } known ? input.NameOf(known) : "a node";
 
     private static string Shown(SlotSet slots) => slots.IsEmpty ? "that it doesn't name" : slots.ToString();
 }

@@ -10,16 +10,16 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// </summary>
 internal sealed class ViewScan
 {
-    private readonly RebalanceInput _situation;
+    private readonly RebalanceInput _input;
     private readonly SlotSet _open;
     private readonly Dictionary<NodeId, Undeclared> _undeclared = new(NodeIdComparer.Instance);
 
-    private ViewScan(RebalanceInput situation)
+    private ViewScan(RebalanceInput input)
     {
-        _situation = situation;
-        _open = SlotSet.FromSlots(situation.Live.Where(view => view.Self.IsMaster)
+        _input = input;
+        _open = SlotSet.FromSlots(input.Live.Where(view => view.Self.IsMaster)
             .SelectMany(view => view.Self.OpenSlots).Select(open => open.Slot));
-        foreach (var view in situation.Live)
+        foreach (var view in input.Live)
             Read(view);
     }
 
@@ -30,9 +30,9 @@ internal sealed class ViewScan
     public string? Disputed { get; private set; }
 
     /// <summary>Undeclared nodes that a member knows.</summary>
-    public IEnumerable<Undeclared> Strangers => _undeclared.Values.OrderBy(stranger => stranger.Record.Id);
+    public IEnumerable<Undeclared> UndeclaredPeers => _undeclared.Values.OrderBy(peer => peer.Record.Id);
 
-    public static ViewScan From(RebalanceInput situation) => new(situation);
+    public static ViewScan From(RebalanceInput input) => new(input);
 
     private void Read(NodeView.Live view)
     {
@@ -45,9 +45,9 @@ internal sealed class ViewScan
             {
                 Unsettled ??= $"{view.Member.Name} is still meeting {record.Address}";
             }
-            else if (!_situation.ById.TryGetValue(record.Id, out var other))
+            else if (!_input.ById.TryGetValue(record.Id, out var other))
             {
-                Meet(view, record);
+                AddUndeclared(view, record);
             }
             else
             {
@@ -55,31 +55,31 @@ internal sealed class ViewScan
                 Compare(view, record, other);
             }
         }
-        if (known < _situation.ById.Count - 1)
+        if (known < _input.ById.Count - 1)
             Unsettled ??= Missing(view);
     }
 
     private void Compare(NodeView.Live view, NodeRecord record, NodeView.Live other)
     {
-        string Says(string what) => $"{view.Member.Name} {what}";
+        string Finding(string what) => $"{view.Member.Name} {what}";
         var name = other.Member.Name;
         if (record.IsFailing)
-            Unsettled ??= Says($"believes that {name} is down");
+            Unsettled ??= Finding($"believes that {name} is down");
         else if (!record.IsConnected)
-            Unsettled ??= Says($"has no bus link to {name}");
+            Unsettled ??= Finding($"has no bus link to {name}");
         if (record.IsMaster != other.Self.IsMaster || record.Master != other.Self.Master)
-            Unsettled ??= Says($"doesn't know the role of {name} yet");
+            Unsettled ??= Finding($"doesn't know the role of {name} yet");
         if (Disputed is not null || record.Slots.Equals(other.Self.Slots))
             return;
         var different = record.Slots.Except(other.Self.Slots).Union(other.Self.Slots.Except(record.Slots));
         if (!different.Except(_open).IsEmpty)
-            Disputed = Says($"reports slots {Text(record.Slots)} for {name}, which claims {Text(other.Self.Slots)}");
+            Disputed = Finding($"reports slots {Text(record.Slots)} for {name}, which claims {Text(other.Self.Slots)}");
     }
 
-    private void Meet(NodeView.Live view, NodeRecord record)
+    private void AddUndeclared(NodeView.Live view, NodeRecord record)
     {
-        if (_undeclared.TryGetValue(record.Id, out var stranger))
-            _undeclared[record.Id] = stranger with { Seers = stranger.Seers + 1 };
+        if (_undeclared.TryGetValue(record.Id, out var peer))
+            _undeclared[record.Id] = peer with { KnownByCount = peer.KnownByCount + 1 };
         else
             _undeclared[record.Id] = new Undeclared(record, view.Member.Name, 1);
         if (record.IsFailing || record.IsConnected)
@@ -92,7 +92,7 @@ internal sealed class ViewScan
     {
         var known = view.Records.Where(record => !record.IsHandshake).Select(record => record.Id)
             .ToHashSet(NodeIdComparer.Instance);
-        var missing = _situation.Live.First(other => !known.Contains(other.Self.Id));
+        var missing = _input.Live.First(other => !known.Contains(other.Self.Id));
         return $"{view.Member.Name} doesn't know {missing.Member.Name} yet";
     }
 
@@ -101,8 +101,8 @@ internal sealed class ViewScan
     /// <summary>A node that isn't among the members.</summary>
     /// <param name="Record">The record of the first member that knows it.</param>
     /// <param name="SeenBy">The first member that knows it.</param>
-    /// <param name="Seers">Number of members that know it.</param>
-    public sealed record Undeclared(NodeRecord Record, string SeenBy, int Seers)
+    /// <param name="KnownByCount">Number of members that know it.</param>
+    public sealed record Undeclared(NodeRecord Record, string SeenBy, int KnownByCount)
     {
         /// <summary>Whether it is a dead former member without slots.</summary>
         public bool IsLingering => Record.IsFailing && Record.Slots.IsEmpty;

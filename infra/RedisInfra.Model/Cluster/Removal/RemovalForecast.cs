@@ -7,7 +7,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Removal;
 
 /// <summary>
-/// Predicts the cluster after leaving members have handed over their shards, so that the slot moves that follow can be
+/// Predicts the cluster after leaving members have switched over, so that the slot moves that follow can be
 /// planned, and refused, before anything is changed.
 /// </summary>
 public static class RemovalForecast
@@ -17,15 +17,15 @@ public static class RemovalForecast
     /// <param name="request">The members that stay and leave.</param>
     public static RebalanceRequest Moves(ObservedCluster observed, RemovalRequest request)
     {
-        var situation = RemovalInput.Create(observed, request);
-        var part = situation.Leaving.Where(situation.IsKnown).Select(view => view.Member.Name)
+        var input = RemovalInput.Create(observed, request);
+        var known = input.Leaving.Where(input.IsKnown).Select(view => view.Member.Name)
             .ToHashSet(StringComparer.Ordinal);
         return new RebalanceRequest(request.Staying)
         {
-            Leaving = [.. request.Leaving.Where(member => part.Contains(member.Name))],
+            Leaving = [.. request.Leaving.Where(member => known.Contains(member.Name))],
             Departed =
             [
-                .. situation.Leaving.Where(view => !part.Contains(view.Member.Name) && view.SlotTasks.IsEmpty
+                .. input.Leaving.Where(view => !known.Contains(view.Member.Name) && view.SlotTasks.IsEmpty
                     && view.Self is { Slots.IsEmpty: true, OpenSlots.IsEmpty: true }).Select(view => view.Self.Id),
             ],
         };
@@ -49,26 +49,33 @@ public static class RemovalForecast
             if (step is RemovalStep.Follow { Phase: RemovalPhase.ChangeShard } follow)
             {
                 var live = views.OfType<NodeView.Live>().ToDictionary(view => view.Member.Name);
-                views = [.. views.Select(view => view is NodeView.Live some ? Following(
-                    some, live[follow.Member.Name].Self.Id, live[follow.Master.Name].Self.Id) : view)];
+                var replica = live[follow.Member.Name].Self.Id;
+                var master = live[follow.Master.Name].Self.Id;
+                views = ChangeLive(views, view => Following(view, replica, master));
             }
-            if (step is not RemovalStep.Switchover { Candidates.IsEmpty: false } hand)
+            if (step is not RemovalStep.Switchover { Candidates.IsEmpty: false } switchover)
                 continue;
-            views = HandedOver(views, hand);
+            views = SwitchedOver(views, switchover);
             // A replica holds what its master holds, in a process of the same size.
-            if (memory.TryGetValue(hand.From.Name, out var use))
-                memory = memory.SetItem(hand.Candidates[0].Name, use);
+            if (memory.TryGetValue(switchover.From.Name, out var use))
+                memory = memory.SetItem(switchover.Candidates[0].Name, use);
         }
         return (new ObservedCluster(views), load with { Memory = memory });
     }
 
-    private static ImmutableArray<NodeView> HandedOver(ImmutableArray<NodeView> views, RemovalStep.Switchover step)
+    private static ImmutableArray<NodeView> SwitchedOver(ImmutableArray<NodeView> views, RemovalStep.Switchover step)
     {
         var live = views.OfType<NodeView.Live>().ToList();
         var from = live.First(view => view.Member.Name == step.From.Name).Self;
         var to = live.First(view => view.Member.Name == step.Candidates[0].Name).Self;
         var epoch = live.Max(view => view.Self.ConfigEpoch) + 1;
-        return [.. views.Select(view => view is NodeView.Live some ? Swapped(some, from, to, epoch) : view)];
+        return ChangeLive(views, view => Swapped(view, from, to, epoch));
+    }
+
+    private static ImmutableArray<NodeView> ChangeLive(
+        ImmutableArray<NodeView> views, Func<NodeView.Live, NodeView.Live> change)
+    {
+        return [.. views.Select(view => view is NodeView.Live live ? change(live) : view)];
     }
 
     /// <summary>The view after a replica has changed its master.</summary>

@@ -19,7 +19,7 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     public required ImmutableArray<NodeView.Unreachable> Unreachable { get; init; }
 
     /// <summary>Nodes that a staying member knows but that aren't among those that answered.</summary>
-    public required ImmutableArray<(NodeView.Live SeenBy, NodeRecord Record)> Strangers { get; init; }
+    public required ImmutableArray<(NodeView.Live SeenBy, NodeRecord Record)> UnknownPeers { get; init; }
 
     public string Where => $"Redis Cluster \"{Request.Staying.Name}\"";
 
@@ -40,7 +40,7 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
             Staying = staying,
             Leaving = [.. observed.Live.Where(view => names.Contains(view.Member.Name))],
             Unreachable = [.. observed.Unreachable.Where(view => names.Contains(view.Member.Name))],
-            Strangers =
+            UnknownPeers =
             [
                 .. staying.SelectMany(view => view.Peers.Where(record => !known.Contains(record.Id))
                     .Select(record => (view, record))),
@@ -67,9 +67,14 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     /// The shard whose slots a member owns, if it owns any. A member that changes its shard counts as part of the old
     /// one until another member owns the slots of that.
     /// </summary>
-    public int ShardOf(NodeView.Live view) => Request.Changing.TryGetValue(view.Member.Name, out var old)
-        && !Observed.Live.Any(other => other.Member.Shard == old && !other.Self.Slots.IsEmpty)
-            ? old : view.Member.Shard;
+    public int ShardOf(NodeView.Live view)
+    {
+        if (!Request.Changing.TryGetValue(view.Member.Name, out var oldShard))
+            return view.Member.Shard;
+
+        var hasOtherOwner = Observed.Live.Any(other => other.Member.Shard == oldShard && !other.Self.Slots.IsEmpty);
+        return hasOtherOwner ? view.Member.Shard : oldShard;
+    }
 
     /// <summary>The owner of a shard's slots, whether it stays or leaves; null while there is none.</summary>
     public NodeView.Live? OwnerOf(int shard) =>
@@ -81,30 +86,35 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
             .OrderBy(view => view.Member.Name, StringComparer.Ordinal);
 
     /// <summary>Whether a member that changes its shard still owns the slots of the old one.</summary>
-    public bool OwnsItsOld(NodeView.Live view) =>
+    public bool OwnsOldShard(NodeView.Live view) =>
         !view.Self.Slots.IsEmpty && ShardOf(view) != view.Member.Shard;
 
     /// <summary>Whether a member must follow the owner of another shard and doesn't yet.</summary>
-    public bool IsToFollow(NodeView.Live view) => Request.Changing.ContainsKey(view.Member.Name)
-        && view.Self.Slots.IsEmpty && OwnerOf(view.Member.Shard) is { } owner && view.Self.Master != owner.Self.Id;
+    public bool IsToFollow(NodeView.Live view)
+    {
+        if (!Request.Changing.ContainsKey(view.Member.Name) || !view.Self.Slots.IsEmpty)
+            return false;
+
+        return OwnerOf(view.Member.Shard) is { } owner && view.Self.Master != owner.Self.Id;
+    }
 
     /// <summary>The staying replicas of a node.</summary>
     public IEnumerable<NodeView.Live> StayingReplicasOf(NodeView.Live view) =>
         Staying.Where(other => other.Self.Master == view.Self.Id);
 
-    /// <summary>Whether a leaving member owns slots that a replica can take over.</summary>
-    public bool HandsOver(NodeView.Live view) => !view.Self.Slots.IsEmpty && StaysAsShard(view.Member.Shard)
+    /// <summary>Whether a leaving member owns slots of a staying shard, so that a replica must be promoted.</summary>
+    public bool NeedsSwitchover(NodeView.Live view) => !view.Self.Slots.IsEmpty && StaysAsShard(view.Member.Shard)
         && !HasStayingOwner(view.Member.Shard);
 
     /// <summary>Whether a record may belong to a leaving member that doesn't answer.</summary>
     public bool MayBeUnreachable(NodeRecord record) => Unreachable.Any(
-        view => string.IsNullOrEmpty(record.Hostname) || ReportsOthers || IsNameOf(record.Hostname, view.Member));
+        view => string.IsNullOrEmpty(record.Hostname) || ReportOtherNames || IsNameOf(record.Hostname, view.Member));
 
     /// <summary>
     /// Whether members report other names than their own, such as those of load balancers. Then a name doesn't show
     /// whose it is.
     /// </summary>
-    private bool ReportsOthers => Staying.Any(
+    private bool ReportOtherNames => Staying.Any(
         view => !string.IsNullOrEmpty(view.Self.Hostname) && !IsNameOf(view.Self.Hostname, view.Member));
 
     private static bool IsNameOf(string name, Member member) =>

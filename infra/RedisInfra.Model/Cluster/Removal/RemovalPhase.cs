@@ -7,7 +7,7 @@ public enum RemovalPhase
     ForgetGone,
 
     /// <summary>
-    /// Members that change their shard hand over the slots of the old one and follow the master of the new one.
+    /// Members that change their shard switch over in the old shard, and follow the master of the new shard.
     /// </summary>
     ChangeShard,
 

@@ -29,27 +29,27 @@ public static class RemovalPlan
         var denied = FormationChecks.Denied(observed, request.Staying);
         if (denied.Length > 0)
             return new RemovalResult.Refused(denied);
-        var situation = RemovalInput.Create(observed, request);
-        if (IsUnformed(situation))
-            return new RemovalResult.Gone([.. situation.Unreachable.Select(view => view.Member)]);
-        if (Unreachable(situation) is { } silent)
-            return new RemovalResult.NotReady(silent);
-        var refused = RemovalChecks.Refusals(situation);
+        var input = RemovalInput.Create(observed, request);
+        if (IsUnformed(input))
+            return new RemovalResult.Gone([.. input.Unreachable.Select(view => view.Member)]);
+        if (Unreachable(input) is { } unreachable)
+            return new RemovalResult.NotReady(unreachable);
+        var refused = RemovalChecks.Refusals(input);
         if (refused.Length > 0)
             return new RemovalResult.Refused(refused);
-        if (RemovalChecks.Unsettled(situation) is { } unsettled)
+        if (RemovalChecks.Unsettled(input) is { } unsettled)
             return new RemovalResult.NotReady(unsettled);
-        if (RemovalChecks.Holding(situation) is { } view)
+        if (RemovalChecks.Holding(input) is { } view)
         {
             return new RemovalResult.NotReady(
                 $"{view.Member.Name} owns no slots any more but still holds {view.KeyCount} key(s)")
             { Holding = view };
         }
 
-        var steps = RemovalStepBuilder.Build(situation, cleared ?? ImmutableHashSet<string>.Empty);
+        var steps = RemovalStepBuilder.Build(input, cleared ?? ImmutableHashSet<string>.Empty);
         if (steps.IsEmpty)
-            return new RemovalResult.Gone([.. situation.Unreachable.Select(view => view.Member)]);
-        if (RemovalStepBuilder.Waiting(situation, steps) is { } waiting)
+            return new RemovalResult.Gone([.. input.Unreachable.Select(view => view.Member)]);
+        if (RemovalStepBuilder.Waiting(input, steps) is { } waiting)
             return new RemovalResult.NotReady(waiting);
         return new RemovalResult.Steps(steps);
     }
@@ -58,20 +58,20 @@ public static class RemovalPlan
     /// Whether all nodes that answer, at least one staying member among them, are fresh: there never was a cluster, so
     /// members that never started can be removed.
     /// </summary>
-    private static bool IsUnformed(RemovalInput situation) => !situation.Staying.IsEmpty
-        && situation.Observed.Live.All(view => view.Records.Length == 1 && view.KeyCount == 0
+    private static bool IsUnformed(RemovalInput input) => !input.Staying.IsEmpty
+        && input.Observed.Live.All(view => view.Records.Length == 1 && view.KeyCount == 0
             && view.Self is { IsMaster: true, Slots.IsEmpty: true });
 
     /// <summary>
     /// Returns which members don't answer although they must: the staying ones, and leaving ones that exist but load
     /// their data or refuse the connection.
     /// </summary>
-    private static string? Unreachable(RemovalInput situation)
+    private static string? Unreachable(RemovalInput input)
     {
-        var leaving = situation.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
-        var silent = situation.Observed.Unreachable.Where(view =>
+        var leaving = input.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var unreachable = input.Observed.Unreachable.Where(view =>
             !leaving.Contains(view.Member.Name) || view.Reason != UnreachableReason.Unreachable).ToList();
-        return silent.Count == 0 ? null : string.Join("; ", silent.Select(view =>
+        return unreachable.Count == 0 ? null : string.Join("; ", unreachable.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
     }
 }

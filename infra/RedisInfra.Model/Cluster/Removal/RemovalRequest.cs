@@ -35,18 +35,19 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
         IReadOnlyDictionary<string, int>? changing = null)
     {
         changing ??= ImmutableDictionary<string, int>.Empty;
-        var all = members.OrderBy(member => member.Shard).ThenBy(member => member.Index).ToList();
-        var staying = all.Where(member => !leaving.Contains(member.Name))
+        var existing = members.OrderBy(member => member.Shard).ThenBy(member => member.Index).ToList();
+        var staying = existing.Where(member => !leaving.Contains(member.Name))
             .Select(member => changing.TryGetValue(member.Name, out var shard)
-                ? member with { Shard = shard, Index = int.MaxValue } : member)
+                ? member with { Shard = shard, Index = int.MaxValue }
+                : member)
             .OrderBy(member => member.Shard).ThenBy(member => member.Index).ToList();
-        var numbers = staying.Concat(all).Select(member => member.Shard).Distinct()
+        var numbers = staying.Concat(existing).Select(member => member.Shard).Distinct()
             .Select((shard, number) => (shard, number)).ToDictionary(pair => pair.shard, pair => pair.number);
         return new RemovalRequest(DesiredCluster.Remaining(cluster, staying),
-            [.. all.Where(member => leaving.Contains(member.Name))
+            [.. existing.Where(member => leaving.Contains(member.Name))
                 .Select(member => member with { Shard = numbers[member.Shard] })])
         {
-            Changing = all.Where(member => changing.ContainsKey(member.Name))
+            Changing = existing.Where(member => changing.ContainsKey(member.Name))
                 .ToImmutableDictionary(member => member.Name, member => numbers[member.Shard]),
         };
     }

@@ -33,7 +33,6 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
     /// <param name="At">The node that forgets.</param>
     /// <param name="Ids">The nodes to forget.</param>
     /// <param name="Phase">ForgetGone for nodes that are gone already, otherwise Forget.</param>
-    /// <param name="Reason">The reason.</param>
     public sealed record Forget(Member At, ImmutableArray<NodeId> Ids, RemovalPhase Phase, string Reason)
         : RemovalStep(Phase, Reason);
 

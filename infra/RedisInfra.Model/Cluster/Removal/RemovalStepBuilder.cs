@@ -8,14 +8,14 @@ namespace RedisInfra.Model.Cluster.Removal;
 /// <summary>Builds the remaining steps, by phase.</summary>
 internal static class RemovalStepBuilder
 {
-    public static ImmutableArray<RemovalStep> Build(RemovalInput situation, IReadOnlySet<string> cleared) =>
+    public static ImmutableArray<RemovalStep> Build(RemovalInput input, IReadOnlySet<string> cleared) =>
     [
-        .. ForgetGone(situation), .. Changes(situation), .. Switchovers(situation), .. MoveSlots(situation),
-        .. Follows(situation), .. Forgets(situation), .. Resets(situation, cleared),
+        .. ForgetGone(input), .. Changes(input), .. Switchovers(input), .. MoveSlots(input),
+        .. Follows(input), .. Forgets(input), .. Resets(input, cleared),
     ];
 
     /// <summary>Returns why the first step can't be taken yet, or null.</summary>
-    public static string? Waiting(RemovalInput situation, ImmutableArray<RemovalStep> steps)
+    public static string? Waiting(RemovalInput input, ImmutableArray<RemovalStep> steps)
     {
         if (steps[0].Phase is RemovalPhase.ChangeShard or RemovalPhase.Switchover)
         {
@@ -24,19 +24,19 @@ internal static class RemovalStepBuilder
             return stuck is null ? null : $"no staying replica of {stuck.From.Name} is connected to it at the moment";
         }
         // A node is forgotten or reset only while the staying members own all slots.
-        return steps[0].Phase < RemovalPhase.Forget || situation.IsCarriedByStaying ? null
-            : "the staying members don't own all slots yet";
+        var mustWait = steps[0].Phase >= RemovalPhase.Forget && !input.IsCarriedByStaying;
+        return mustWait ? "the staying members don't own all slots yet" : null;
     }
 
-    private static IEnumerable<RemovalStep> ForgetGone(RemovalInput situation)
+    private static IEnumerable<RemovalStep> ForgetGone(RemovalInput input)
     {
-        foreach (var group in situation.Strangers.GroupBy(stranger => stranger.SeenBy.Member))
+        foreach (var group in input.UnknownPeers.GroupBy(peer => peer.SeenBy.Member))
         {
             ImmutableArray<NodeId> ids =
             [
-                .. group.Select(stranger => stranger.Record)
+                .. group.Select(peer => peer.Record)
                     .Where(record => record is { IsFailing: true, Slots.IsEmpty: true }
-                        && situation.MayBeUnreachable(record))
+                        && input.MayBeUnreachable(record))
                     .Select(record => record.Id).Order(),
             ];
             if (ids.IsEmpty)
@@ -46,52 +46,50 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Switchovers(RemovalInput situation) =>
-        situation.Leaving.Where(situation.HandsOver).OrderBy(view => view.Member.Name, StringComparer.Ordinal)
-            .Select(view => new RemovalStep.Switchover(view.Member, Candidates(situation, view)));
+    private static IEnumerable<RemovalStep> Switchovers(RemovalInput input) =>
+        input.Leaving.Where(input.NeedsSwitchover).OrderBy(view => view.Member.Name, StringComparer.Ordinal)
+            .Select(view => new RemovalStep.Switchover(view.Member, Candidates(input, view)));
 
     /// <summary>Staying replicas whose link is up; if there are none, a member that is about to follow.</summary>
-    private static ImmutableArray<Member> Candidates(RemovalInput situation, NodeView.Live view)
+    private static ImmutableArray<Member> Candidates(RemovalInput input, NodeView.Live master)
     {
-        ImmutableArray<Member> follow =
-        [
-            .. situation.StayingReplicasOf(view).Where(replica => replica.IsMasterLinkUp)
-                .Select(replica => replica.Member).OrderBy(member => member.Name, StringComparer.Ordinal),
-        ];
-        return !follow.IsEmpty ? follow :
-        [
-            .. situation.Changing.Where(other => other.Member.Shard == view.Member.Shard
-                    && (situation.IsToFollow(other) || situation.OwnsItsOld(other)))
-                .Select(other => other.Member).Take(1),
-        ];
+        var linked = LinkedReplicas(input, master);
+        if (!linked.IsEmpty)
+            return linked;
+
+        var joining = input.Changing.Where(view => view.Member.Shard == master.Member.Shard)
+            .Where(view => input.IsToFollow(view) || input.OwnsOldShard(view));
+        return [.. joining.Select(view => view.Member).Take(1)];
     }
 
+    private static ImmutableArray<Member> LinkedReplicas(RemovalInput input, NodeView.Live master) =>
+    [
+        .. input.StayingReplicasOf(master).Where(replica => replica.IsMasterLinkUp)
+            .Select(replica => replica.Member).OrderBy(member => member.Name, StringComparer.Ordinal),
+    ];
+
     /// <summary>
-    /// Steps for members that change their shard: a replica follows the master of the new shard; a master first hands
-    /// over the slots of the old one.
+    /// Steps for members that change their shard: a replica follows the master of the new shard, and a master first
+    /// switches over in the old shard.
     /// </summary>
-    private static IEnumerable<RemovalStep> Changes(RemovalInput situation)
+    private static IEnumerable<RemovalStep> Changes(RemovalInput input)
     {
-        foreach (var view in situation.Changing)
+        foreach (var view in input.Changing)
         {
-            var old = situation.Request.Changing[view.Member.Name];
-            var reason = $"{view.Member.Name} changes from shard {old} to {view.Member.Shard}";
-            if (situation.OwnsItsOld(view))
+            var oldShard = input.Request.Changing[view.Member.Name];
+            var reason = $"{view.Member.Name} changes from shard {oldShard} to {view.Member.Shard}";
+            if (input.OwnsOldShard(view))
             {
-                yield return new RemovalStep.Switchover(view.Member with { Shard = old },
-                [
-                    .. situation.StayingReplicasOf(view)
-                        .Where(replica => replica.IsMasterLinkUp && replica.Member.Shard == old)
-                        .Select(replica => replica.Member).OrderBy(member => member.Name, StringComparer.Ordinal),
-                ])
+                var candidates = LinkedReplicas(input, view).Where(replica => replica.Shard == oldShard);
+                yield return new RemovalStep.Switchover(view.Member with { Shard = oldShard }, [.. candidates])
                 {
                     Phase = RemovalPhase.ChangeShard,
                     Reason = reason,
                 };
             }
-            else if (situation.IsToFollow(view))
+            else if (input.IsToFollow(view))
             {
-                var owner = situation.OwnerOf(view.Member.Shard)!;
+                var owner = input.OwnerOf(view.Member.Shard)!;
                 yield return new RemovalStep.Follow(view.Member, owner.Member, view.Member)
                 {
                     Phase = RemovalPhase.ChangeShard,
@@ -101,14 +99,14 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> MoveSlots(RemovalInput situation)
+    private static IEnumerable<RemovalStep> MoveSlots(RemovalInput input)
     {
         ImmutableArray<Member> owners =
         [
-            .. situation.Leaving.Where(view => !view.Self.Slots.IsEmpty && !situation.HandsOver(view))
+            .. input.Leaving.Where(view => !view.Self.Slots.IsEmpty && !input.NeedsSwitchover(view))
                 .Select(view => view.Member),
         ];
-        var isUnderWay = situation.Staying.Concat(situation.Leaving).Any(view =>
+        var isUnderWay = input.Staying.Concat(input.Leaving).Any(view =>
             (view.Self.IsMaster && !view.Self.OpenSlots.IsEmpty) || !view.SlotTasks.IsEmpty);
         if (!owners.IsEmpty || isUnderWay)
             yield return new RemovalStep.MoveSlots(owners);
@@ -118,15 +116,15 @@ internal static class RemovalStepBuilder
     /// Steps for staying replicas of a leaving master. They exist in an adopted cluster whose replicas are distributed
     /// differently from the declaration.
     /// </summary>
-    private static IEnumerable<RemovalStep> Follows(RemovalInput situation)
+    private static IEnumerable<RemovalStep> Follows(RemovalInput input)
     {
-        var followers = situation.Staying.Where(view => view.Self.Master is not null)
+        var followers = input.Staying.Where(view => view.Self.Master is not null)
             .CountBy(view => view.Self.Master!.Value).ToDictionary();
-        foreach (var view in situation.Leaving.Where(view => view.Self.IsMaster && !situation.HandsOver(view)))
+        foreach (var view in input.Leaving.Where(view => view.Self.IsMaster && !input.NeedsSwitchover(view)))
         {
-            foreach (var replica in situation.StayingReplicasOf(view))
+            foreach (var replica in input.StayingReplicasOf(view))
             {
-                var master = situation.Staying.Where(other => !other.Self.Slots.IsEmpty)
+                var master = input.Staying.Where(other => !other.Self.Slots.IsEmpty)
                     .OrderBy(other => other.Member.Shard == replica.Member.Shard ? 0 : 1)
                     .ThenBy(other => followers.GetValueOrDefault(other.Self.Id))
                     .ThenBy(other => other.Member.Name, StringComparer.Ordinal).FirstOrDefault();
@@ -138,12 +136,12 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Forgets(RemovalInput situation)
+    private static IEnumerable<RemovalStep> Forgets(RemovalInput input)
     {
-        foreach (var view in situation.Staying)
+        foreach (var view in input.Staying)
         {
             ImmutableArray<NodeId> ids =
-                [.. situation.Leaving.Select(other => other.Self.Id).Where(view.Knows).Order()];
+                [.. input.Leaving.Select(other => other.Self.Id).Where(view.Knows).Order()];
             if (ids.IsEmpty)
                 continue;
             yield return new RemovalStep.Forget(
@@ -151,14 +149,15 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Resets(RemovalInput situation, IReadOnlySet<string> cleared)
+    private static IEnumerable<RemovalStep> Resets(RemovalInput input, IReadOnlySet<string> cleared)
     {
-        foreach (var view in situation.Leaving)
+        foreach (var view in input.Leaving)
         {
-            var retires = situation.Request.Retiring.Contains(view.Member.Name) && situation.IsPart(view);
+            var retires = input.Request.Retiring.Contains(view.Member.Name) && input.IsPart(view);
+            var isCleared = cleared.Contains(view.Member.Name) && IsFresh(view);
             if (retires && !view.IsRetired)
                 yield return new RemovalStep.Retire(view.Member);
-            else if (!retires && (!cleared.Contains(view.Member.Name) || !IsFresh(view)))
+            else if (!retires && !isCleared)
                 yield return new RemovalStep.Reset(view.Member);
         }
     }

@@ -14,17 +14,17 @@ internal static class MeetChoice
         string where, ObservedCluster observed)
     {
         var steps = ImmutableArray.CreateBuilder<RepairStep.Meet>();
-        var left = ImmutableArray.CreateBuilder<Diagnostic>();
+        var unrepaired = ImmutableArray.CreateBuilder<Diagnostic>();
         var live = observed.Live.ToList();
         var lost = live.Where(view => live.Any(other => !other.Knows(view.Self.Id) || !view.Knows(other.Self.Id)))
             .ToList();
-        var risky = lost.ToDictionary(view => view.Self.Id, view => Rivals(observed, view));
-        foreach (var view in lost.Where(view => !risky[view.Self.Id].IsEmpty))
+        var contested = lost.ToDictionary(view => view.Self.Id, view => ContestedSlots(observed, view));
+        foreach (var view in lost.Where(view => !contested[view.Self.Id].IsEmpty))
         {
-            left.Add(ClusterErrors.SlotsClaimedTwice.At(
+            unrepaired.Add(ClusterErrors.SlotsClaimedTwice.At(
                 $"{where}, member {view.Member.Name}",
-                $"Not all members know this member, and it claims slots {risky[view.Self.Id]}, which another member "
-                    + "also has.",
+                $"Not all members know this member, and it claims slots {contested[view.Self.Id]}, which another "
+                    + "member also has.",
                 cause: "When the two meet, the one with the older epoch loses these slots and deletes their keys.",
                 remedy: "One of the two has to release the slots first. "
                     + $"{DestructiveAdvice.DeleteKeysOfSlots(view.Member.Name)}."));
@@ -33,7 +33,7 @@ internal static class MeetChoice
         {
             foreach (var other in live.Where(other => other != view && !view.Finds(other)))
             {
-                if (Risk(risky, view) || Risk(risky, other))
+                if (IsContested(contested, view) || IsContested(contested, other))
                     continue;
                 var ip = IpOf(live, view, other);
                 // It already has the right address: the link needs time, or the network is at fault.
@@ -41,7 +41,7 @@ internal static class MeetChoice
                     continue;
                 if (ip is null)
                 {
-                    left.Add(ClusterErrors.AddressUnknown.At(
+                    unrepaired.Add(ClusterErrors.AddressUnknown.At(
                         $"{where}, member {other.Member.Name}", $"{view.Member.Name} doesn't know this member."));
                     continue;
                 }
@@ -49,17 +49,17 @@ internal static class MeetChoice
                     view.Member, other.Member, ip, other.Self.Port, other.Self.BusPort));
             }
         }
-        return (steps.ToImmutable(), [.. left.Distinct()]);
+        return (steps.ToImmutable(), [.. unrepaired.Distinct()]);
     }
 
-    private static bool Risk(Dictionary<NodeId, SlotSet> risky, NodeView.Live view) =>
-        risky.TryGetValue(view.Self.Id, out var slots) && !slots.IsEmpty;
+    private static bool IsContested(Dictionary<NodeId, SlotSet> contested, NodeView.Live view) =>
+        contested.TryGetValue(view.Self.Id, out var slots) && !slots.IsEmpty;
 
     /// <summary>
     /// Finds the node's slots that another node has, too: one that answers and claims them itself, or one that doesn't
     /// answer but has them according to others.
     /// </summary>
-    private static SlotSet Rivals(ObservedCluster observed, NodeView.Live view)
+    private static SlotSet ContestedSlots(ObservedCluster observed, NodeView.Live view)
     {
         var others = observed.Live.Where(other => other.Self.Id != view.Self.Id).Select(other => other.Self.Slots);
         var absent = observed.Live.SelectMany(other => other.Peers)
@@ -76,12 +76,13 @@ internal static class MeetChoice
     private static string? IpOf(IEnumerable<NodeView.Live> live, NodeView.Live at, NodeView.Live node)
     {
         var records = live.SelectMany(view => view.Peers).Where(record => record.Id == node.Self.Id);
-        var seen = records.Where(record => record is { IsConnected: true, IsFailing: false, Ip.Length: > 0 })
+        var connectedIp = records.Where(record => record is { IsConnected: true, IsFailing: false, Ip.Length: > 0 })
             .Select(record => record.Ip).Order(StringComparer.Ordinal).FirstOrDefault();
         var reached = Uri.CheckHostName(node.Member.Host) is UriHostNameType.IPv4 or UriHostNameType.IPv6
-            ? node.Member.Host : null;
-        var vain = at.Peers.FirstOrDefault(record => record.Id == node.Self.Id)?.Ip;
-        return new[] { seen, node.Member.GossipIp, node.Self.Ip, reached }
-            .FirstOrDefault(ip => !string.IsNullOrEmpty(ip) && ip != vain);
+            ? node.Member.Host
+            : null;
+        var failingIp = at.Peers.FirstOrDefault(record => record.Id == node.Self.Id)?.Ip;
+        return new[] { connectedIp, node.Member.GossipIp, node.Self.Ip, reached }
+            .FirstOrDefault(ip => !string.IsNullOrEmpty(ip) && ip != failingIp);
     }
 }

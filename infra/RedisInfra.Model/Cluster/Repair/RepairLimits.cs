@@ -12,9 +12,9 @@ namespace RedisInfra.Model.Cluster.Repair;
 internal static class RepairLimits
 {
     public static IEnumerable<Diagnostic> Find(string where, ObservedCluster observed) =>
-        [.. Silent(where, observed), .. Uncovered(where, observed), .. ClaimedTwice(where, observed)];
+        [.. Unreachable(where, observed), .. Uncovered(where, observed), .. ClaimedTwice(where, observed)];
 
-    private static IEnumerable<Diagnostic> Silent(string where, ObservedCluster observed) =>
+    private static IEnumerable<Diagnostic> Unreachable(string where, ObservedCluster observed) =>
         observed.Unreachable.Select(view => ServerErrors.Unreachable.At(
             $"{where}, member {view.Member.Name}",
             $"This member {ClusterHealth.Describe(view.Reason)} ({view.Detail}).",
@@ -41,15 +41,15 @@ internal static class RepairLimits
         {
             for (var j = i + 1; j < live.Count; j++)
             {
-                var both = live[i].Self.Slots.Intersect(live[j].Self.Slots);
+                var contested = live[i].Self.Slots.Intersect(live[j].Self.Slots);
                 // A move that is just being announced looks the same; open slots are decided elsewhere.
-                both = both.Except(SlotSet.FromSlots(observed.Live.SelectMany(view => view.Self.OpenSlots)
+                contested = contested.Except(SlotSet.FromSlots(observed.Live.SelectMany(view => view.Self.OpenSlots)
                     .Select(open => open.Slot)));
-                if (both.IsEmpty)
+                if (contested.IsEmpty)
                     continue;
                 yield return ClusterErrors.SlotsClaimedTwice.At(
                     where,
-                    $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {both}.",
+                    $"{live[i].Member.Name} and {live[j].Member.Name} both claim slots {contested}.",
                     remedy: "Wait some seconds for them to agree. If they don't, one of them has to release the slots. "
                         + $"{DestructiveAdvice.DeleteKeysOfSlots("either member")}.");
             }

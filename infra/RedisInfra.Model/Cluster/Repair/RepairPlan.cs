@@ -11,5 +11,6 @@ public sealed record RepairPlan(
     ImmutableArray<RepairStep> Steps, ImmutableArray<Diagnostic> Left, string? Waiting)
 {
     /// <summary>Whether there is no problem left.</summary>
-    public bool IsSound => Steps.IsEmpty && Waiting is null && Left.All(found => found.Severity != Severity.Error);
+    public bool IsSound =>
+        Steps.IsEmpty && Waiting is null && Left.All(finding => finding.Severity != Severity.Error);
 }

@@ -27,23 +27,23 @@ public static class RepairPlanner
     /// <param name="counts">The number of keys that every master holds of each open slot.</param>
     public static RepairPlan Plan(string where, ObservedCluster observed, OpenSlotCounts counts)
     {
-        var left = RepairLimits.Find(where, observed).ToList();
-        var (meets, strangers) = MeetChoice.Choose(where, observed);
-        left.AddRange(strangers);
+        var unrepaired = RepairLimits.Find(where, observed).ToList();
+        var (meets, unmet) = MeetChoice.Choose(where, observed);
+        unrepaired.AddRange(unmet);
         if (meets.Length > 0)
-            return new RepairPlan([.. meets], [.. left], null);
+            return new RepairPlan([.. meets], [.. unrepaired], null);
         var settling = Settling(observed);
-        if (left.Any(found => found.Severity == Severity.Error))
-            return new RepairPlan([], [.. left], settling);
+        if (unrepaired.Any(finding => finding.Severity == Severity.Error))
+            return new RepairPlan([], [.. unrepaired], settling);
         if (OpenSlotPlan.IsOpen(observed))
             return OpenSlots(observed, counts);
         if (settling is not null && !IsAboutReplicas(observed))
-            return new RepairPlan([], [.. left], settling);
+            return new RepairPlan([], [.. unrepaired], settling);
         if (KeptRoles(observed) is { IsEmpty: false } kept)
-            return new RepairPlan(kept, [.. left], null);
-        var (moves, alone) = ReplicaChoice.Choose(where, observed);
-        left.AddRange(alone);
-        return new RepairPlan([.. moves], [.. left], moves.IsEmpty && alone.IsEmpty ? settling : null);
+            return new RepairPlan(kept, [.. unrepaired], null);
+        var (moves, replicaProblems) = ReplicaChoice.Choose(where, observed);
+        unrepaired.AddRange(replicaProblems);
+        return new RepairPlan([.. moves], [.. unrepaired], moves.IsEmpty && replicaProblems.IsEmpty ? settling : null);
     }
 
     private static RepairPlan OpenSlots(ObservedCluster observed, OpenSlotCounts counts)
@@ -51,17 +51,20 @@ public static class RepairPlanner
         var resolution = OpenSlotPlan.Resolve(observed, counts);
         // No slot is moved while another one is undecided: the mover needs to know the state of all.
         ImmutableArray<RepairStep> steps = resolution.Refusals.IsEmpty && !resolution.Steps.IsEmpty
-            ? [new RepairStep.FinishOpenSlots(resolution.Steps)] : [];
+            ? [new RepairStep.FinishOpenSlots(resolution.Steps)]
+            : [];
         return new RepairPlan(steps, resolution.Refusals, steps.IsEmpty ? resolution.Waiting : null);
     }
 
     /// <summary>Restores the setting, but not during a move: its run may still be active and need it.</summary>
-    private static ImmutableArray<RepairStep> KeptRoles(ObservedCluster observed) =>
-        observed.Live.Any(view => !view.SlotTasks.IsEmpty) ? [] :
-        [
-            .. observed.Live.Where(view => view.IsRoleKept)
-                .Select(view => new RepairStep.AllowReplicaMigration(view.Member)),
-        ];
+    private static ImmutableArray<RepairStep> KeptRoles(ObservedCluster observed)
+    {
+        if (observed.Live.Any(view => !view.SlotTasks.IsEmpty))
+            return [];
+
+        var kept = observed.Live.Where(view => view.IsRoleKept);
+        return [.. kept.Select(view => new RepairStep.AllowReplicaMigration(view.Member))];
+    }
 
     private static string? Settling(ObservedCluster observed) => Errors(observed).FirstOrDefault()?.ToString();
 

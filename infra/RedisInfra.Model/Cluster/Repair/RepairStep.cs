@@ -24,7 +24,7 @@ public abstract record RepairStep(string Reason)
         : RepairStep($"a stopped move left slots {SlotSet.FromSlots(Items.Select(item => item.Slot))} open");
 
     /// <summary><c>CONFIG SET cluster-allow-replica-migration yes</c>, which a run had set to no.</summary>
-    /// <param name="Member">The node that has a note about it.</param>
+    /// <param name="Member">The member that has a marker of that change.</param>
     public sealed record AllowReplicaMigration(Member Member)
         : RepairStep($"a killed run left cluster-allow-replica-migration set to no at {Member.Name}");
 

@@ -17,7 +17,7 @@ internal static class ReplicaChoice
         string where, ObservedCluster observed)
     {
         var steps = new List<RepairStep.Replicate>();
-        var left = ImmutableArray.CreateBuilder<Diagnostic>();
+        var unrepaired = ImmutableArray.CreateBuilder<Diagnostic>();
         var owners = observed.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: false }).ToList();
         var followers = owners.ToDictionary(view => view.Self.Id,
             view => observed.Live.Where(other => other.Self.IsReplica && other.Self.Master == view.Self.Id).ToList());
@@ -25,47 +25,48 @@ internal static class ReplicaChoice
         {
             if (replica.Self.Master is { } id && observed.ById(id) is { Self.IsMaster: true })
                 continue;
-            var to = Head(observed, replica);
-            if (to is null && observed.HasOwnData(replica))
+            var master = MasterAtEndOfChain(observed, replica);
+            if (master is null && observed.HasOwnData(replica))
             {
-                left.Add(ClusterErrors.OrphanedReplica.At(
+                unrepaired.Add(ClusterErrors.OrphanedReplica.At(
                     $"{where}, member {replica.Member.Name}",
                     $"This member replicates {MasterOf(observed, replica)}, which is gone, and has "
                         + $"{observed.DescribeOwnData(replica)}.",
                     remedy: $"{DestructiveAdvice.ResetMember(replica.Member.Name, Evidence.None)}."));
                 continue;
             }
-            var why = to is null ? $"its master {MasterOf(observed, replica)} is gone, and it holds no keys"
+            var why = master is null
+                ? $"its master {MasterOf(observed, replica)} is gone, and it holds no keys"
                 : $"its master {MasterOf(observed, replica)} is itself a replica";
-            to ??= Fewest(owners, followers);
-            if (to is null)
+            master ??= WithFewestReplicas(owners, followers);
+            if (master is null)
                 continue;
-            steps.Add(new RepairStep.Replicate(replica.Member, to.Member, why));
-            if (followers.TryGetValue(to.Self.Id, out var list))
+            steps.Add(new RepairStep.Replicate(replica.Member, master.Member, why));
+            if (followers.TryGetValue(master.Self.Id, out var list))
                 list.Add(replica);
         }
         // Replicas that were just reassigned are counted the next time.
         if (steps.Count == 0)
-            Spare(where, owners, followers, steps, left);
-        return ([.. steps], left.ToImmutable());
+            ShareReplicas(where, owners, followers, steps, unrepaired);
+        return ([.. steps], unrepaired.ToImmutable());
     }
 
     /// <summary>Gives a master without a replica one from a master that keeps another whose link is up.</summary>
-    private static void Spare(
+    private static void ShareReplicas(
         string where, List<NodeView.Live> owners, Dictionary<NodeId, List<NodeView.Live>> followers,
-        List<RepairStep.Replicate> steps, ImmutableArray<Diagnostic>.Builder left)
+        List<RepairStep.Replicate> steps, ImmutableArray<Diagnostic>.Builder unrepaired)
     {
         if (followers.Values.All(list => list.Count == 0))
             return; // A cluster without replicas, by design.
-        foreach (var bare in owners.Where(view => followers[view.Self.Id].Count == 0))
+        foreach (var lonely in owners.Where(view => followers[view.Self.Id].Count == 0))
         {
             var donor = owners.Where(view => followers[view.Self.Id].Count(other => other.IsMasterLinkUp) > 1)
                 .OrderByDescending(view => followers[view.Self.Id].Count)
                 .ThenBy(view => view.Member.Name, StringComparer.Ordinal).FirstOrDefault();
             if (donor is null)
             {
-                left.Add(ServerErrors.LittleRedundancy.At(
-                    $"{where}, member {bare.Member.Name}",
+                unrepaired.Add(ServerErrors.LittleRedundancy.At(
+                    $"{where}, member {lonely.Member.Name}",
                     "This master has no replica, and no other master has one to spare.",
                     remedy: "Start another server, and let it replicate this master."));
                 continue;
@@ -73,26 +74,26 @@ internal static class ReplicaChoice
             var replica = followers[donor.Self.Id].Where(other => other.IsMasterLinkUp)
                 .OrderByDescending(other => other.Member.Name, StringComparer.Ordinal).First();
             followers[donor.Self.Id].Remove(replica);
-            followers[bare.Self.Id].Add(replica);
-            steps.Add(new RepairStep.Replicate(replica.Member, bare.Member,
-                $"{bare.Member.Name} has no replica, and {donor.Member.Name} keeps another one"));
+            followers[lonely.Self.Id].Add(replica);
+            steps.Add(new RepairStep.Replicate(replica.Member, lonely.Member,
+                $"{lonely.Member.Name} has no replica, and {donor.Member.Name} keeps another one"));
         }
     }
 
     /// <summary>Finds the master at the end of a chain of replicas; null if it ends at a node that is gone.</summary>
-    private static NodeView.Live? Head(ObservedCluster observed, NodeView.Live replica)
+    private static NodeView.Live? MasterAtEndOfChain(ObservedCluster observed, NodeView.Live replica)
     {
-        var at = replica;
-        for (var i = 0; i < MaxChain && at is not null; i++)
+        var current = replica;
+        for (var i = 0; i < MaxChain && current is not null; i++)
         {
-            if (at.Self.IsMaster)
-                return at;
-            at = at.Self.Master is { } id ? observed.ById(id) : null;
+            if (current.Self.IsMaster)
+                return current;
+            current = current.Self.Master is { } id ? observed.ById(id) : null;
         }
         return null;
     }
 
-    private static NodeView.Live? Fewest(
+    private static NodeView.Live? WithFewestReplicas(
         List<NodeView.Live> owners, Dictionary<NodeId, List<NodeView.Live>> followers) =>
         owners.OrderBy(view => followers[view.Self.Id].Count)
             .ThenBy(view => view.Member.Name, StringComparer.Ordinal).FirstOrDefault();

@@ -38,11 +38,12 @@ public sealed record ClusterSpec(string Name, ImmutableArray<Member> Members) : 
     /// <summary>The same members, in the shards that they have in <paramref name="old"/> or in free places.</summary>
     public ClusterSpec WithShardsFrom(ClusterSpec old)
     {
-        var places = ShardPositions.Keep(old.Places(), Places());
-        var members = Members.Zip(places, (member, place) => member with { Shard = place.Shard, Index = place.Index });
+        var positions = ShardPositions.Keep(old.Positions(), Positions());
+        var members = Members.Zip(
+            positions, (member, position) => member with { Shard = position.Shard, Index = position.Index });
         return this with { Members = [.. members] };
     }
 
-    private List<ShardPosition> Places() =>
+    private List<ShardPosition> Positions() =>
         [.. Members.Select(member => new ShardPosition(member.Name, member.Shard, member.Index))];
 }

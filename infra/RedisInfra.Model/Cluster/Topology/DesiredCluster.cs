@@ -14,8 +14,12 @@ public sealed record DesiredCluster
     /// <summary>The largest practical size of a cluster according to the Redis Cluster tutorial.</summary>
     public const int MaxMembers = 1000;
 
-    private DesiredCluster(string name, ImmutableArray<Shard> shards, int? nodeTimeoutMs) =>
-        (Name, Shards, NodeTimeoutMs) = (name, shards, nodeTimeoutMs);
+    private DesiredCluster(string name, ImmutableArray<Shard> shards, int? nodeTimeoutMs)
+    {
+        Name = name;
+        Shards = shards;
+        NodeTimeoutMs = nodeTimeoutMs;
+    }
 
     /// <summary>The cluster's name, for messages.</summary>
     public string Name { get; }
@@ -89,10 +93,10 @@ public sealed record DesiredCluster
                     throw new ArgumentException($"shard {i} has no member {j} or has it twice", "members");
             }
         }
-        var all = shards.SelectMany(shard => shard.Members).Select(member => member.Name).ToList();
-        if (all.Distinct(StringComparer.Ordinal).Count() != all.Count)
+        var names = shards.SelectMany(shard => shard.Members).Select(member => member.Name).ToList();
+        if (names.Distinct(StringComparer.Ordinal).Count() != names.Count)
             throw new ArgumentException("two members have the same name", "members");
-        if (all.Count > MaxMembers)
+        if (names.Count > MaxMembers)
             throw new ArgumentException("more than 1000 members", "members");
         return new DesiredCluster(name, shards, nodeTimeoutMs);
     }

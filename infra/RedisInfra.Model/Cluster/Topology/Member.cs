@@ -3,9 +3,10 @@ using RedisInfra.Redis.Addresses;
 namespace RedisInfra.Model.Cluster.Topology;
 
 /// <summary>A Redis process with a stable name. Its address may change at any time.</summary>
-/// <param name="Name">The name of its pod, or another stable name.</param>
+/// <param name="Name">The name of the member's pod, or another stable name.</param>
 /// <param name="Shard">The shard it belongs to, from 0.</param>
-/// <param name="Index">Its number in the shard, from 0. Member 0 is the first master; later any member may be.</param>
+/// <param name="Index">The member's number in the shard, from 0. Member 0 is the first master; later any member may
+/// be.</param>
 /// <param name="Host">A stable DNS name or an address.</param>
 /// <param name="Port">The port for clients.</param>
 public sealed record Member(string Name, int Shard, int Index, string Host, int Port)
@@ -16,7 +17,7 @@ public sealed record Member(string Name, int Shard, int Index, string Host, int 
     /// </summary>
     public string? GossipIp { get; init; }
 
-    /// <summary>The host or zone that it runs in, and may fail with; null if unknown.</summary>
+    /// <summary>The host or zone that the member runs in, and may fail with; null if unknown.</summary>
     public string? Location { get; init; }
 
     /// <summary>The address for clients.</summary>

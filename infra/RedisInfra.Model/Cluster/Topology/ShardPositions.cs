@@ -19,20 +19,23 @@ public static class ShardPositions
     public static ImmutableArray<ShardPosition> Keep(
         IReadOnlyCollection<ShardPosition> existing, IReadOnlyCollection<ShardPosition> declared)
     {
-        var before = existing.ToDictionary(place => place.Name, StringComparer.Ordinal);
-        var free = declared.CountBy(place => place.Shard).ToDictionary();
+        var before = existing.ToDictionary(position => position.Name, StringComparer.Ordinal);
+        var free = declared.CountBy(position => position.Shard).ToDictionary();
         var taken = free.Keys.ToDictionary(shard => shard, _ => 0);
         var shards = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var place in declared)
+        foreach (var position in declared)
         {
-            if (before.TryGetValue(place.Name, out var was) && free.GetValueOrDefault(was.Shard) > 0)
-                Put(place.Name, was.Shard);
+            if (before.TryGetValue(position.Name, out var previous) && free.GetValueOrDefault(previous.Shard) > 0)
+                Put(position.Name, previous.Shard);
         }
-        foreach (var place in declared.Where(place => !shards.ContainsKey(place.Name)))
-            Put(place.Name, free.Where(pair => pair.Value > 0).MinBy(pair => (taken[pair.Key], pair.Key)).Key);
-        var places = shards.GroupBy(pair => pair.Value, pair => pair.Key).SelectMany(Numbered)
-            .ToDictionary(place => place.Name, StringComparer.Ordinal);
-        return [.. declared.Select(place => places[place.Name])];
+        foreach (var position in declared.Where(position => !shards.ContainsKey(position.Name)))
+        {
+            var emptiest = free.Where(pair => pair.Value > 0).MinBy(pair => (taken[pair.Key], pair.Key));
+            Put(position.Name, emptiest.Key);
+        }
+        var positions = shards.GroupBy(pair => pair.Value, pair => pair.Key).SelectMany(Numbered)
+            .ToDictionary(position => position.Name, StringComparer.Ordinal);
+        return [.. declared.Select(position => positions[position.Name])];
 
         void Put(string name, int shard)
         {
@@ -43,7 +46,10 @@ public static class ShardPositions
 
         // Members that were in the shard come first, in their old order; then the others as declared.
         IEnumerable<ShardPosition> Numbered(IGrouping<int, string> shard) => shard
-            .OrderBy(name => before.TryGetValue(name, out var was) && was.Shard == shard.Key ? was.Index : int.MaxValue)
+            .OrderBy(name => FormerIndex(name, shard.Key) ?? int.MaxValue)
             .Select((name, index) => new ShardPosition(name, shard.Key, index));
+
+        int? FormerIndex(string name, int shard) =>
+            before.TryGetValue(name, out var previous) && previous.Shard == shard ? previous.Index : null;
     }
 }

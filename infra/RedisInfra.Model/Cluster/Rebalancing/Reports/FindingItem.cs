@@ -12,6 +12,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 public sealed record FindingItem(string Code, string Severity, string Where, string What, string Why, string Fix)
 {
     /// <summary>Converts a finding.</summary>
-    public static FindingItem From(Diagnostic found) => new(found.Code, found.Severity.ToString().ToLowerInvariant(),
-        found.Where, found.Text, found.Cause, found.Remedy);
+    public static FindingItem From(Diagnostic finding) => new(
+        finding.Code, finding.Severity.ToString().ToLowerInvariant(),
+        finding.Where, finding.Text, finding.Cause, finding.Remedy);
 }

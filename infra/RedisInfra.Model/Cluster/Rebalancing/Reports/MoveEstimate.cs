@@ -10,16 +10,16 @@ public static class MoveEstimate
     public static TimeSpan Duration(IReadOnlyCollection<SlotMove> moves, MoveSpeed speed)
     {
         var busy = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
-        var all = TimeSpan.Zero;
+        var total = TimeSpan.Zero;
         foreach (var move in moves)
         {
             var time = Duration(move, speed);
-            all += time;
+            total += time;
             busy[move.From.Name] = busy.GetValueOrDefault(move.From.Name) + time;
             busy[move.To.Name] = busy.GetValueOrDefault(move.To.Name) + time;
         }
         var longest = busy.Values.DefaultIfEmpty(TimeSpan.Zero).Max();
-        var shared = all / Math.Max(1, speed.AtOnce);
+        var shared = total / Math.Max(1, speed.AtOnce);
         return longest > shared ? longest : shared;
     }
 

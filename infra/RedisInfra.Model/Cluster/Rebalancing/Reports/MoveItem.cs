@@ -7,7 +7,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 /// <param name="SlotCount">Number of slots.</param>
 /// <param name="Keys">Number of keys in them.</param>
 /// <param name="Bytes">Memory of these keys, in bytes.</param>
-/// <param name="Reason">The reason.</param>
 public sealed record MoveItem(
     string From, string To, string Slots, int SlotCount, long Keys, long Bytes, string Reason)
 {

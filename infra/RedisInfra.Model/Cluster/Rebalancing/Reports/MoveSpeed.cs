@@ -18,7 +18,6 @@ public sealed record MoveSpeed(
     private const int GentleParts = 6;
 
     /// <summary>The speed of a method.</summary>
-    /// <param name="method">The method.</param>
     /// <param name="isGentle">Whether a move with SETSLOT and MIGRATE pauses after each batch of keys.</param>
     public static MoveSpeed For(MigrationMethod method, bool isGentle = false) => method switch
     {

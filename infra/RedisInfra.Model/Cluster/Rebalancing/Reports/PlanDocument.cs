@@ -69,7 +69,7 @@ public sealed record PlanDocument(string Kind)
         RebalanceResult.Resume resume => new PlanDocument("resume")
         {
             OpenSlots = [.. PlanFormatter.OpenSlots(resume.Items)
-                .Select(open => new OpenSlotItem(open.Slots.ToString(), open.Slots.Count, open.Words))],
+                .Select(open => new OpenSlotItem(open.Slots.ToString(), open.Slots.Count, open.Text))],
             KeepRole = [.. resume.KeepRole.Select(member => member.Name)],
         },
         RebalanceResult.NotReady wait => new PlanDocument("notReady") { Waiting = wait.Reason },

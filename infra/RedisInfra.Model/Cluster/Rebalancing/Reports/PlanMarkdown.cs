@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 /// <summary>A plan as Markdown, for a pull request.</summary>
 public static class PlanMarkdown
 {
-    private const int MostRanges = 8;
+    private const int MaxRanges = 8;
     private const string Special = "\\`*_<>|[]#";
 
     /// <summary>The text. Names and keys are escaped, so that they can't become a link, a tag or a column.</summary>
@@ -20,7 +20,7 @@ public static class PlanMarkdown
         [
             "**A stopped move left slots open.** They are finished first, then the rest is planned.", "",
             .. PlanFormatter.OpenSlots(resume.Items).Select(open =>
-                $"- slots {PlanFormatter.Ranges(open.Slots, MostRanges)} {Escaped(open.Words)}"),
+                $"- slots {PlanFormatter.Ranges(open.Slots, MaxRanges)} {Escaped(open.Text)}"),
         ],
         RebalanceResult.NotReady wait => [$"**No plan yet**: {Escaped(wait.Reason)}"],
         RebalanceResult.Refused refused =>
@@ -40,7 +40,7 @@ public static class PlanMarkdown
 
     private static string Row(SlotMove move) =>
         $"| {Escaped(move.From.Name)} | {Escaped(move.To.Name)} | {Amounts.Count(move.Slots.Count)} "
-            + $"| {PlanFormatter.Ranges(move.Slots, MostRanges)} | {Amounts.Count(move.Keys)} "
+            + $"| {PlanFormatter.Ranges(move.Slots, MaxRanges)} | {Amounts.Count(move.Keys)} "
             + $"| {Amounts.Bytes(move.Bytes)} | {Escaped(move.Reason)} |";
 
     private static IEnumerable<string> Notes(RebalancePlan plan)
@@ -52,17 +52,17 @@ public static class PlanMarkdown
         return notes.Count == 0 ? notes : notes.Prepend("");
     }
 
-    private static string Item(Diagnostic found) => $"- {Escaped(found.ToString())}";
+    private static string Item(Diagnostic finding) => $"- {Escaped(finding.ToString())}";
 
     /// <summary>Escapes a text, so that it is shown as it is.</summary>
     private static string Escaped(string text)
     {
         var escaped = new StringBuilder();
-        foreach (var c in text)
+        foreach (var character in text)
         {
-            if (Special.Contains(c))
+            if (Special.Contains(character))
                 escaped.Append('\\');
-            escaped.Append(c);
+            escaped.Append(character);
         }
         return escaped.ToString();
     }

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 /// <summary>A plan as lines for a terminal or a log.</summary>
 public static class PlanText
 {
-    private const int MostRanges = 4;
+    private const int MaxRanges = 4;
 
     /// <summary>The lines, the most important first.</summary>
     /// <param name="result">The result of planning.</param>
@@ -18,12 +18,12 @@ public static class PlanText
         [
             "a stopped move left slots open; they are finished first, then the rest is planned",
             .. PlanFormatter.OpenSlots(resume.Items)
-                .Select(open => $"  slots {PlanFormatter.Ranges(open.Slots, MostRanges)} {open.Words}"),
+                .Select(open => $"  slots {PlanFormatter.Ranges(open.Slots, MaxRanges)} {open.Text}"),
             .. KeepRole(resume.KeepRole),
         ],
         RebalanceResult.NotReady wait => [$"no plan yet: {wait.Reason}"],
         RebalanceResult.Refused refused =>
-            ["refused, nothing is changed", .. refused.Diagnostics.Select(found => $"  {found}")],
+            ["refused, nothing is changed", .. refused.Diagnostics.Select(refusal => $"  {refusal}")],
         _ => [PlanFormatter.Balanced],
     };
 
@@ -52,6 +52,6 @@ public static class PlanText
         var bytes = rows.Max(row => row.Bytes.Length);
         return rows.ConvertAll(row => $"{row.Ends.PadRight(ends)}  {row.Slots.PadLeft(slots)}  "
             + $"{row.Keys.PadLeft(keys)}  {row.Bytes.PadLeft(bytes)}  "
-            + $"{PlanFormatter.Ranges(row.Move.Slots, MostRanges)}: {row.Move.Reason}");
+            + $"{PlanFormatter.Ranges(row.Move.Slots, MaxRanges)}: {row.Move.Reason}");
     }
 }
