@@ -8,7 +8,9 @@ namespace RedisInfra.Model.Errors;
 /// that it loses nothing. Without evidence, the advice says what is unknown and how to find out. A loss that the user
 /// may intend is offered together with what would be lost.
 /// </summary>
-/// <remarks>Each method returns sentences without the last full stop, as <see cref="Diagnostic.Remedy"/> needs.</remarks>
+/// <remarks>
+/// Each method returns sentences without the last full stop, as <see cref="Diagnostic.Remedy"/> needs.
+/// </remarks>
 public static class DestructiveAdvice
 {
     private const string Guide = "docs/how-to/delete-data.md";

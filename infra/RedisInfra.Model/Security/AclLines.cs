@@ -23,14 +23,21 @@ public static class AclLines
     public static string NewRules(string old, string desired)
     {
         var before = Read(old);
-        return Text(
-            from user in Read(desired)
-            let rules = WithoutPasswords(user.Value)
-            where !before.TryGetValue(user.Key, out var former) || !rules.SequenceEqual(WithoutPasswords(former))
-            select rules);
+        List<IEnumerable<string>> lines = [];
+        foreach (var (name, line) in Read(desired))
+        {
+            var rules = WithoutPasswords(line);
+            var isUnchanged = before.TryGetValue(name, out var former) && rules.SequenceEqual(WithoutPasswords(former));
+            if (!isUnchanged)
+                lines.Add(rules);
+        }
+
+        return Text(lines);
     }
 
-    /// <summary>A line without a password accepts everybody. A digest would undo that, and it has fewer rights.
+    /// <summary>
+    /// A line without a password accepts everybody, and a digest would undo that. So an old line without a password
+    /// stays as it is: it has fewer permissions.
     /// </summary>
     private static string[] Both(string[] old, string[] desired) => desired switch
     {

@@ -1,12 +1,12 @@
 namespace RedisInfra.Model.Security;
 
 /// <summary>
-/// The certificates that a server uses. If a certificate and its authority change together, other pods don't know the
-/// new authority yet. Then both authorities are trusted at once, the new certificate is used later, and at last the
-/// old authority isn't trusted any more.
+/// The certificates that a server uses. If a certificate and its CA change together, other pods don't know the new CA
+/// yet. Then both CAs are trusted at once, the new certificate is used later, and at last the old CA isn't trusted any
+/// more.
 /// </summary>
 /// <param name="Used">What the server is given.</param>
-/// <param name="Authority">The authority from before the change; null while TLS is off.</param>
+/// <param name="Authority">The CA from before the change; null while TLS is off.</param>
 /// <param name="Since">When a change began that isn't complete; null if there is none.</param>
 public sealed record CertificateRotation(Certificates Used, string? Authority, DateTimeOffset? Since = null)
 {
@@ -16,21 +16,20 @@ public sealed record CertificateRotation(Certificates Used, string? Authority, D
     /// <summary>What a server uses from now on; null if it never had TLS.</summary>
     /// <param name="before">What it has used so far.</param>
     /// <param name="mounted">What the pod mounts; null without TLS.</param>
-    /// <param name="now">The time.</param>
     public static CertificateRotation? Next(CertificateRotation? before, Certificates? mounted, DateTimeOffset now)
     {
         if (mounted is null)
             return before is null ? null : new(before.Used, null);
         var settled = new CertificateRotation(mounted, mounted.CaCertificate);
-        if (before?.Authority is not { } old || old == mounted.CaCertificate
-            || (before.Since is null && mounted.Certificate == before.Used.Certificate))
-        {
+        if (before?.Authority is not { } oldCa || oldCa == mounted.CaCertificate)
             return settled;
-        }
 
+        var hasOnlyCaChanged = before.Since is null && mounted.Certificate == before.Used.Certificate;
         var since = before.Since ?? now;
-        return now - since >= 2 * Spread ? settled : new(
-            (now - since >= Spread ? mounted : before.Used) with { CaCertificate = $"{mounted.CaCertificate}\n{old}" }, old,
-            since);
+        if (hasOnlyCaChanged || now - since >= 2 * Spread)
+            return settled;
+
+        var used = now - since >= Spread ? mounted : before.Used;
+        return new(used with { CaCertificate = $"{mounted.CaCertificate}\n{oldCa}" }, oldCa, since);
     }
 }

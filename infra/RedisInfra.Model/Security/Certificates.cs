@@ -3,7 +3,7 @@ namespace RedisInfra.Model.Security;
 /// <summary>The files of TLS, as PEM.</summary>
 /// <param name="Certificate">The server's certificate.</param>
 /// <param name="Key">Its private key.</param>
-/// <param name="CaCertificate">The authorities that are trusted.</param>
+/// <param name="CaCertificate">The CAs that are trusted.</param>
 public sealed record Certificates(string Certificate, string Key, string CaCertificate)
 {
     /// <summary>Never the key.</summary>

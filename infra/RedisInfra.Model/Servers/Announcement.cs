@@ -4,9 +4,9 @@ using RedisInfra.Redis.Files;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>The address that a member of a Redis Cluster reports: its name to clients, and its IP to others.</summary>
-/// <param name="Pod">The name of its pod.</param>
-/// <param name="PodIp">The IP of its pod.</param>
-/// <param name="StableIp">The IP of its Service; null if it has none.</param>
+/// <param name="Pod">The name of the member's pod.</param>
+/// <param name="PodIp">The IP of the member's pod.</param>
+/// <param name="StableIp">The IP of the member's Service; null if it has none.</param>
 /// <param name="BusPort">The port of the cluster bus at a Service.</param>
 public sealed record Announcement(string Pod, string PodIp, string? StableIp, string BusPort)
 {
@@ -28,30 +28,34 @@ public sealed record Announcement(string Pod, string PodIp, string? StableIp, st
     public static string NextBusPort(NodeTable known) => $"{known.Self?.BusPort}" == Bus ? "16380" : Bus;
 
     /// <summary>The directives.</summary>
-    /// <param name="host">The DNS name of its pod.</param>
+    /// <param name="host">The DNS name of the member's pod.</param>
     /// <param name="access">The files that the pod mounts now.</param>
     /// <param name="config">The pod's redis.conf.</param>
     public Dictionary<string, string> Directives(string host, MountedAccess access, string config)
     {
-        var all = MemberLists.ReadAddresses(access.External);
-        var own = all.FirstOrDefault(one => one.Pod == Pod);
-        var ip = own?.Ip ?? StableIp ?? PodIp;
+        var addresses = MemberLists.ReadAddresses(access.External);
+        var external = addresses.FirstOrDefault(address => address.Pod == Pod);
+        var ip = external?.Ip ?? StableIp ?? PodIp;
         var directives = new Dictionary<string, string>
         {
-            ["cluster-announce-hostname"] = own?.Host ?? host,
+            ["cluster-announce-hostname"] = external?.Host ?? host,
             ["cluster-announce-ip"] = ip,
-            ["cluster-announce-port"] = $"{own?.Port ?? 0}",
-            ["cluster-announce-tls-port"] = $"{own?.TlsPort ?? 0}",
+            ["cluster-announce-port"] = $"{external?.Port ?? 0}",
+            ["cluster-announce-tls-port"] = $"{external?.TlsPort ?? 0}",
             [BusDirective] = ip == PodIp ? Bus : BusPort,
         };
 
         // This member isn't declared any more. Clients need its address until its slots have moved.
-        foreach (var name in own is null && all.Count > 0 ? directives.Keys.ToList() : [])
-            directives[name] = Before?.GetValueOrDefault(name) ?? directives[name];
+        if (external is null && addresses.Count > 0)
+        {
+            foreach (var name in directives.Keys.ToList())
+                directives[name] = Before?.GetValueOrDefault(name) ?? directives[name];
+        }
 
         // Certificates contain names, but no addresses of pods.
-        directives[EndpointType] = access.IsInternalTls || all.Count > 0
-            ? "hostname" : ConfigText.Settings(config).GetValueOrDefault(EndpointType, "ip");
+        directives[EndpointType] = access.IsInternalTls || addresses.Count > 0
+            ? "hostname"
+            : ConfigText.Settings(config).GetValueOrDefault(EndpointType, "ip");
         return directives;
     }
 }

@@ -40,7 +40,10 @@ public static class LiveDirectives
     /// <summary>The default of a directive; null if it isn't one of these.</summary>
     /// <param name="name">Its name, in lower case.</param>
     /// <param name="valkeyVersion">The field valkey_version of INFO; "" for Redis. Valkey 8 frees lazily.</param>
-    public static string? DefaultOf(string name, string valkeyVersion) =>
-        name.Contains("lazy", StringComparison.Ordinal) && valkeyVersion is not ("" or ['7', '.', ..])
-            ? "yes" : s_defaults.GetValueOrDefault(name);
+    public static string? DefaultOf(string name, string valkeyVersion)
+    {
+        var freesLazily = valkeyVersion is not ("" or ['7', '.', ..]);
+        var isLazySetting = name.Contains("lazy", StringComparison.Ordinal);
+        return freesLazily && isLazySetting ? "yes" : s_defaults.GetValueOrDefault(name);
+    }
 }

@@ -62,16 +62,23 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// Until a member has joined, Sentinels could make it copy a master that lacks its data, or promote it because of
     /// what they knew about its predecessor.
     /// </summary>
-    private string Users => string.Concat(
-        from line in Access.Users.Split('\n').Append($"user {string.Join(' ', SetAgentUser[2..])}")
-        let isSentinel = line.StartsWith($"user {PodLayout.SentinelUser} ", StringComparison.Ordinal)
-        select isSentinel && Kind == ServerKind.Member && !State.HasJoined ? $"{line} -slaveof\n" : $"{line}\n");
+    private string Users
+    {
+        get
+        {
+            var restrictsSentinels = Kind == ServerKind.Member && !State.HasJoined;
+            var lines = Access.Users.Split('\n').Append($"user {string.Join(' ', SetAgentUser[2..])}");
+            return string.Concat(
+                lines.Select(line => restrictsSentinels && IsSentinelUser(line) ? $"{line} -slaveof\n" : $"{line}\n"));
+        }
+    }
 
     /// <summary>The content of <see cref="PodLayout.NodeConfig"/>.</summary>
     /// <param name="modules">The modules that the image brings. A server doesn't start with one twice.</param>
     public string Render(IEnumerable<string> modules)
     {
-        var declared = ConfigText.Lines(Config).Where(words => words is ["loadmodule", _, ..]).Select(w => w[1]);
+        var declared = ConfigText.Lines(Config).Where(words => words is ["loadmodule", _, ..])
+            .Select(words => words[1]);
         string[] lines =
         [
             .. modules.Except(declared).Select(path => $"loadmodule {ConfigText.Quote(path)}"),
@@ -92,7 +99,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
             Kind == ServerKind.TestPod ? "cluster-enabled no" : "",
-            // A master hands over to this address, which a Service may hide from it.
+            // A master switches over to this address, which a Service may hide from it.
             Announcement is null ? "" : $"""
                 replica-announce-ip {Announcement.PodIp}
                 masteruser {PodLayout.ReplicaUser}
@@ -108,21 +115,25 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     public IEnumerable<string[]> UserCommands(ServerSetup now)
     {
         var users = ConfigText.Lines(Users).ToList();
-        return users.Select(string[] (words) => ["ACL", "SETUSER", .. words[1..]]).Concat(
-            now.Users.Keys.Except(users.Select(words => words[1])).Select(string[] (name) => ["ACL", "DELUSER", name]));
+        var undeclared = now.Users.Keys.Except(users.Select(words => words[1]));
+        var setUsers = users.Select(string[] (words) => ["ACL", "SETUSER", .. words[1..]]);
+        var deleteUsers = undeclared.Select(string[] (name) => ["ACL", "DELUSER", name]);
+        return setUsers.Concat(deleteUsers);
     }
 
     /// <summary>The declared settings that the server may not have, and defaults for those that are removed.</summary>
-    /// <param name="now">What it reports.</param>
-    /// <param name="valkeyVersion">The field valkey_version of its INFO.</param>
+    /// <param name="now">What the server reports.</param>
+    /// <param name="valkeyVersion">The field valkey_version of the server's INFO.</param>
     public Dictionary<string, string> SettingChanges(ServerSetup now, string valkeyVersion)
     {
-        var (wanted, lasting) = (Settings(), ConfigText.Settings(Config));
-        var changes = wanted.Where(IsNew).ToDictionary();
-        foreach (var name in State.Given?.Keys.Except(Wanted.Keys).Where(now.Settings.ContainsKey) ?? [])
+        var inConfigFile = ConfigText.Settings(Config);
+        var changes = Settings().Where(IsNew).ToDictionary();
+        var removed = State.Given?.Keys.Except(Wanted.Keys).Where(now.Settings.ContainsKey) ?? [];
+        foreach (var name in removed)
         {
-            if ((lasting.GetValueOrDefault(name) ?? LiveDirectives.DefaultOf(name, valkeyVersion)) is { } usual)
-                changes[name] = usual;
+            var fallback = inConfigFile.GetValueOrDefault(name) ?? LiveDirectives.DefaultOf(name, valkeyVersion);
+            if (fallback is not null)
+                changes[name] = fallback;
         }
 
         return changes;
@@ -140,6 +151,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
             settings[Kind == ServerKind.Sentinel ? "auth-pass" : "masterauth"] = Access.PeerPassword;
         return settings;
     }
+
+    private static bool IsSentinelUser(string line) =>
+        line.StartsWith($"user {PodLayout.SentinelUser} ", StringComparison.Ordinal);
 
     private bool IsNew(KeyValuePair<string, string> setting) =>
         State.Given?.GetValueOrDefault(setting.Key) != setting.Value;

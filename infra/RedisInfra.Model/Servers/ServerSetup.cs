@@ -25,21 +25,27 @@ public sealed record ServerSetup(
         .Where(setting => !s_ignored.Any(setting.Key.Contains)).ToDictionary();
 
     /// <summary>What is different <paramref name="now"/>.</summary>
-    public IReadOnlyList<ManualChange> Drift(ServerSetup now) =>
-    [
-        .. from name in Users.Keys.Union(now.Users.Keys)
-           where Users.GetValueOrDefault(name) != now.Users.GetValueOrDefault(name)
-           select new ManualChange(IsUser: true, name),
-        .. from setting in ChangedIn(now)
-           select new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value),
-    ];
+    public IReadOnlyList<ManualChange> Drift(ServerSetup now)
+    {
+        var users = Users.Keys.Union(now.Users.Keys)
+            .Where(name => Users.GetValueOrDefault(name) != now.Users.GetValueOrDefault(name))
+            .Select(name => new ManualChange(IsUser: true, name));
+        var settings = ChangedIn(now)
+            .Select(setting => new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value));
+        return [.. users, .. settings];
+    }
 
     /// <summary>
     /// Whether a running server can be given this value. Others could evict keys, or leave an old append-only file that
     /// the next start would load.
     /// </summary>
-    public static bool IsSafe(KeyValuePair<string, string> setting) => (setting.Key, setting.Value)
-        is not (("maxmemory", _) or ("maxmemory-policy", not "noeviction") or ("appendonly", "no"));
+    public static bool IsSafe(KeyValuePair<string, string> setting) => setting.Key switch
+    {
+        "maxmemory" => false,
+        "maxmemory-policy" => setting.Value == "noeviction",
+        "appendonly" => setting.Value != "no",
+        _ => true,
+    };
 
     /// <summary>Never a password.</summary>
     public override string ToString() => $"{Users.Count} users, {Settings.Count} settings";

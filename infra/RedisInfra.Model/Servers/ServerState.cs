@@ -12,16 +12,16 @@ public sealed record ServerState(string Password)
     /// <summary>The server that the rest is about; null before the first start.</summary>
     public ServerProcess? Process { get; init; }
 
-    /// <summary>Whether it has loaded its files.</summary>
+    /// <summary>Whether the server has loaded its files.</summary>
     public bool HasLoaded { get; init; }
 
     /// <summary>Whether the last server ended while it loaded, although its files aren't damaged.</summary>
     public bool FailedToLoad { get; init; }
 
-    /// <summary>Whether it wrote every change to an append-only file when it last answered.</summary>
+    /// <summary>Whether the server wrote every change to an append-only file when it last answered.</summary>
     public bool WritesAof { get; init; }
 
-    /// <summary>Whether it has started with an append-only file.</summary>
+    /// <summary>Whether the server has started with an append-only file.</summary>
     public bool IsFromAof { get; init; }
 
     /// <summary>Whether a member has had its set's data since its start.</summary>
@@ -30,13 +30,15 @@ public sealed record ServerState(string Password)
     /// <summary>What remains to be done before its ports open.</summary>
     public Conversion Conversion { get; init; }
 
-    /// <summary>Its certificates; null if it never had any.</summary>
+    /// <summary>The server's certificates; null if it never had any.</summary>
     public CertificateRotation? Certificates { get; init; }
 
     /// <summary>The <see cref="MountedAccess.Version"/> that it has in full; null while that isn't certain.</summary>
     public string? Applied { get; init; }
 
-    /// <summary>The values that it was given for declared settings and ports; null where that isn't certain.</summary>
+    /// <summary>
+    /// The values that the server was given for declared settings and ports; null where that isn't certain.
+    /// </summary>
     public IReadOnlyDictionary<string, string?>? Given { get; init; }
 
     /// <summary>

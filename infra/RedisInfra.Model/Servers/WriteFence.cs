@@ -14,7 +14,8 @@ public sealed record WriteFence(int Replicas, int Lag)
     public const int Closed = 99;
 
     /// <summary>The names of both settings.</summary>
-    public const string ReplicasSetting = "min-replicas-to-write", LagSetting = "min-replicas-max-lag";
+    public const string ReplicasSetting = "min-replicas-to-write";
+    public const string LagSetting = "min-replicas-max-lag";
 
     /// <summary>The defaults of redis.conf.</summary>
     public static WriteFence None { get; } = new(0, 10);
@@ -25,9 +26,13 @@ public sealed record WriteFence(int Replicas, int Lag)
     /// <summary>Its lines in redis.conf.</summary>
     public string Config => $"{ReplicasSetting} {Replicas}\n{LagSetting} {Lag}\n";
 
-    /// <summary>The fence in the settings of a server, or null. Only its takeover may set them back.</summary>
-    public static WriteFence? In(IReadOnlyDictionary<string, string> settings) =>
-        settings.GetValueOrDefault(ReplicasSetting) == $"{Closed}"
-        && int.TryParse(settings.GetValueOrDefault(LagSetting), CultureInfo.InvariantCulture, out var lag)
-            ? new(Closed, lag) : null;
+    /// <summary>The fence in the settings of a server, or null. Only its takeover may revert them.</summary>
+    public static WriteFence? In(IReadOnlyDictionary<string, string> settings)
+    {
+        if (settings.GetValueOrDefault(ReplicasSetting) != $"{Closed}")
+            return null;
+
+        var hasLag = int.TryParse(settings.GetValueOrDefault(LagSetting), CultureInfo.InvariantCulture, out var lag);
+        return hasLag ? new(Closed, lag) : null;
+    }
 }
