@@ -83,7 +83,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
         Assert.Equal((5, 5), (grown.Answering.Count(), grown.Watching.Count()));
         Assert.All(grown.Watching,
             one => Assert.Equal((3, 4, 4), (one.Quorum, one.Sentinels.Length, one.Replicas.Length)));
-        var preview = _engine.Kept.First(line => line.Contains("data-0 hands its role over"));
+        var preview = _engine.Kept.First(line => line.Contains("data-0 switches over"));
         Assert.Contains("all Sentinels learn that data-4 must not be promoted", preview);
         var now = await _set.LookAsync(_deadline.Token);
         Assert.Equal((3, 3), (now.Answering.Count(), now.Watching.Count()));

@@ -36,7 +36,7 @@ public class SentinelDrainPlannerTests
         [
             "d3:1: replica-priority 100 -> 0", "d4:1: replica-priority 100 -> 0",
             "all Sentinels learn that d4:1 must not be promoted",
-            "d3:1 hands its role over to a staying replica, with writes paused",
+            "d3:1 switches over to a staying replica, with writes paused",
         ], Steps(plan));
         Assert.IsType<SentinelSetPlan.Settled>(SentinelDrainPlanner.Plan(done, Declared(members: 5), Declared()));
     }

@@ -79,8 +79,8 @@ internal static class FormationPredecessors
             record.Id == view.Self.Master && record.Flags.HasFlag(NodeFlags.NoAddress)));
 
     private static string Describe(FormationStep.TakeOver step) =>
-        $"{Amounts.List(step.Heirs.Select(member => member.Name))} must take over slots {step.Slots}: their master "
-        + "has lost its disk";
+        $"{Amounts.List(step.Heirs.Select(member => member.Name))} must be promoted for slots {step.Slots}: their "
+        + "master has lost its disk";
 
     /// <summary>Steps that make nodes forget old ids that all of them have marked as failed.</summary>
     public static IEnumerable<FormationStep.Forget> Forgets(FormationInput input)

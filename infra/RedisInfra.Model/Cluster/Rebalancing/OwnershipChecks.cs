@@ -64,7 +64,7 @@ internal static class OwnershipChecks
         {
             var replica = input.Live.FirstOrDefault(view => view.Self.Master == peer.Record.Id);
             if (replica is not null)
-                return $"{peer.Record.Id.Short} is down and {replica.Member.Name} is about to take over";
+                return $"{peer.Record.Id.Short} is down and {replica.Member.Name} is about to be promoted";
         }
         return null;
     }

@@ -143,7 +143,7 @@ internal static class RemovalChecks
         {
             var replica = input.Observed.Live.FirstOrDefault(view => view.Self.Master == record.Id);
             if (replica is not null)
-                return $"{record.Id.Short} doesn't answer, and {replica.Member.Name} is about to take over";
+                return $"{record.Id.Short} doesn't answer, and {replica.Member.Name} is about to be promoted";
         }
         return null;
     }

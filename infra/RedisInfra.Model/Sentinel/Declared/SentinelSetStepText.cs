@@ -17,7 +17,7 @@ public static class SentinelSetStepText
         SentinelSetStep.Heard heard =>
             $"all Sentinels learn that {Names(heard.Servers.Select(names))} must not be promoted",
         SentinelSetStep.Switchover switchover =>
-            $"{names(switchover.Master)} hands its role over to a staying replica, with writes paused",
+            $"{names(switchover.Master)} switches over to a staying replica, with writes paused",
         SentinelSetStep.ForgetReplicas forget => $"{names(forget.Sentinel)} forgets the replicas that are gone",
         _ => step.ToString(),
     };

@@ -61,7 +61,7 @@ public sealed class LostDiskPlanTests
 
         var wait = Assert.IsType<FormationResult.NotReady>(FormationPlan.Plan(cluster.Observe(), cluster.Desired));
 
-        Assert.Equal("m-1-1 must take over slots 5461-10921: their master has lost its disk", wait.Reason);
+        Assert.Equal("m-1-1 must be promoted for slots 5461-10921: their master has lost its disk", wait.Reason);
     }
 
     [Fact]

@@ -191,7 +191,7 @@ public sealed class RebalanceReadinessTests
         foreach (var node in cluster.Nodes)
             node.Foreign.Add(dead);
 
-        AssertNotReady("eeeeeeee is down and b-1 is about to take over", cluster.Plan(cluster.Request()));
+        AssertNotReady("eeeeeeee is down and b-1 is about to be promoted", cluster.Plan(cluster.Request()));
     }
 
     [Fact]
