@@ -37,5 +37,5 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
             : Path.GetFullPath(asked) != Path.GetFullPath(lab);
 
     public Task<bool> AskAsync(string question, CancellationToken cancellationToken) =>
-        new ConfirmationPrompt(question).ShowAsync(console, cancellationToken);
+        Confirmation.AskAsync(console, question, defaultAnswer: true, cancellationToken);
 }

@@ -63,7 +63,7 @@ internal static class PulumiCommands
         return command;
 
         Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken) =>
-            new ConfirmationPrompt(question) { DefaultValue = false }.ShowAsync(console, cancellationToken);
+            Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
     }
 
     private static Command Passing(string verb, string help)

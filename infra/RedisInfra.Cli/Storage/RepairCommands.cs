@@ -57,8 +57,11 @@ internal static class RepairCommands
         console.WriteLine(
             $"{(discard is null ? "This" : "All its")} data will be lost, unless a replica has it. "
             + "A copy of the damaged files stays on each volume.");
-        if (!yes && (!console.Profile.Capabilities.Interactive
-            || !await console.ConfirmAsync("Repair them?", defaultValue: false, cancellationToken)))
+        const string Question = "Repair them?";
+        var canAsk = console.Profile.Capabilities.Interactive;
+        var isConfirmed = yes
+            || (canAsk && await Confirmation.AskAsync(console, Question, defaultAnswer: false, cancellationToken));
+        if (!isConfirmed)
         {
             console.WriteLine("Nothing was changed. Add --yes to repair them.");
             return ExitCodes.Failed;

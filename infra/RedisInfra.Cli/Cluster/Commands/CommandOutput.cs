@@ -41,7 +41,6 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
         if (!IsLive || System.Console.IsInputRedirected)
             throw new RefusedException(CommandLineErrors.NeedsConfirmation.At("plan"));
 
-        return await new ConfirmationPrompt(Markup.Escape(question)) { DefaultValue = false }
-            .ShowAsync(Console, cancellationToken);
+        return await Confirmation.AskAsync(Console, question, defaultAnswer: false, cancellationToken);
     }
 }
