@@ -27,9 +27,12 @@ internal static class BackupCommand
         }
     }
 
-    public static async Task ListAsync(BackupSettings _, BackupStore store) => JobPod.Log.Write(
-        LogLine.Done,
-        BackupJson.Line((await store.ListAsync()).Select(BackupRow.From).OfType<BackupRow>().OrderBy(row => row.Time)));
+    public static async Task ListAsync(BackupSettings _, BackupStore store)
+    {
+        var stored = await store.ListAsync();
+        var rows = stored.Select(BackupRow.From).OfType<BackupRow>().OrderBy(row => row.Time);
+        JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
+    }
 
     /// <summary>A new, empty folder on the scratch volume.</summary>
     public static string Scratch(string name)

@@ -15,32 +15,35 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
 {
     public KeyServer Keys { get; } = KeyServer.From(connection);
 
-    /// <summary>The way to a server, with the password and the certificates that are mounted now.</summary>
+    /// <summary>The options for a connection, with the password and the certificates that are mounted now.</summary>
     public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
     {
         var access = JobPod.Access;
+        var isRestore = settings.Restore is not null;
         return new()
         {
             Name = $"{server}",
             Host = server.Host,
-            User = settings.Restore is null ? BackupLayout.User : BackupLayout.RestoreUser,
-            Password = access.Read(settings.Restore is null ? BackupLayout.Password : BackupLayout.RestorePassword),
-            Tls = access.Read("internal") == "tls" && access.Certificates is { } own
-                ? new() { CaCertificate = own.CaCertificate, Own = (own.Certificate, own.Key) } : null,
-            Connect = async token =>
-                await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), token),
+            User = isRestore ? BackupLayout.RestoreUser : BackupLayout.User,
+            Password = access.Read(isRestore ? BackupLayout.RestorePassword : BackupLayout.Password),
+            Tls = access.Read("internal") == "tls" && access.Certificates is { } mounted
+                ? new() { CaCertificate = mounted.CaCertificate, Own = (mounted.Certificate, mounted.Key) }
+                : null,
+            Connect = async cancellationToken =>
+                await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), cancellationToken),
         };
     }
 
     public async Task<ServerReading> ReadAsync()
     {
-        RespCommand[] more = topology switch
+        RespCommand[] topologyCommands = topology switch
         {
             BackupTopology.Cluster => [RespCommand.Create("CLUSTER", "INFO"), RespCommand.Create("CLUSTER", "NODES")],
             BackupTopology.Twemproxy => [ServerMarker.Fence.Read, ServerMarker.Move.Read],
             _ => [],
         };
-        var replies = await Keys.ExecuteAsync([RespCommand.Create("INFO"), .. more, ServerMarker.Restore.Read], default);
+        RespCommand[] commands = [RespCommand.Create("INFO"), .. topologyCommands, ServerMarker.Restore.Read];
+        var replies = await Keys.ExecuteAsync(commands, default);
         var info = replies[0].Text;
         ServerReading reading = topology switch
         {
@@ -56,10 +59,11 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
         return reading with { Restore = ServerMarker.TextOf(replies[^1]) };
     }
 
-    /// <summary>A longer pause of somebody else isn't shortened by it.</summary>
+    /// <summary>Pauses writes, and reads the server. Redis doesn't shorten a longer pause of another client.</summary>
     public async Task<ServerReading> PauseAndReadAsync(TimeSpan time)
     {
-        await Keys.ExecuteAsync(RespCommand.Create("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE"), default);
+        var pause = RespCommand.Create("CLIENT", "PAUSE", $"{(int)time.TotalMilliseconds}", "WRITE");
+        await Keys.ExecuteAsync(pause, default);
         return await ReadAsync();
     }
 

@@ -9,11 +9,11 @@ namespace RedisInfra.Agent;
 /// <summary>Takes a backup, stores it, and only then deletes old ones.</summary>
 internal static class BackupRun
 {
-    private static readonly TimeSpan s_tryAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromSeconds(1);
 
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
-        var (manifest, folder) = await CutAsync(settings);
+        var (manifest, folder) = await TakeSnapshotsAsync(settings);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
         JobPod.Log.Write(
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
@@ -31,27 +31,27 @@ internal static class BackupRun
         JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}");
     }
 
-    private static async Task<(BackupManifest Manifest, string Folder)> CutAsync(BackupSettings settings)
+    private static async Task<(BackupManifest Manifest, string Folder)> TakeSnapshotsAsync(BackupSettings settings)
     {
-        var wait = new Wait("a consistent snapshot", settings.Timeout, s_tryAgain, TimeProvider.System);
+        var wait = new Wait("a consistent snapshot", settings.Timeout, s_retryInterval, TimeProvider.System);
         var pauses = new Queue<TimeSpan>(ConsistentSnapshotPlanner.Pauses);
-        var last = "";
+        var reportedReason = "";
         while (true)
         {
             string why;
             try
             {
-                await using var cut = new SnapshotAttempt(settings);
-                var (plan, folder) = (await cut.PlanAsync(), BackupCommand.Scratch("snapshots"));
+                await using var attempt = new SnapshotAttempt(settings);
+                var plan = await attempt.PlanAsync();
+                var folder = BackupCommand.Scratch("snapshots");
                 if (plan.Obstacles is [])
                 {
-                    // Half of the keys would become the newest backup, and retention could delete the whole one.
-                    if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
-                        throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
-                    var sources = plan.Shards.Select(shard => shard.Source.Server);
-                    JobPod.Log.Write("cut", $"writes pause for {pauses.Peek().TotalMilliseconds} ms, "
-                        + $"and snapshots come from {string.Join(", ", sources)}");
-                    return (await cut.TakeAsync(plan.Shards, pauses.Dequeue(), folder), folder);
+                    RefuseUnfinishedRestore(plan);
+                    var pause = pauses.Dequeue();
+                    var sources = string.Join(", ", plan.Shards.Select(shard => shard.Source.Server));
+                    JobPod.Log.Write(
+                        "cut", $"writes pause for {pause.TotalMilliseconds} ms, and snapshots come from {sources}");
+                    return (await attempt.TakeAsync(plan.Shards, pause, folder), folder);
                 }
 
                 why = string.Join("; ", plan.Obstacles);
@@ -62,8 +62,9 @@ internal static class BackupRun
                 why = exception.Message;
             }
 
-            if (why != last)
-                JobPod.Log.Write("wait", last = why);
+            if (why != reportedReason)
+                JobPod.Log.Write("wait", why);
+            reportedReason = why;
             if (pauses.Count == 0 || !await wait.TryPauseAsync(CancellationToken.None))
             {
                 throw new DiagnosticException(BackupErrors.NoConsistentSnapshot.At(
@@ -71,6 +72,13 @@ internal static class BackupRun
                     $"The shards couldn't be saved as they are at one moment: {why.TrimEnd('.')}."));
             }
         }
+    }
+
+    /// <summary>Half of the keys would become the newest backup, and retention could delete a complete one.</summary>
+    private static void RefuseUnfinishedRestore(ConsistentSnapshotPlan plan)
+    {
+        if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
+            throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
     }
 
     private static async Task DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)

@@ -29,8 +29,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
             },
             missing: new JsonObject());
         var paths = (listing["list"]?.AsArray() ?? []).Select(entry => $"{entry!["Path"]}").ToHashSet();
-        var ids = paths.Select(path => path.Split('/')[0]).Distinct().Where(id => StoredBackup.TimeOf(id) is not null)
-            .ToList();
+        var folders = paths.Select(path => path.Split('/')[0]).Distinct();
+        var ids = folders.Where(id => StoredBackup.TimeOf(id) is not null).ToList();
         if (ids is [])
             return [];
 
@@ -49,14 +49,12 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     }
 
     /// <summary>A backup whose manifest can be trusted, and whose snapshots can be decrypted.</summary>
-    /// <param name="id">Null for the newest one of the deployment.</param>
+    /// <param name="id">Null for the newest backup of the deployment.</param>
     public async Task<StoredBackup> FindAsync(string? id)
     {
-        // A newest one that can't be read must not be passed over.
-        var backup = (await ListAsync())
-            .Where(one => id is not null ? one.Id == id
-                : one.Manifest is null ? one.IsUnreadable : one.Manifest.Deployment == settings.Deployment)
-            .MaxBy(one => one.Manifest?.Time ?? StoredBackup.TimeOf(one.Id));
+        var stored = await ListAsync();
+        var candidates = id is null ? stored.Where(MayBeOfDeployment) : stored.Where(backup => backup.Id == id);
+        var backup = candidates.MaxBy(candidate => candidate.Manifest?.Time ?? StoredBackup.TimeOf(candidate.Id));
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
         if (backup?.Manifest?.IsEncrypted == true && !settings.IsEncrypted)
@@ -84,14 +82,15 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     /// <summary>Stores a file, and deletes it again.</summary>
     public async Task TryWritingAsync()
     {
-        var (root, name) = (await RootAsync(settings.IsEncrypted), $"check-{Guid.NewGuid():N}");
+        var root = await RootAsync(settings.IsEncrypted);
+        var name = $"check-{Guid.NewGuid():N}";
         await WriteAsync(root, name, settings.Deployment);
         await rclone.CallAsync($"delete {name}", "operations/deletefile", new { fs = root, remote = name });
     }
 
     /// <summary>Copies a file to the scratch volume.</summary>
-    /// <param name="backup">Its backup; null for a plain file in the target's folder.</param>
-    /// <param name="file">Its name there.</param>
+    /// <param name="backup">The file's backup; null for a plain file in the target's folder.</param>
+    /// <param name="file">The file's name in the target.</param>
     /// <param name="name">The name of the copy.</param>
     /// <returns>The path of the copy.</returns>
     public async Task<string> DownloadAsync(StoredBackup? backup, string file, string name)
@@ -110,17 +109,17 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     }
 
     /// <summary>The bytes that <see cref="DownloadAsync"/> would give; null if there is no such file.</summary>
-    public async Task<long?> SizeAsync(StoredBackup? backup, string file) => (long?)(await rclone.CallAsync(
-        $"find {PathOf(backup, file)}", "operations/stat",
-        new
-        {
-            fs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
-            remote = PathOf(backup, file),
-            opt = new { filesOnly = true },
-        },
-        missing: new JsonObject()))["item"]?["Size"];
+    public async Task<long?> SizeAsync(StoredBackup? backup, string file)
+    {
+        var root = await RootAsync(backup?.Manifest!.IsEncrypted == true);
+        var path = PathOf(backup, file);
+        var reply = await rclone.CallAsync(
+            $"find {path}", "operations/stat", new { fs = root, remote = path, opt = new { filesOnly = true } },
+            missing: new JsonObject());
+        return (long?)reply["item"]?["Size"];
+    }
 
-    public Task NoteAsync(string id, RestoreTest test) => WriteSignedAsync($"{id}/{RestoreTest.FileName}", test);
+    public Task RecordTestAsync(string id, RestoreTest test) => WriteSignedAsync($"{id}/{RestoreTest.FileName}", test);
 
     public async Task DeleteAsync(string id)
     {
@@ -133,6 +132,10 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     }
 
     private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
+
+    /// <summary>An unreadable backup counts, so that an older backup isn't silently used instead of it.</summary>
+    private bool MayBeOfDeployment(StoredBackup backup) =>
+        backup.Manifest is null ? backup.IsUnreadable : backup.Manifest.Deployment == settings.Deployment;
 
     private Task WriteSignedAsync<T>(string path, T content)
     {
@@ -177,7 +180,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     {
         // Files and kubectl add a line break that nobody means to be part of the key.
         var key = JobPod.Files.Read(JobPod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n');
-        return string.IsNullOrEmpty(key) ? throw new DiagnosticException(NoKey()) : key;
+        if (string.IsNullOrEmpty(key))
+            throw new DiagnosticException(NoKey());
+        return key;
     }
 
     private Diagnostic NoKey() => BackupErrors.WrongKey.At(

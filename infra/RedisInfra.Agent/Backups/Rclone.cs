@@ -9,7 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Agent;
 
 /// <summary>rclone in another container of the pod (rclone.org, "Remote Control").</summary>
-/// <param name="target">The place in messages.</param>
+/// <param name="target">The name of the backup target in messages.</param>
 internal sealed class Rclone(string target) : IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler
@@ -25,10 +25,10 @@ internal sealed class Rclone(string target) : IDisposable
 
     /// <summary>Calls an operation.</summary>
     /// <param name="what">What rclone should do, for messages: "list the backups".</param>
-    /// <param name="operation">Its path.</param>
-    /// <param name="arguments">Its JSON.</param>
+    /// <param name="operation">The operation's path in rclone's API.</param>
+    /// <param name="arguments">The parameters, which are sent as JSON.</param>
     /// <param name="missing">The result if a file or folder doesn't exist; null to fail then.</param>
-    /// <exception cref="DiagnosticException">It has failed.</exception>
+    /// <exception cref="DiagnosticException">The operation has failed.</exception>
     public async Task<JsonNode> CallAsync(string what, string operation, object arguments, JsonNode? missing = null)
     {
         string why;

@@ -6,10 +6,10 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The files of a restore. They were found in the target.</summary>
+/// <summary>The files of a restore, as they were found in the target.</summary>
 /// <param name="Backup">Their backup; null for plain files.</param>
 /// <param name="Stored">All backups in the same folder.</param>
-/// <param name="All">The files. Plain ones have only a name and a size.</param>
+/// <param name="All">The files. Plain files have only a name and a size.</param>
 internal sealed record RestoreFiles(
     StoredBackup? Backup, IReadOnlyList<StoredBackup> Stored, IReadOnlyList<BackupFile> All)
 {
@@ -25,16 +25,21 @@ internal sealed record RestoreFiles(
                 remedy: "If you trust the files, remove restore.encryptionSecret."));
         }
 
-        var (found, faults) = (new List<BackupFile>(), new List<Diagnostic>());
+        List<BackupFile> files = [];
+        List<Diagnostic> faults = [];
         foreach (var file in backup?.Manifest!.Files ?? settings.Restore.Files.Select(Plain))
         {
             var size = await store.SizeAsync(backup, file.Name);
-            if (size is null || (backup is not null && size != file.Bytes))
-                faults.Add(Damaged(backup, file, size is null ? "it doesn't exist" : "its size has changed"));
-            found.Add(file with { Bytes = size ?? 0 });
+            if (size is null)
+                faults.Add(Damaged(backup, file, "it doesn't exist"));
+            else if (backup is not null && size != file.Bytes)
+                faults.Add(Damaged(backup, file, "its size has changed"));
+            files.Add(file with { Bytes = size ?? 0 });
         }
 
-        return faults is [] ? new(backup, stored, found) : throw new DiagnosticException(faults);
+        if (faults.Count > 0)
+            throw new DiagnosticException(faults);
+        return new(backup, stored, files);
 
         static BackupFile Plain(string name) => new(name, 0, "", 0);
     }
@@ -48,9 +53,10 @@ internal sealed record RestoreFiles(
         foreach (var (index, file) in All.Index())
         {
             JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
-            await using var copy = File.OpenRead(
-                await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index))));
-            if (Backup is null ? !SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) != file.Sha256)
+            var path = await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index)));
+            await using var copy = File.OpenRead(path);
+            var isIntact = Backup is null ? SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) == file.Sha256;
+            if (!isIntact)
                 throw new DiagnosticException(Damaged(Backup, file, "it has a wrong checksum, or is no RDB file"));
         }
     }

@@ -9,36 +9,43 @@ using static RedisInfra.Agent.BackupCommand;
 namespace RedisInfra.Agent;
 
 /// <summary>
-/// A restore. It only adds keys, so after any fault it simply copies all files again. A note at the masters says that
-/// they were empty when it began. See docs/adr/0029-restores.md.
+/// A restore. It only adds keys, so after any fault it simply copies all files again. A marker in the masters says
+/// that they were empty when the restore began. See docs/adr/0029-restores.md.
 /// </summary>
 internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 {
-    private const int MostAttempts = 5;
+    private const int MaxAttempts = 5;
 
-    /// <summary>It doubles with each attempt. Waiting for masters that answer is no attempt.</summary>
-    private static readonly TimeSpan s_tryAgain = TimeSpan.FromSeconds(1);
+    /// <summary>The interval doubles with each attempt. Waiting for unreachable masters isn't an attempt.</summary>
+    private static readonly TimeSpan s_firstRetryInterval = TimeSpan.FromSeconds(1);
 
-    private readonly string _note =
+    private readonly string _marker =
         $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
 
     private readonly Wait _nextAttempt =
-        new("the masters to answer", settings.Timeout, s_tryAgain, TimeProvider.System);
+        new("the masters to answer", settings.Timeout, s_firstRetryInterval, TimeProvider.System);
 
     private RestoreSurvey? _survey;
     private int _attempts;
 
-    /// <summary>Finds what can be found without the files' contents, and without the servers.</summary>
+    /// <summary>Plans the restore, with the checks that need neither the files' contents nor the servers.</summary>
     public static async Task PlanAsync(BackupSettings settings, BackupStore store)
     {
-        var (files, planner) = (await RestoreFiles.FindAsync(settings, store), new RestorePlanner(settings));
+        var files = await RestoreFiles.FindAsync(settings, store);
+        var planner = new RestorePlanner(settings);
         await using var server = await TemporaryServer.ConnectAsync();
-        var lacks = planner.Check(files.All, await RestoreTarget.ExpiresFieldsAsync(server.Keys));
-        if (lacks.Append(planner.CheckRoom(files.All)).OfType<Diagnostic>().ToList() is [_, ..] faults)
+        var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(server.Keys);
+        List<Diagnostic> faults = [.. planner.Check(files.All, supportsFieldExpiry).OfType<Diagnostic>()];
+        if (planner.CheckRoom(files.All) is { } lackOfMemory)
+            faults.Add(lackOfMemory);
+        if (faults.Count > 0)
             throw new DiagnosticException(faults);
+
         var modules = (await server.ModulesAsync()).Select(module => module.Field("name").Text);
-        JobPod.Log.Write(LogLine.Done, BackupJson.Line(files.Backup is { } backup
-            ? planner.Plan(backup, files.Stored, modules) : planner.Plan([.. files.All.Select(file => file.Bytes)])));
+        var plan = files.Backup is { } backup
+            ? planner.Plan(backup, files.Stored, modules)
+            : planner.Plan([.. files.All.Select(file => file.Bytes)]);
+        JobPod.Log.Write(LogLine.Done, BackupJson.Line(plan));
     }
 
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
@@ -46,12 +53,13 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var files = await RestoreFiles.FindAsync(settings, store);
         await files.DownloadAsync(store);
         await using var server = await TemporaryServer.ConnectAsync();
-        JobPod.Log.Write(LogLine.Done, await new RestoreRun(settings, new(files, server)).RepeatAsync());
+        var run = new RestoreRun(settings, new RestoreSource(files, server));
+        JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
     }
 
     private async Task<string> RepeatAsync()
     {
-        var last = "";
+        var reportedReason = "";
         while (true)
         {
             try
@@ -63,10 +71,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             catch (Exception exception)
                 when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
             {
-                if (exception.Message != last)
-                    JobPod.Log.Write("wait", last = exception.Message);
+                if (exception.Message != reportedReason)
+                    JobPod.Log.Write("wait", exception.Message);
+                reportedReason = exception.Message;
 
-                var isFinal = exception is RedisErrorException { Code: "OOM" } || _attempts >= MostAttempts;
+                var isFinal = exception is RedisErrorException { Code: "OOM" } || _attempts >= MaxAttempts;
                 if (isFinal || !await _nextAttempt.TryPauseAsync(CancellationToken.None))
                     throw Unfinished(exception.Message, "Check the servers and their memory with status");
             }
@@ -81,7 +90,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             await CopyAsync(target, survey);
             JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
-            // A note that stays would stop all backups.
+            // A marker that stays would stop all backups.
             await target.ExecuteAsync(ServerMarker.Restore.Delete);
             return summary;
         }
@@ -93,13 +102,13 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
     }
 
-    /// <summary>The first write comes when nothing speaks against the restore.</summary>
+    /// <summary>Runs all checks, and only then writes the marker and the libraries of functions.</summary>
     private async Task<RestoreSurvey> BeginAsync(RestoreTarget target)
     {
         if (_survey is null)
         {
             var keys = target.Masters.Sum(master => master.Reading.Info.KeyCount);
-            if (keys > 0 && target.Masters.All(master => master.Reading.Restore != _note))
+            if (keys > 0 && target.Masters.All(master => master.Reading.Restore != _marker))
             {
                 throw new DiagnosticException(
                     RestorePlanner.ExistingKeys(settings.Deployment, $"they have {Amounts.Count(keys, "key")}"));
@@ -110,9 +119,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             _survey = survey;
         }
 
-        // First, because they may fill the memory.
+        // Unfinished keys are deleted first, because they may fill the memory.
         await target.DeleteUnfinishedAsync();
-        await target.ExecuteAsync(ServerMarker.Restore.Write(_note));
+        await target.ExecuteAsync(ServerMarker.Restore.Write(_marker));
         foreach (var (name, code) in _survey.Libraries)
         {
             foreach (var reply in await target.SendAsync(RespCommand.FromWords("FUNCTION", "LOAD", code)))
@@ -139,9 +148,10 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             {
                 await Task.WhenAll(source.Server.ExecuteAsync(select, default), target.ExecuteAsync(select));
                 await copier.EachPartAsync(
-                    async (part, token) =>
+                    async (part, cancellationToken) =>
                     {
-                        await target.Masters[part.Owner].Writer.AddAsync(source.Server, copier, part, token);
+                        await target.Masters[part.Owner].Writer.AddAsync(
+                            source.Server, copier, part, cancellationToken);
                         copiedKeys += part.Keys.Count;
                         ReportProgress();
                     },
@@ -165,8 +175,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
         if (evicted > 0)
             throw Unfinished($"the servers have evicted {Amounts.Count(evicted, "key")}", "Give them more memory");
-        var missing = writers.Sum(writer => writer.PersistentKeys) - survey.Files.Sum(file => file.ExpiringHashes)
-            - masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
+        var expectedKeys = writers.Sum(writer => writer.PersistentKeys) - survey.Files.Sum(file => file.ExpiringHashes);
+        var persistentKeys = masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
+        var missing = expectedKeys - persistentKeys;
         if (missing > 0)
         {
             throw Unfinished(
@@ -174,13 +185,17 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 "Stop clients that delete keys, and check that no two files have the same key");
         }
 
-        var (added, existing) = (writers.Sum(writer => writer.Added), writers.Sum(writer => writer.Existing));
-        var expired = survey.Files.Sum(file => file.Keys) - survey.Strays - added - existing;
-        return $"restored {Amounts.Count(added + existing, "key")} from {_note}"
-            + (existing > 0 ? $"; the servers already had {Amounts.Count(existing)} of them, which were kept" : "")
-            + (expired > 0 ? $"; {Amounts.Count(expired)} more had expired" : "")
-            + (survey.Strays > 0
-                ? $"; {Amounts.Count(survey.Strays)} more were left out: their shard didn't serve them" : "");
+        var added = writers.Sum(writer => writer.Added);
+        var existing = writers.Sum(writer => writer.Existing);
+        var expired = survey.Files.Sum(file => file.Keys) - survey.MisplacedKeys - added - existing;
+        List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_marker}"];
+        if (existing > 0)
+            summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
+        if (expired > 0)
+            summary.Add($"{Amounts.Count(expired)} more had expired");
+        if (survey.MisplacedKeys > 0)
+            summary.Add($"{Amounts.Count(survey.MisplacedKeys)} more were left out: their shard didn't serve them");
+        return string.Join("; ", summary);
 
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
     }

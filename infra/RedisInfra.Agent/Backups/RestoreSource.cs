@@ -16,7 +16,7 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
 
     public RestoreFiles Files => files;
 
-    /// <summary>The server with the loaded file. If it ends, another attempt wouldn't help.</summary>
+    /// <summary>The server with the loaded file. If that server stops, another attempt wouldn't help.</summary>
     public KeyServer Server => temporary.Keys with
     {
         SendAsync = async (commands, _) =>
@@ -40,8 +40,10 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
         {
             if (_loaded.Index != index)
                 _loaded = (index, await temporary.LoadAsync(RestoreFiles.PathOf(index)));
-            return _loaded.Info!.KeyCount >= files.All[index].Keys ? _loaded.Info
-                : throw Failure(index, $"it has {_loaded.Info.KeyCount} of {files.All[index].Keys} keys");
+            var info = _loaded.Info!;
+            if (info.KeyCount < files.All[index].Keys)
+                throw Failure(index, $"it has {info.KeyCount} of {files.All[index].Keys} keys");
+            return info;
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
@@ -51,17 +53,17 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
 
     /// <param name="file">The loaded file.</param>
     /// <param name="target">The masters that get its keys.</param>
-    /// <param name="stray">Called for each key that is left out, because it belongs to another shard.</param>
-    public KeyCopier CopierOf(BackupFile file, RestoreTarget target, Action? stray = null)
+    /// <param name="onMisplacedKey">Called for each key that is left out, because it belongs to another shard.</param>
+    public KeyCopier CopierOf(BackupFile file, RestoreTarget target, Action? onMisplacedKey = null)
     {
-        var own = KeyRouters.Create(file, files.Backup?.Manifest!.Ring);
-        return new(Server, Route, Math.Min(PartBytes, target.Largest)) { IsPrivate = true };
+        var routeInBackup = KeyRouters.Create(file, files.Backup?.Manifest!.Ring);
+        return new(Server, Route, Math.Min(PartBytes, target.MaxKeyBytes)) { IsPrivate = true };
 
         int Route(ReadOnlySpan<byte> key)
         {
-            if (own(key) >= 0)
+            if (routeInBackup(key) >= 0)
                 return target.Route(key);
-            stray?.Invoke();
+            onMisplacedKey?.Invoke();
             return -1;
         }
     }

@@ -8,7 +8,7 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Looks at every key before one is written: whether the servers can read it, and have room for it.</summary>
+/// <summary>Checks before the first write that the servers can read every key, and have memory for all.</summary>
 internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource source, RestoreTarget target)
 {
     private readonly double[] _memory = new double[target.Masters.Count];
@@ -25,7 +25,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     public long Keys { get; private set; }
 
     /// <summary>The keys that are left out, because their shard didn't serve them.</summary>
-    public long Strays { get; private set; }
+    public long MisplacedKeys { get; private set; }
 
     /// <exception cref="DiagnosticException">All reasons why the restore can't be done.</exception>
     public async Task RunAsync()
@@ -44,27 +44,29 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             await MeasureAsync(file, info);
         }
 
-        var expiresFields = await RestoreTarget.ExpiresFieldsAsync(target.Masters[0].Server);
-        _faults.AddRange(new RestorePlanner(settings).Check(Files, expiresFields));
+        var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(target.Masters[0].Server);
+        _faults.AddRange(new RestorePlanner(settings).Check(Files, supportsFieldExpiry));
         _faults.AddRange(
-            target.Masters.Zip(_memory, (master, own) => RestorePlanner.CheckRoom(master.Reading, (long)own))
+            target.Masters.Zip(_memory, (master, memory) => RestorePlanner.CheckRoom(master.Reading, (long)memory))
                 .OfType<Diagnostic>());
         if (_faults is not [])
             throw new DiagnosticException([.. _faults.Distinct()]);
     }
 
-    /// <summary>The memory that the file takes is divided by the sizes of its keys.</summary>
+    /// <summary>Divides the file's memory among the masters, in proportion to the sizes of their keys.</summary>
     private async Task MeasureAsync(BackupFile file, InfoText info)
     {
-        var (bytes, copier) = (new long[_memory.Length], source.CopierOf(file, target, () => Strays++));
+        var bytes = new long[_memory.Length];
+        var copier = source.CopierOf(file, target, onMisplacedKey: () => MisplacedKeys++);
         foreach (var database in info.Databases)
         {
             await source.Server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
             await copier.EachPartAsync(
-                (part, token) =>
+                (part, cancellationToken) =>
                 {
-                    (bytes[part.Owner], Keys) = (bytes[part.Owner] + part.Bytes, Keys + part.Keys.Count);
-                    return CheckTypesAsync(copier, part, token);
+                    bytes[part.Owner] += part.Bytes;
+                    Keys += part.Keys.Count;
+                    return CheckTypesAsync(copier, part, cancellationToken);
                 },
                 default);
         }
@@ -74,20 +76,20 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     }
 
     /// <summary>Tries one key of each type that can't be rebuilt by commands.</summary>
-    private async Task CheckTypesAsync(KeyCopier copier, KeyPart part, CancellationToken token)
+    private async Task CheckTypesAsync(KeyCopier copier, KeyPart part, CancellationToken cancellationToken)
     {
         var types = await source.Server.ExecuteAsync(
-            [.. part.Keys.Select(key => RespCommand.FromWords("TYPE", key))], token);
+            [.. part.Keys.Select(key => RespCommand.FromWords("TYPE", key))], cancellationToken);
         foreach (var (key, type) in part.Keys.Zip(types.Select(type => type.Text)))
         {
-            if (KeyRebuilder.Knows(type) || _types.Contains(type)
-                || (await copier.DumpAsync([key], "PEXPIRETIME", token)).Single() is not { IsGone: false } dumped)
-            {
+            if (KeyRebuilder.Knows(type) || _types.Contains(type))
                 continue;
-            }
+            var dumps = await copier.DumpAsync([key], "PEXPIRETIME", cancellationToken);
+            if (dumps.Single() is not { IsGone: false } dumped)
+                continue;
 
             _types.Add(type);
-            if (!await target.Masters[part.Owner].Writer.ReadsAsync(dumped, token))
+            if (!await target.Masters[part.Owner].Writer.ReadsAsync(dumped, cancellationToken))
             {
                 _faults.Add(BackupErrors.KeysDoNotFit.At(
                     settings.Deployment, $"The files have keys of type {type}, which the servers can't read.",
@@ -101,10 +103,17 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         var reply = await source.Server.ExecuteAsync(RespCommand.Create("FUNCTION", "LIST", "WITHCODE"), default);
         foreach (var library in reply.Items)
         {
-            var (name, code) = (library.Field("library_name").Text, library.Field("library_code"));
-            if (ServerMarker.IsMarker(name) || Libraries.TryAdd(name, code) || Libraries[name].Text == code.Text)
+            var name = library.Field("library_name").Text;
+            var code = library.Field("library_code");
+            if (ServerMarker.IsMarker(name))
                 continue;
-            if ((await target.ExecuteAsync(new ServerMarker(name).Read)).Any(loaded => loaded.Items is []))
+            Libraries.TryAdd(name, code);
+            if (Libraries[name].Text == code.Text)
+                continue;
+
+            // The versions don't matter if every master has the library, because the restore keeps that one.
+            var loaded = await target.ExecuteAsync(new ServerMarker(name).Read);
+            if (loaded.Any(libraries => libraries.Items is []))
             {
                 _faults.Add(BackupErrors.LibraryConflict.At(
                     settings.Place, $"The files have different versions of the library {name}."));

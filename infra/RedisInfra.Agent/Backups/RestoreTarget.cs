@@ -11,21 +11,23 @@ namespace RedisInfra.Agent;
 internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>A server may be busy with a large key, or with its disk.</summary>
-    private static readonly TimeSpan s_answerWithin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_commandTimeout = TimeSpan.FromMinutes(1);
 
-    private readonly List<RespConnection> _open = [];
+    private readonly List<RespConnection> _connections = [];
 
     public List<(ServerReading Reading, KeyServer Server, KeyWriter Writer)> Masters { get; } = [];
 
     public KeyRouter Route { get; private set; } = null!;
 
     /// <summary>The most bytes of a key that is sent at once. The buffer of a client must hold it.</summary>
-    public long Largest { get; } = Math.Clamp(
-        settings.Restore!.MaxMemory is > 0 and var memory ? memory / 16 : long.MaxValue, 256 << 10, 16 << 20);
+    public long MaxKeyBytes { get; } = ComputeMaxKeyBytes(settings.Restore!.MaxMemory);
 
-    /// <summary>Whether a server knows HPEXPIREAT. Without arguments, it changes nothing.</summary>
-    public static async Task<bool> ExpiresFieldsAsync(KeyServer server) =>
-        !(await server.SendAsync([RespCommand.Create("HPEXPIREAT")], default))[0].Text.Contains("unknown command");
+    /// <summary>Whether a server knows HPEXPIREAT. Without arguments, that command changes nothing.</summary>
+    public static async Task<bool> SupportsFieldExpiryAsync(KeyServer server)
+    {
+        var replies = await server.SendAsync([RespCommand.Create("HPEXPIREAT")], default);
+        return !replies[0].Text.Contains("unknown command");
+    }
 
     public async Task ConnectAsync()
     {
@@ -34,18 +36,20 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
-                BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_answerWithin });
-            _open.Add(connection);
+                BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_commandTimeout });
+            _connections.Add(connection);
             var server = KeyServer.From(connection);
             var functions = await server.ExecuteAsync(RespCommand.Create("FUNCTION", "DUMP"), default);
-            Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), Largest)));
+            Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), MaxKeyBytes)));
         }
     }
 
     /// <summary>Sends a command to all masters at once. Errors are among the replies.</summary>
-    public async Task<IEnumerable<RespValue>> SendAsync(RespCommand command) =>
-        (await Task.WhenAll(Masters.Select(master => master.Server.SendAsync([command], default))))
-        .Select(replies => replies[0]);
+    public async Task<IEnumerable<RespValue>> SendAsync(RespCommand command)
+    {
+        var repliesByMaster = await Task.WhenAll(Masters.Select(master => master.Server.SendAsync([command], default)));
+        return repliesByMaster.Select(replies => replies[0]);
+    }
 
     /// <summary>Sends a command to all masters at once.</summary>
     public Task<RespValue[]> ExecuteAsync(RespCommand command) =>
@@ -58,23 +62,25 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         {
             foreach (var database in reading.Info.Databases)
             {
-                List<RespCommand> left = [];
+                List<RespCommand> unlinks = [];
                 await server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
                 await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
-                    keys => left.AddRange(keys.Select(key => RespCommand.FromWords("UNLINK", key))), default);
-                await server.ExecuteAsync(left, default);
+                    keys => unlinks.AddRange(keys.Select(key => RespCommand.FromWords("UNLINK", key))), default);
+                await server.ExecuteAsync(unlinks, default);
             }
         }
     }
 
     /// <summary>Waits for disks and replicas, and reads the masters again.</summary>
-    /// <exception cref="IOException">They aren't those that got the keys any more.</exception>
+    /// <exception cref="IOException">The masters aren't those that got the keys any more.</exception>
     public async Task<List<ServerReading>> SettleAsync()
     {
         await Task.WhenAll(Masters.Select(master => UntilDurableAsync(master.Server, master.Reading.Server.Shard)));
-        var now = await ReadMastersAsync();
-        return now.Select(Identity).SequenceEqual(Masters.Select(master => Identity(master.Reading))) ? now
-            : throw new IOException("a master has changed, or has other keys now");
+        var current = await ReadMastersAsync();
+        var areSame = current.Select(Identity).SequenceEqual(Masters.Select(master => Identity(master.Reading)));
+        if (!areSame)
+            throw new IOException("a master has changed, or has other keys now");
+        return current;
 
         static object Identity(ServerReading master) =>
             (master.Info.Text("run_id"), master.Node?.Slots, master.Fence?.Generation);
@@ -82,8 +88,15 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var connection in _open)
+        foreach (var connection in _connections)
             await connection.DisposeAsync();
+    }
+
+    private static long ComputeMaxKeyBytes(long? maxMemory)
+    {
+        const long Min = 256 << 10;
+        const long Max = 16 << 20;
+        return maxMemory > 0 ? Math.Clamp(maxMemory.Value / 16, Min, Max) : Max;
     }
 
     private Task UntilDurableAsync(KeyServer master, string shard)
@@ -100,9 +113,10 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     private async Task<List<ServerReading>> ReadMastersAsync()
     {
-        await using var cut = new SnapshotAttempt(settings);
-        var plan = await cut.PlanAsync();
-        return plan.Obstacles is [] ? [.. plan.Shards.Select(shard => shard.Master)]
-            : throw new IOException(string.Join("; ", plan.Obstacles));
+        await using var attempt = new SnapshotAttempt(settings);
+        var plan = await attempt.PlanAsync();
+        if (plan.Obstacles is not [])
+            throw new IOException(string.Join("; ", plan.Obstacles));
+        return [.. plan.Shards.Select(shard => shard.Master)];
     }
 }

@@ -11,10 +11,9 @@ namespace RedisInfra.Agent;
 internal static class SendRun
 {
     /// <summary>The Job of a command that was killed ends after this time.</summary>
-    private static readonly TimeSpan s_connectWithin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_connectTimeout = TimeSpan.FromMinutes(2);
 
-    /// <param name="store">The backups.</param>
-    /// <param name="digest">That of the token.</param>
+    /// <param name="digest">The digest of the secret that only the command which started this Job knows.</param>
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupStore store, string digest, string? id)
     {
@@ -38,15 +37,16 @@ internal static class SendRun
 
     private static async Task<Stream> AcceptAsync(string digest)
     {
-        using var deadline = new CancellationTokenSource(s_connectWithin);
+        using var deadline = new CancellationTokenSource(s_connectTimeout);
         using var listener = new TcpListener(JobPod.Address ?? IPAddress.Loopback, PodLayout.CallPort);
         listener.Start();
         JobPod.Log.Write(LogLine.Listen, "downloading");
         var tunnel = new NetworkStream(await listener.AcceptSocketAsync(deadline.Token), ownsSocket: true);
-        var token = new byte[BackupTransfer.TokenBytes];
-        await tunnel.ReadExactlyAsync(token, deadline.Token);
-        return BackupTransfer.Digest(token) == digest ? tunnel
-            : throw new IOException("somebody else has connected to the Job, and got nothing");
+        var secret = new byte[BackupTransfer.TokenBytes];
+        await tunnel.ReadExactlyAsync(secret, deadline.Token);
+        if (BackupTransfer.Digest(secret) != digest)
+            throw new IOException("somebody else has connected to the Job, and got nothing");
+        return tunnel;
     }
 
     private static async Task SendAsync(BackupStore store, StoredBackup backup, BackupFile file, Stream tunnel)

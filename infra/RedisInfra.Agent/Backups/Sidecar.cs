@@ -8,14 +8,14 @@ namespace RedisInfra.Agent;
 internal static class Sidecar
 {
     /// <summary>The time that its program may take to open its socket.</summary>
-    public static readonly TimeSpan StartWithin = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
 
-    private static readonly TimeSpan s_tryAgain = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(20);
 
     public static async Task<Socket> ConnectAsync(string socket)
     {
         var endPoint = new UnixDomainSocketEndPoint(JobPod.PathOf(socket));
-        var wait = new Wait($"the socket {socket} to open", StartWithin, s_tryAgain, TimeProvider.System);
+        var wait = new Wait($"the socket {socket} to open", StartTimeout, s_retryInterval, TimeProvider.System);
         while (true)
         {
             try

@@ -7,7 +7,9 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 
-/// <summary>One attempt to get a snapshot of every shard from the same moment: see <see cref="ConsistentSnapshotPlanner"/>.</summary>
+/// <summary>
+/// One attempt to get a snapshot of every shard from the same moment: see <see cref="ConsistentSnapshotPlanner"/>.
+/// </summary>
 internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
@@ -16,44 +18,44 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
     private static readonly TimeSpan s_catchUpInterval = TimeSpan.FromMilliseconds(1);
 
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
-    private readonly ConcurrentBag<IAsyncDisposable> _open = [];
+    private readonly ConcurrentBag<IAsyncDisposable> _disposables = [];
 
-    /// <summary>Reads all servers. The reasons of those that don't answer come after the obstacles, if any.</summary>
+    /// <summary>Reads all servers. If the plan has obstacles, the errors of unreachable servers follow them.</summary>
     public async Task<ConsistentSnapshotPlan> PlanAsync()
     {
-        ConcurrentBag<string> silent = [];
+        ConcurrentBag<string> failures = [];
         var readings = await Task.WhenAll(settings.Servers.Select(async server =>
         {
             try
             {
                 var connection = await RespConnection.ConnectAsync(BackupConnection.OptionsOf(server, settings));
-                return await (_servers[server] = Keep(new BackupConnection(connection, server, settings.Topology)))
-                    .ReadAsync();
+                _servers[server] = DisposeLater(new BackupConnection(connection, server, settings.Topology));
+                return await _servers[server].ReadAsync();
             }
             catch (Exception exception)
                 when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
             {
-                silent.Add(exception.Message);
+                failures.Add(exception.Message);
                 return null;
             }
         }));
         var plan = ConsistentSnapshotPlanner.Plan(settings, [.. readings.OfType<ServerReading>()]);
-        return plan.Obstacles is [] ? plan
-            : plan with { Obstacles = [.. plan.Obstacles, .. silent.Distinct().Order(StringComparer.Ordinal)] };
+        if (plan.Obstacles is [])
+            return plan;
+        return plan with { Obstacles = [.. plan.Obstacles, .. failures.Distinct().Order(StringComparer.Ordinal)] };
     }
 
     /// <summary>Pauses the masters, and writes the snapshots into the folder.</summary>
-    /// <exception cref="IOException">Among others: they wouldn't be from the same moment.</exception>
+    /// <exception cref="IOException">A server fails, or the snapshots wouldn't be from one moment.</exception>
     public async Task<BackupManifest> TakeAsync(IReadOnlyList<SnapshotShard> planned, TimeSpan pause, string folder)
     {
-        var streams = await Task.WhenAll(planned.Select(async shard => Keep(
-            await SnapshotStream.OpenAsync(BackupConnection.OptionsOf(shard.Source.Server, settings), shard.Source))));
-        var files = planned.Select((_, index) => Keep(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
+        var streams = await Task.WhenAll(planned.Select(shard => OpenStreamAsync(shard.Source)));
+        var files = planned.Select((_, index) => DisposeLater(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
         var catchUp = new Wait("the replicas to catch up", pause, s_catchUpInterval, TimeProvider.System);
         var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
         var time = TimeProvider.System.GetUtcNow();
-        var masters = await Task.WhenAll(first.Select(AgainAsync));
+        var masters = await Task.WhenAll(first.Select(ReadAgainAsync));
         if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
             throw new IOException(string.Join("; ", obstacles));
         var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
@@ -69,34 +71,43 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
 
         async Task<SnapshotShard> CatchUpAsync(SnapshotShard shard)
         {
-            while (!ConsistentSnapshotPlanner.HasCaughtUp(shard = shard with { Source = await AgainAsync(shard.Source) }))
+            do
             {
-                if (!await catchUp.TryPauseAsync(CancellationToken.None))
-                    throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
+                shard = shard with { Source = await ReadAgainAsync(shard.Source) };
+                if (ConsistentSnapshotPlanner.HasCaughtUp(shard))
+                    return shard;
             }
+            while (await catchUp.TryPauseAsync(CancellationToken.None));
 
-            return shard;
+            throw new IOException($"{shard.Source.Server} didn't catch up with its master during the pause");
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var open in _open)
-            await open.DisposeAsync();
+        foreach (var disposable in _disposables)
+            await disposable.DisposeAsync();
     }
 
     private static async Task<BackupFile> FinishAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
     {
         await stream.CopyAsync(file);
         await file.FlushAsync();
-        return SnapshotFormat.IsIntact(file) ? shard.Describe(Path.GetFileName(file.Name), file)
-            : throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
+        if (!SnapshotFormat.IsIntact(file))
+            throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
+        return shard.Describe(Path.GetFileName(file.Name), file);
+    }
+
+    private async Task<SnapshotStream> OpenStreamAsync(ServerReading source)
+    {
+        var options = BackupConnection.OptionsOf(source.Server, settings);
+        return DisposeLater(await SnapshotStream.OpenAsync(options, source));
     }
 
     private async Task BeginAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
     {
         await stream.BeginAsync();
-        var after = await AgainAsync(shard.Master);
+        var after = await ReadAgainAsync(shard.Master);
         await stream.CopyAsync(file, atLeast: HeadBytes);
         var head = SnapshotHead.Read(file);
         if (head.ImportsSlots)
@@ -108,11 +119,11 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         }
     }
 
-    private Task<ServerReading> AgainAsync(ServerReading earlier) => _servers[earlier.Server].ReadAsync();
+    private Task<ServerReading> ReadAgainAsync(ServerReading earlier) => _servers[earlier.Server].ReadAsync();
 
-    private T Keep<T>(T open) where T : IAsyncDisposable
+    private T DisposeLater<T>(T disposable) where T : IAsyncDisposable
     {
-        _open.Add(open);
-        return open;
+        _disposables.Add(disposable);
+        return disposable;
     }
 }

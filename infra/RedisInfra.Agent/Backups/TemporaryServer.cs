@@ -20,12 +20,12 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         {
             Name = "the temporary server",
             Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
-            ConnectTimeout = Sidecar.StartWithin,
+            ConnectTimeout = Sidecar.StartTimeout,
             CommandTimeout = Retention.LongestRun,
         }));
-        var id = (await server.Keys.InfoAsync("server", default)).Number("process_id");
+        var processId = (await server.Keys.InfoAsync("server", default)).Number("process_id");
         var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
-        var paths = JobPod.Processes.ListModules((int)id).Except(loaded.Select(field => field.Text));
+        var paths = JobPod.Processes.ListModules((int)processId).Except(loaded.Select(field => field.Text));
         await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
         return server;
     }
@@ -33,8 +33,8 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     public async Task<IReadOnlyList<RespValue>> ModulesAsync() =>
         (await Keys.ExecuteAsync(RespCommand.Create("MODULE", "LIST"), default)).Items;
 
-    /// <summary>Replaces its data by that of a file on the scratch volume.</summary>
-    /// <returns>Its INFO afterwards.</returns>
+    /// <summary>Replaces the server's data with the content of a file on the scratch volume.</summary>
+    /// <returns>The server's INFO afterwards.</returns>
     public async Task<InfoText> LoadAsync(string path)
     {
         var link = JobPod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
@@ -47,7 +47,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         }
         finally
         {
-            // A server that has crashed would load it again when it starts.
+            // A server that has crashed would load the file again when it starts.
             File.Delete(link);
         }
     }

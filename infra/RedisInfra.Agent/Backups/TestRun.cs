@@ -9,9 +9,7 @@ namespace RedisInfra.Agent;
 /// <summary>A test restore: a temporary server loads each file of a backup, one after another.</summary>
 internal static class TestRun
 {
-    /// <param name="settings">The deployment.</param>
-    /// <param name="store">Its backups.</param>
-    /// <param name="id">Null for the newest one of the deployment.</param>
+    /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupSettings settings, BackupStore store, string? id)
     {
         var backup = await store.FindAsync(id);
@@ -25,7 +23,7 @@ internal static class TestRun
         }
 
         var summary = failures is [] ? manifest.Contents() : string.Join("; ", failures);
-        await store.NoteAsync(backup.Id, new(TimeProvider.System.GetUtcNow(), failures is [], summary));
+        await store.RecordTestAsync(backup.Id, new(TimeProvider.System.GetUtcNow(), failures is [], summary));
         if (failures is not [])
         {
             throw new DiagnosticException(BackupErrors.TestRestoreFailed.At(
