@@ -10,7 +10,7 @@ internal static class Child
         string file, IEnumerable<string> arguments, Action<string>? line, CancellationToken cancellationToken) =>
         RunAsync(file, arguments, line, line, cancellationToken);
 
-    /// <summary>The same, with standard output and standard error apart.</summary>
+    /// <summary>Passes the lines of standard output and of standard error to separate callbacks.</summary>
     public static async Task<int> RunAsync(
         string file, IEnumerable<string> arguments, Action<string>? output, Action<string>? error,
         CancellationToken cancellationToken)
@@ -41,10 +41,10 @@ internal static class Child
 
     /// <summary>
     /// Waits for the rest of the output, but only briefly: child processes that still run may keep it open, and the
-    /// program's own lines arrive within moments. In several short pauses, because a machine that stalls uses up only
-    /// one of them.
+    /// program's own lines arrive within moments. The wait is split into short pauses, because a machine that stalls
+    /// then uses up only one pause.
     /// </summary>
-    private static async Task ReadAsync(Task readers, CancellationToken cancellationToken)
+    private static async Task DrainOutputAsync(Task readers, CancellationToken cancellationToken)
     {
         const int Pauses = 10;
         for (var pause = 0; pause < Pauses && !readers.IsCompleted; pause++)
@@ -56,7 +56,7 @@ internal static class Child
         try
         {
             await process.WaitForExitAsync(cancellationToken);
-            await ReadAsync(readers, cancellationToken);
+            await DrainOutputAsync(readers, cancellationToken);
             return process.ExitCode;
         }
         catch (OperationCanceledException)

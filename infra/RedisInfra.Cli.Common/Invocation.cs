@@ -6,8 +6,6 @@ namespace RedisInfra.Cli.Common;
 /// <summary>Runs a program's command line: signals stop it, exceptions become a message and an exit code.</summary>
 internal static class Invocation
 {
-    /// <param name="create">Creates the root command.</param>
-    /// <param name="args">The arguments.</param>
     /// <param name="refuses">Whether an exception means what <see cref="RefusedException"/> does.</param>
     public static async Task<int> RunAsync(
         Func<IAnsiConsole, RootCommand> create, string[] args, Predicate<Exception>? refuses = null)

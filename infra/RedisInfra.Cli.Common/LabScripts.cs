@@ -27,17 +27,18 @@ internal static class LabScripts
     /// <summary>Creates and starts the lab, if that isn't done yet. Returns the first exit code that isn't 0.</summary>
     public static async Task<int> UpAsync(Action<string> line, CancellationToken cancellationToken)
     {
-        if (await RunAsync("check.sh", [], line, cancellationToken) is not ExitCodes.Done and var impossible)
-            return impossible;
+        var checkExit = await RunAsync("check.sh", [], line, cancellationToken);
+        if (checkExit != ExitCodes.Done)
+            return checkExit;
 
-        // Both mostly download, and neither needs the other.
+        // The two installations run in parallel, because they mostly download.
         var gate = new Lock();
-        var packages = RunAsync("install.sh", [], Tell, cancellationToken);
-        var exits = await Task.WhenAll(packages, InstallKubernetesAsync(Tell, cancellationToken));
+        var packages = RunAsync("install.sh", [], Report, cancellationToken);
+        var exits = await Task.WhenAll(packages, InstallKubernetesAsync(Report, cancellationToken));
         var failure = exits.FirstOrDefault(exit => exit != ExitCodes.Done, ExitCodes.Done);
         return failure != ExitCodes.Done ? failure : await RunAsync("start.sh", [], line, cancellationToken);
 
-        void Tell(string text)
+        void Report(string text)
         {
             lock (gate)
             {

@@ -13,8 +13,12 @@ internal static class ProjectFolder
         Recursive = true,
     };
 
-    public static string Read(ParseResult parsed) => parsed.GetValue(Option) is { } folder
-        ? Path.GetFullPath(folder)
-        : Repository.FindAbove(Environment.CurrentDirectory, "Pulumi.yaml")
-            ?? Repository.Clone ?? Environment.CurrentDirectory;
+    public static string Read(ParseResult parsed)
+    {
+        if (parsed.GetValue(Option) is { } folder)
+            return Path.GetFullPath(folder);
+
+        var nearestProject = Repository.FindAbove(Environment.CurrentDirectory, "Pulumi.yaml");
+        return nearestProject ?? Repository.Clone ?? Environment.CurrentDirectory;
+    }
 }

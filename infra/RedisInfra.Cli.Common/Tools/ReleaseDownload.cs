@@ -29,9 +29,10 @@ internal static class ReleaseDownload
 
         download.Position = 0;
         await using var program = File.Create(target);
-        await (file.Entry is null
-            ? download.CopyToAsync(program, cancellationToken)
-            : UnpackAsync(download, file, program, cancellationToken));
+        if (file.Entry is null)
+            await download.CopyToAsync(program, cancellationToken);
+        else
+            await UnpackAsync(download, file, program, cancellationToken);
         program.Flush(flushToDisk: true);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(target, Executable);
@@ -49,7 +50,7 @@ internal static class ReleaseDownload
         }
         catch (HttpRequestException failed)
         {
-            // Not the whole URL: that of a mirror may contain a password.
+            // The message leaves out most of the URL, because a mirror's URL may contain a password.
             throw new IOException($"{url.Segments[^1]} can't be read: {failed.GetBaseException().Message}", failed);
         }
     }

@@ -8,8 +8,16 @@ internal sealed record ReleaseFile(string Path, string ChecksumPath, string? Ent
 {
     public string Name => System.IO.Path.GetFileName(Path);
 
-    /// <summary>Finds its checksum in the output of sha256sum, or in a text that is only a checksum.</summary>
-    public string? ChecksumIn(string text) => text.Split('\n')
-        .Select(line => line.Split([' ', '\r'], StringSplitOptions.RemoveEmptyEntries))
-        .FirstOrDefault(words => words is [{ Length: 64 }, .. var names] && names.All(name => name == Name))?[0];
+    /// <summary>Finds the file's checksum in the output of sha256sum, or in a string that is only a checksum.</summary>
+    public string? ChecksumIn(string text)
+    {
+        foreach (var line in text.Split('\n'))
+        {
+            var words = line.Split([' ', '\r'], StringSplitOptions.RemoveEmptyEntries);
+            if (words is [{ Length: 64 } checksum, .. var names] && names.All(name => name == Name))
+                return checksum;
+        }
+
+        return null;
+    }
 }

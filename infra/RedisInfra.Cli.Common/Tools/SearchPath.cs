@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Common.Tools;
 /// <summary>Finds programs on a PATH, and asks them for their version.</summary>
 internal static partial class SearchPath
 {
-    private static readonly TimeSpan s_answerTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_versionTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>The full path of the first executable with this name; null if there is none.</summary>
     public static string? Find(string? path, string program) => (path ?? "")
@@ -34,7 +34,7 @@ internal static partial class SearchPath
     public static async Task<Version?> VersionAsync(Tool tool, string program, CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(s_answerTime);
+        limit.CancelAfter(s_versionTimeout);
         var scratch = Directory.CreateTempSubdirectory("redisinfra-");
         try
         {
@@ -42,9 +42,8 @@ internal static partial class SearchPath
             var exit = await Child.RunAsync(
                 "env", [.. tool.VersionVariables(scratch.FullName), program, tool.VersionArgument], lines.Add, null,
                 limit.Token);
-            return exit == 0 && Version.TryParse(Number().Match(string.Join(' ', lines)).Value, out var version)
-                ? version
-                : null;
+            var number = Number().Match(string.Join(' ', lines)).Value;
+            return exit == 0 && Version.TryParse(number, out var version) ? version : null;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -26,7 +26,9 @@ internal sealed record Tool(string Name, Version Version)
     /// <summary>The versions that fit, in words.</summary>
     public string Needed => AcceptsNewer ? $"{Version.ToString(2)} or newer" : Version.ToString(2);
 
-    public bool Accepts(Version found) =>
-        (found.Major, found.Minor).CompareTo((Version.Major, Version.Minor)) is var order
-        && (order == 0 || (order > 0 && AcceptsNewer));
+    public bool Accepts(Version installed)
+    {
+        var order = (installed.Major, installed.Minor).CompareTo((Version.Major, Version.Minor));
+        return AcceptsNewer ? order >= 0 : order == 0;
+    }
 }

@@ -12,11 +12,11 @@ namespace RedisInfra.Cli.Common.Tools;
 /// <param name="report">Gets a line for everything that takes time or is passed over.</param>
 internal sealed class ToolInstaller(string cache, Func<string, string?> variable, Action<string> report)
 {
-    private const int MicromambaTries = 3;
-    private static readonly TimeSpan s_installTime = TimeSpan.FromMinutes(30);
+    private const int MaxMicromambaAttempts = 3;
+    private static readonly TimeSpan s_installTimeout = TimeSpan.FromMinutes(30);
 
-    /// <summary>Another process may try two ways to install, and each has <see cref="s_installTime"/>.</summary>
-    private static readonly TimeSpan s_lockTimeout = s_installTime * 3;
+    /// <summary>Another process may try two ways to install, and each has <see cref="s_installTimeout"/>.</summary>
+    private static readonly TimeSpan s_lockTimeout = s_installTimeout * 3;
 
     /// <summary>The installer for this process, with the user's cache unless another folder is given.</summary>
     public static ToolInstaller Create(Action<string> report, string? cache = null) =>
@@ -27,17 +27,19 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     public async Task<IReadOnlyList<string>> FindAsync(Tool tool, CancellationToken cancellationToken)
     {
         var home = Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
-        var own = ProgramsIn(home, tool);
+        var installed = ProgramsIn(home, tool);
         var onPath = tool.Programs.Select(program => SearchPath.Find(variable("PATH"), program)).ToList();
         List<string> tried = [];
-        if (onPath.IndexOf(null) is >= 0 and var missing)
+        var missing = onPath.IndexOf(null);
+        var notInstalledByUs = onPath.OfType<string>().Except(installed);
+        if (missing >= 0)
         {
             tried.Add($"PATH: it has no {tool.Programs[missing]}");
         }
-        else if (await FindMisfitAsync(tool, onPath.OfType<string>().Except(own), cancellationToken) is { } misfit)
+        else if (await FindWrongVersionAsync(tool, notInstalledByUs, cancellationToken) is { } problem)
         {
-            report($"{misfit}, but {tool.Needed} is needed. It isn't used.");
-            tried.Add($"PATH: {misfit}");
+            report($"{problem}, but {tool.Needed} is needed. It isn't used.");
+            tried.Add($"PATH: {problem}");
         }
         else
         {
@@ -47,7 +49,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         try
         {
             if (IsComplete(home, tool) || await InstallAsync(tool, home, tried, cancellationToken))
-                return own;
+                return installed;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
@@ -73,14 +75,16 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             Directory.Delete(folder, recursive: true);
     }
 
-    private static async Task<string?> FindMisfitAsync(
+    private static async Task<string?> FindWrongVersionAsync(
         Tool tool, IEnumerable<string> programs, CancellationToken cancellationToken)
     {
         foreach (var program in programs)
         {
             var version = await SearchPath.VersionAsync(tool, program, cancellationToken);
-            if (version is null || !tool.Accepts(version))
-                return version is null ? $"{program} doesn't print its version" : $"{program} is version {version}";
+            if (version is null)
+                return $"{program} doesn't print its version";
+            if (!tool.Accepts(version))
+                return $"{program} is version {version}";
         }
 
         return null;
@@ -92,15 +96,17 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     {
         Directory.CreateDirectory(cache);
         await using var held = await LockAsync(tool, $"{home}.lock", cancellationToken);
-        return IsComplete(home, tool)
-            || await TryAsync("micromamba", (folder, token) => FromCondaAsync(tool, folder, token))
-            || (tool.Release is { } release
-                && await TryAsync("download", (folder, token) => FromReleaseAsync(tool, release, folder, token)));
+        if (IsComplete(home, tool))
+            return true;
+        if (await TryAsync("micromamba", (folder, deadline) => FromCondaAsync(tool, folder, deadline)))
+            return true;
+        return tool.Release is { } release
+            && await TryAsync("download", (folder, deadline) => FromReleaseAsync(tool, release, folder, deadline));
 
         async Task<bool> TryAsync(string way, Func<string, CancellationToken, Task> fill)
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            limit.CancelAfter(s_installTime);
+            limit.CancelAfter(s_installTimeout);
             // A new name each time: the micromamba of a process that was killed may still write to its folder.
             var unfinished = Directory.CreateDirectory($"{home}.new").FullName;
             var folder = Path.Combine(unfinished, Path.GetRandomFileName());
@@ -114,10 +120,14 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
                 Directory.Move(folder, home);
                 return true;
             }
-            catch (Exception failed) when (failed is IOException or InvalidDataException or Win32Exception
-                || (failed is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+            catch (Exception failed) when (failed is IOException or InvalidDataException or Win32Exception)
             {
-                tried.Add($"{way}: {(failed is OperationCanceledException ? "it took too long" : failed.Message)}");
+                tried.Add($"{way}: {failed.Message}");
+                return false;
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                tried.Add($"{way}: it took too long");
                 return false;
             }
             finally
@@ -132,7 +142,8 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     {
         var wouldBlock = OperatingSystem.IsLinux() ? 11 : 35; // EWOULDBLOCK
         var start = TimeProvider.System.GetTimestamp();
-        for (var told = false; ; told = true)
+        var hasReported = false;
+        while (true)
         {
             try
             {
@@ -142,8 +153,9 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             {
                 if (TimeProvider.System.GetElapsedTime(start) > s_lockTimeout)
                     throw new IOException($"another process has held {file} for {s_lockTimeout.TotalMinutes} min");
-                if (!told)
+                if (!hasReported)
                     report($"Waiting for another process that installs {tool.Name}.");
+                hasReported = true;
 
                 await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
             }
@@ -161,7 +173,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             .. tool.Packages.Select(package => $"{package}={tool.Version}"),
         ];
         var lines = new List<string>();
-        for (var attempt = 0; attempt < MicromambaTries; attempt++)
+        for (var attempt = 0; attempt < MaxMicromambaAttempts; attempt++)
         {
             lines.Clear();
             Delete(folder);

@@ -24,12 +24,12 @@ internal sealed class BackupCommands(IAnsiConsole console)
 
     private readonly Argument<string?> _name = new("name")
     {
-        Description = "The deployment; for a pool, NAME-POOL. Not needed if only one has backups.",
+        Description = "The deployment; for a pool, NAME-POOL. Not needed if only one deployment has backups.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
     private readonly Option<string?> _backup =
-        new("--backup") { Description = "The id of a backup. Default: the newest one.", HelpName = "id" };
+        new("--backup") { Description = "The id of a backup. Default: the newest backup.", HelpName = "id" };
 
     private readonly Option<string> _to = new("--to")
     {
@@ -42,64 +42,75 @@ internal sealed class BackupCommands(IAnsiConsole console)
     {
         Command list = new("list", "Show the backups in the target.") { _name };
         Command run = new("run", "Take a backup now.") { _name };
-        Command verify = new("verify", "Load a backup into a temporary server, and check it.") { _name, _backup };
-        Command download = new("download", "Copy a backup to this machine, as plain RDB.") { _name, _backup, _to };
-        list.SetAction(async (parsed, token) =>
+        Command verify = new("verify", "Test a restore: load a backup into a temporary server.") { _name, _backup };
+        Command download = new("download", "Copy a backup to this machine, as RDB files.") { _name, _backup, _to };
+        list.SetAction(async (parsed, cancellationToken) =>
         {
-            var rows = BackupJson.Read<List<BackupRow>>(await RunAsync(parsed, [BackupLayout.ListCommand], token))!;
+            var json = await RunAsync(parsed, [BackupLayout.ListCommand], cancellationToken);
+            var rows = BackupJson.Read<List<BackupRow>>(json)!;
             return await WriteAsync(parsed, new { Backups = rows }, () => Show(rows));
         });
-        run.SetAction((parsed, token) => ReportAsync(parsed, [BackupLayout.RunCommand], token));
-        verify.SetAction((parsed, token) => ReportAsync(parsed, [BackupLayout.TestCommand, .. IdOf(parsed)], token));
+        run.SetAction((parsed, cancellationToken) => ReportAsync(parsed, [BackupLayout.RunCommand], cancellationToken));
+        verify.SetAction((parsed, cancellationToken) =>
+            ReportAsync(parsed, [BackupLayout.TestCommand, .. IdOf(parsed)], cancellationToken));
         download.SetAction(DownloadAsync);
         return new("backup", "List, take, test and download backups.") { _stack, _json, list, run, verify, download };
     }
 
-    private static BackupRecord Choose(IReadOnlyList<BackupRecord> all, string? name)
+    private static BackupRecord Choose(IReadOnlyList<BackupRecord> records, string? name)
     {
-        if (all.Where(record => name is null || record.Name == name).ToList() is [var only])
+        if (records.Where(record => name is null || record.Name == name).ToList() is [var only])
             return only;
-        if (all is [])
+        if (records is [])
         {
             throw new DiagnosticException(BackupErrors.InvalidArgument.At(
                 "backup", "No deployment of this stack has backups.", remedy: "Declare backups, and run up."));
         }
 
         var text = name is null ? "Several deployments have backups." : $"\"{name}\" has no backups.";
-        var names = string.Join(", ", all.Select(record => record.Name));
+        var names = string.Join(", ", records.Select(record => record.Name));
         throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
     }
 
+    private static string FormatTest(RestoreTest? test) => test switch
+    {
+        null => "",
+        { HasPassed: true } => "[green]passed[/]",
+        _ => "[red]failed[/]",
+    };
+
     private string[] IdOf(ParseResult parsed) => parsed.GetValue(_backup) is { } id ? [id] : [];
 
-    private async Task<int> DownloadAsync(ParseResult parsed, CancellationToken token)
+    private async Task<int> DownloadAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var download = new BackupDownload(parsed.GetRequiredValue(_to));
         var result = await RunAsync(
-            parsed, [BackupLayout.SendCommand, download.Digest, .. IdOf(parsed)], token, download);
+            parsed, [BackupLayout.SendCommand, download.Digest, .. IdOf(parsed)], cancellationToken, download);
         return await WriteAsync(
             parsed, new { Result = result, download.Folder },
             () => console.WriteLine($"{result}, and is in {download.Folder}"));
     }
 
-    private async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken token)
+    private async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken cancellationToken)
     {
-        var result = await RunAsync(parsed, command, token);
+        var result = await RunAsync(parsed, command, cancellationToken);
         return await WriteAsync(parsed, new { Result = result }, () => console.WriteLine(result));
     }
 
     private async Task<string> RunAsync(
-        ParseResult parsed, string[] command, CancellationToken token, BackupDownload? download = null)
+        ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
     {
-        var records = await StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), token);
+        var records = await StateReader.ReadAsync(
+            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
         var record = Choose(records.Backups, parsed.GetValue(_name));
-        await using var client = await record.Pods.ConnectAsync(token);
-        var job = BackupJob.From(await record.GetAsync(client, command[0] == BackupLayout.TestCommand, token));
+        await using var client = await record.Pods.ConnectAsync(cancellationToken);
+        var isTest = command[0] == BackupLayout.TestCommand;
+        var job = BackupJob.From(await record.GetAsync(client, isTest, cancellationToken));
         // Only what the CronJob itself would do counts for status and alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
         if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)
-            return await job.RunAsync(client, command, _ => { }, token);
+            return await job.RunAsync(client, command, _ => { }, cancellationToken);
         return await console.Progress().AutoClear(true)
             .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
             .StartAsync(bars =>
@@ -107,7 +118,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
                 var bar = bars.AddTask("starting a Job", maxValue: 1).IsIndeterminate();
                 download?.Progress = share => bar.IsIndeterminate(false).Value(share);
                 return job.RunAsync(
-                    client, command, text => bar.Description(Markup.Escape(text)), token);
+                    client, command, text => bar.Description(Markup.Escape(text)), cancellationToken);
             });
     }
 
@@ -132,7 +143,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
             table.AddRow(
                 row.Id, Markup.Escape(row.Deployment), Markup.Escape(row.Server),
                 row.Shards.ToString(CultureInfo.InvariantCulture), Amounts.Count(row.Keys), Amounts.Bytes(row.Bytes),
-                row.Test is null ? "" : row.Test.HasPassed ? "[green]passed[/]" : "[red]failed[/]");
+                FormatTest(row.Test));
         }
 
         if (rows is [])

@@ -11,17 +11,17 @@ namespace RedisInfra.Cli.Backups;
 /// This machine's side of a <see cref="BackupTransfer"/>. It overwrites nothing, and the folder of the backup only
 /// gets its name when all files are whole.
 /// </summary>
-/// <param name="parent">The folder in which that of the backup is created.</param>
+/// <param name="parent">The folder in which the backup's folder is created.</param>
 internal sealed class BackupDownload(string parent)
 {
     private const int BufferBytes = 256 * 1024;
 
-    private readonly byte[] _token = RandomNumberGenerator.GetBytes(BackupTransfer.TokenBytes);
+    private readonly byte[] _secret = RandomNumberGenerator.GetBytes(BackupTransfer.TokenBytes);
 
     /// <summary>What the Job needs to recognize this process.</summary>
-    public string Digest => BackupTransfer.Digest(_token);
+    public string Digest => BackupTransfer.Digest(_secret);
 
-    /// <summary>The folder of the backup; null until the Job has said which one it is.</summary>
+    /// <summary>The folder of the backup; null until the Job has named the backup.</summary>
     public string? Folder { get; private set; }
 
     /// <summary>Gets the share of the bytes that have arrived, from 0 to 1.</summary>
@@ -29,22 +29,27 @@ internal sealed class BackupDownload(string parent)
 
     /// <exception cref="IOException">The tunnel broke, or the disk is full.</exception>
     /// <exception cref="DiagnosticException">A file is damaged, or the folder can't be created.</exception>
-    public async Task ReceiveAsync(Stream tunnel, CancellationToken token)
+    public async Task ReceiveAsync(Stream tunnel, CancellationToken cancellationToken)
     {
-        await tunnel.WriteAsync(_token, token);
-        var (id, manifest) = await DescriptionAsync(tunnel, token);
-        var partial = Begin(Folder = Path.GetFullPath(id, Path.GetFullPath(parent)));
+        await tunnel.WriteAsync(_secret, cancellationToken);
+        var (id, manifest) = await ReadDescriptionAsync(tunnel, cancellationToken);
+        Folder = Path.GetFullPath(id, Path.GetFullPath(parent));
+        var partial = CreatePartialFolder(Folder);
         try
         {
-            var (buffer, done, all) = (new byte[BufferBytes], 0.0, manifest.Files.Sum(file => file.Bytes));
+            var buffer = new byte[BufferBytes];
+            var totalBytes = manifest.Files.Sum(file => file.Bytes);
+            var receivedBytes = 0L;
             foreach (var file in manifest.Files)
             {
                 await using var copy = new FileStream(Path.Combine(partial, file.Name), FileMode.CreateNew);
-                while (Math.Min(BufferBytes, file.Bytes - copy.Position) is > 0 and var count)
+                while (copy.Position < file.Bytes)
                 {
-                    await tunnel.ReadExactlyAsync(buffer.AsMemory(0, (int)count), token);
-                    await copy.WriteAsync(buffer.AsMemory(0, (int)count), token);
-                    Progress?.Invoke((done += count) / all);
+                    var chunk = buffer.AsMemory(0, (int)Math.Min(BufferBytes, file.Bytes - copy.Position));
+                    await tunnel.ReadExactlyAsync(chunk, cancellationToken);
+                    await copy.WriteAsync(chunk, cancellationToken);
+                    receivedBytes += chunk.Length;
+                    Progress?.Invoke((double)receivedBytes / totalBytes);
                 }
 
                 copy.Flush(flushToDisk: true);
@@ -54,7 +59,7 @@ internal sealed class BackupDownload(string parent)
 
             await File.WriteAllTextAsync(
                 Path.Combine(partial, BackupManifest.FileName),
-                BackupJson.Write(manifest with { IsEncrypted = false }), token);
+                BackupJson.Write(manifest with { IsEncrypted = false }), cancellationToken);
             Directory.Move(partial, Folder);
         }
         catch
@@ -63,35 +68,50 @@ internal sealed class BackupDownload(string parent)
             throw;
         }
 
-        await tunnel.WriteAsync(new byte[1], token);
+        await tunnel.WriteAsync(new byte[1], cancellationToken);
     }
 
     /// <summary>Whoever can write to the target chooses the names, so none may lead out of the folder.</summary>
-    private static async Task<(string Id, BackupManifest Manifest)> DescriptionAsync(
-        Stream tunnel, CancellationToken token)
+    private static async Task<(string Id, BackupManifest Manifest)> ReadDescriptionAsync(
+        Stream tunnel, CancellationToken cancellationToken)
     {
-        var (line, next) = (new List<byte>(), new byte[1]);
-        for (; next[0] != '\n'; line.Add(next[0]))
-            await tunnel.ReadExactlyAsync(next, token);
-        if (BackupJson.Read<StoredBackup>(Encoding.UTF8.GetString([.. line])) is not { Manifest: { } manifest } backup)
+        var line = await ReadLineAsync(tunnel, cancellationToken);
+        if (BackupJson.Read<StoredBackup>(line) is not { Manifest: { } manifest } backup)
             throw new IOException("the Job has sent no manifest");
-        return manifest.Files.Select(file => file.Name).Append(backup.Id).All(IsPlain) ? (backup.Id, manifest)
-            : throw BackupTransfer.Failure(backup.Id, "its manifest names a file in another folder");
+        if (!manifest.Files.Select(file => file.Name).Append(backup.Id).All(IsPlain))
+            throw BackupTransfer.Failure(backup.Id, "its manifest names a file in another folder");
+        return (backup.Id, manifest);
 
         static bool IsPlain(string name) => name is [not '.', ..] && name == Path.GetFileName(name);
     }
 
-    /// <summary>Creates a folder beside the final one that only this user can read: the files aren't encrypted.
-    /// </summary>
-    private static string Begin(string folder)
+    /// <summary>Reads byte by byte, because the files follow the line in the same stream.</summary>
+    private static async Task<string> ReadLineAsync(Stream tunnel, CancellationToken cancellationToken)
+    {
+        List<byte> line = [];
+        var next = new byte[1];
+        while (next[0] != '\n')
+        {
+            await tunnel.ReadExactlyAsync(next, cancellationToken);
+            line.Add(next[0]);
+        }
+
+        return Encoding.UTF8.GetString([.. line]);
+    }
+
+    /// <summary>Only this user may read the folder, because the files aren't encrypted.</summary>
+    private static string CreatePartialFolder(string folder)
     {
         if (Path.Exists(folder))
             throw Refusal("it already exists");
-        var partial = $"{folder}.partial-{$"{Guid.NewGuid():N}"[..6]}";
+        var suffix = Guid.NewGuid().ToString("N")[..6];
+        var partial = $"{folder}.partial-{suffix}";
         try
         {
-            return (OperatingSystem.IsWindows() ? Directory.CreateDirectory(partial) : Directory.CreateDirectory(
-                partial, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute)).FullName;
+            if (OperatingSystem.IsWindows())
+                return Directory.CreateDirectory(partial).FullName;
+            var onlyUser = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+            return Directory.CreateDirectory(partial, onlyUser).FullName;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -10,7 +10,6 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary><c>redisinfra cluster create | plan | rebalance | drain | check | repair</c>.</summary>
 internal static class ClusterCommands
 {
-    /// <param name="console">The console.</param>
     /// <param name="variable">Reads an environment variable: the password may be in one.</param>
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {

@@ -15,13 +15,17 @@ internal sealed class ClusterSession : IAsyncDisposable
     private static readonly TimeSpan s_meetTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(500);
 
-    private ClusterSession(DiscoveredCluster cluster, ClusterConnections nodes) => (Cluster, Nodes) = (cluster, nodes);
+    private ClusterSession(DiscoveredCluster cluster, ClusterConnections nodes)
+    {
+        Cluster = cluster;
+        Nodes = nodes;
+    }
 
     public DiscoveredCluster Cluster { get; }
 
     public ClusterConnections Nodes { get; }
 
-    /// <exception cref="DiagnosticException">None of the named nodes answers.</exception>
+    /// <exception cref="DiagnosticException">None of the named members answers.</exception>
     public static async Task<ClusterSession> OpenAsync(ClusterTarget target, CancellationToken cancellationToken)
     {
         var cluster = await FindAsync(target, cancellationToken);
@@ -29,26 +33,27 @@ internal sealed class ClusterSession : IAsyncDisposable
     }
 
     /// <summary>Finds the current members.</summary>
-    /// <exception cref="DiagnosticException">None of the named nodes answers.</exception>
+    /// <exception cref="DiagnosticException">None of the named members answers.</exception>
     public static async Task<DiscoveredCluster> FindAsync(ClusterTarget target, CancellationToken cancellationToken)
     {
-        // Separate connections: seeds have the names that the caller wrote, members those that nodes use for each
-        // other.
+        // These connections aren't reused: seeds have the addresses that the user wrote, and members have the
+        // addresses that they announce.
         await using var seeds = new ClusterConnections(new DirectConnector(), target.Access);
         return await new ClusterDiscovery(seeds, target.Nodes) { Without = target.Without }
             .FindAsync(cancellationToken);
     }
 
     /// <summary>
-    /// Opens a cluster, and refuses one that isn't complete or has too few masters. When nodes have just met, it waits
-    /// some time until all know each other.
+    /// Opens a cluster, and refuses it if it isn't complete or has too few masters. If members have just met, this
+    /// waits some time until all know each other.
     /// </summary>
-    /// <exception cref="DiagnosticException">The cluster is refused; has every reason.</exception>
+    /// <exception cref="DiagnosticException">All reasons why the cluster is refused.</exception>
     public static async Task<ClusterSession> OpenWholeAsync(
         ClusterTarget target, Action<string> report, CancellationToken cancellationToken)
     {
-        var wait = new Wait("all nodes to know each other", s_meetTimeout, s_retryPause, TimeProvider.System);
-        for (var tries = 1; ; tries++)
+        var wait = new Wait("all members to know each other", s_meetTimeout, s_retryPause, TimeProvider.System);
+        var hasReported = false;
+        while (true)
         {
             var session = await OpenAsync(target, cancellationToken);
             var refused = Refusals(session.Cluster);
@@ -59,8 +64,9 @@ internal sealed class ClusterSession : IAsyncDisposable
             if (refused.Any(problem => !problem.Is(CommandLineErrors.MembersDisagree)))
                 throw new DiagnosticException(refused);
 
-            if (tries == 1)
+            if (!hasReported)
                 report($"waiting: {refused[0].Text}");
+            hasReported = true;
 
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new DiagnosticException(refused);
@@ -72,13 +78,12 @@ internal sealed class ClusterSession : IAsyncDisposable
     private static ImmutableArray<Diagnostic> Refusals(DiscoveredCluster cluster)
     {
         var masters = cluster.Observed.Live.Count(view => view.Self.IsMaster);
-        return !cluster.Problems.IsEmpty || masters >= DesiredCluster.MinShards
-            ? cluster.Problems
-            :
-            [
-                CommandLineErrors.TooFewMasters.At(
-                    $"Redis Cluster at {cluster.Name}", $"The cluster has {Amounts.Count(masters, "master")}.",
-                    remedy: "Name members of a complete cluster, or create one with `redisinfra cluster create`."),
-            ];
+        if (!cluster.Problems.IsEmpty || masters >= DesiredCluster.MinShards)
+            return cluster.Problems;
+
+        var refusal = CommandLineErrors.TooFewMasters.At(
+            $"Redis Cluster at {cluster.Name}", $"The cluster has {Amounts.Count(masters, "master")}.",
+            remedy: "Name members of a complete cluster, or create one with `redisinfra cluster create`.");
+        return [refusal];
     }
 }

@@ -11,35 +11,33 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Cluster;
 
-/// <summary>Finds the nodes that should leave a cluster.</summary>
+/// <summary>Finds the members that should leave a cluster.</summary>
 internal static class LeavingChoice
 {
-    /// <summary>The request; null when findings have the reason.</summary>
-    /// <param name="session">The cluster.</param>
-    /// <param name="names">Addresses, or first digits of ids.</param>
-    /// <param name="findings">Receives names that match no node.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <summary>The request; null if it is impossible. The reason is then added to the findings.</summary>
+    /// <param name="names">Addresses, or the first digits of ids.</param>
     public static async Task<RemovalRequest?> RequestAsync(
         ClusterSession session, ImmutableArray<string> names, Findings findings, CancellationToken cancellationToken)
     {
         var cluster = session.Cluster;
         var leaving = new HashSet<string>(StringComparer.Ordinal);
-        var outside = new List<Member>();
+        var forgotten = new List<Member>();
         foreach (var name in names)
         {
-            var found = cluster.Find(name);
-            if (found.Length == 1)
+            var matches = cluster.Find(name);
+            if (matches.Length == 1)
             {
-                leaving.UnionWith(WithShard(cluster, found[0]).Select(member => member.Name));
+                leaving.UnionWith(WithShard(cluster, matches[0]).Select(member => member.Name));
             }
-            else if (found.IsEmpty && await LeftAsync(session, name, outside.Count, cancellationToken) is { } left)
+            else if (matches.IsEmpty
+                && await FindForgottenAsync(session, name, forgotten.Count, cancellationToken) is { } server)
             {
-                outside.Add(left);
-                leaving.Add(left.Name);
+                forgotten.Add(server);
+                leaving.Add(server.Name);
             }
             else
             {
-                findings.Add(ShardChoice.Unfit(cluster, "--leaving", name, found.Length));
+                findings.Add(ShardChoice.NoSingleMatch(cluster, "--leaving", name, matches.Length));
             }
         }
 
@@ -51,18 +49,22 @@ internal static class LeavingChoice
             return null;
         }
 
-        return RemovalRequest.Create(cluster.Name, cluster.Members.Concat(outside), leaving);
+        return RemovalRequest.Create(cluster.Name, cluster.Members.Concat(forgotten), leaving);
     }
 
-    private static IEnumerable<Member> WithShard(DiscoveredCluster cluster, Member member) =>
-        cluster.Observed.ViewOf(member) is { Self.IsReplica: true } ? [member]
-            : cluster.Members.Where(other => other.Shard == member.Shard);
+    /// <summary>A replica leaves alone, and a master leaves together with its replicas.</summary>
+    private static IEnumerable<Member> WithShard(DiscoveredCluster cluster, Member member)
+    {
+        if (cluster.Observed.ViewOf(member) is { Self.IsReplica: true })
+            return [member];
+        return cluster.Members.Where(other => other.Shard == member.Shard);
+    }
 
     /// <summary>
-    /// A node that an earlier run made the others forget, but didn't reset: it has no keys, and knows only nodes of
-    /// this cluster, or none.
+    /// A server that an earlier run made the others forget, but didn't reset: it has no keys, and knows only members
+    /// of this cluster, or none.
     /// </summary>
-    private static async Task<Member?> LeftAsync(
+    private static async Task<Member?> FindForgottenAsync(
         ClusterSession session, string name, int number, CancellationToken cancellationToken)
     {
         if (!ServerAddress.TryParse(name, out var address))

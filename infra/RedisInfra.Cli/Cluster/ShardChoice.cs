@@ -11,69 +11,70 @@ namespace RedisInfra.Cli.Cluster;
 /// <summary>Builds the request for moving slots: the masters that leave, and each shard's weight.</summary>
 internal static class ShardChoice
 {
-    /// <summary>The request; null when findings have the reason.</summary>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="weights">The weights, by node.</param>
-    /// <param name="leaving">A node of each shard to empty: a master may have become a replica since.</param>
-    /// <param name="findings">Receives names that match no node.</param>
+    /// <summary>The request; null if it is impossible. The reason is then added to the findings.</summary>
+    /// <param name="weights">The weights, by a member's address or id.</param>
+    /// <param name="leaving">Any member of each shard to drain, because a master may have become a replica.</param>
     public static RebalanceRequest? Request(
         DiscoveredCluster cluster, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving,
         Findings findings)
     {
-        var goes = leaving.Select(text => One(cluster, "--leaving", text, findings)).OfType<Member>()
-            .Select(member => member.Shard).ToHashSet();
-        var byShard = new Dictionary<int, int>();
+        var leavingShards = leaving
+            .Select(text => FindMember(cluster, "--leaving", text, findings))
+            .OfType<Member>()
+            .Select(member => member.Shard)
+            .ToHashSet();
+        var weightByShard = new Dictionary<int, int>();
         foreach (var (node, weight) in weights)
         {
-            if (One(cluster, "--weights", node, findings) is not { } member)
+            if (FindMember(cluster, "--weights", node, findings) is not { } member)
                 continue;
 
-            if (goes.Contains(member.Shard))
+            if (leavingShards.Contains(member.Shard))
             {
                 findings.Mismatch(
                     "--weights", $"{node} is also given in --leaving, and a member that leaves gets no slots.",
                     "Remove the member from one of the two options.");
             }
-            else if (!byShard.TryAdd(member.Shard, weight) && byShard[member.Shard] != weight)
+            else if (!weightByShard.TryAdd(member.Shard, weight) && weightByShard[member.Shard] != weight)
             {
                 findings.Invalid("--weights", $"The shard of {node} has two weights.", "Give each shard one weight.");
             }
         }
 
-        var stay = cluster.Shards.Where(shard => !goes.Contains(shard.Key)).ToList();
-        if (stay.Count < DesiredCluster.MinShards)
+        var staying = cluster.Shards.Where(shard => !leavingShards.Contains(shard.Key)).ToList();
+        if (staying.Count < DesiredCluster.MinShards)
         {
-            var option = goes.Count > 0 ? "--leaving" : "--nodes";
+            var option = leavingShards.Count > 0 ? "--leaving" : "--nodes";
             findings.Add(CommandLineErrors.TooFewMasters.At(
-                option, $"{Amounts.Count(stay.Count, "master")} would remain."));
+                option, $"{Amounts.Count(staying.Count, "master")} would remain."));
             return null;
         }
 
         // Shards are numbered without gaps: those that leave come after those that stay.
-        var desired = DesiredCluster.Create(cluster.Name, stay.SelectMany((shard, i) => shard.Select(
-            member => member with { Shard = i })));
-        var left = cluster.Shards.Where(shard => goes.Contains(shard.Key)).SelectMany((shard, i) => shard.Select(
-            member => member with { Shard = stay.Count + i }));
-        return new RebalanceRequest(desired.WithWeights(
-            [.. stay.Select(shard => byShard.GetValueOrDefault(shard.Key, 1))]))
-        {
-            Leaving = [.. left],
-        };
+        var desired = DesiredCluster.Create(cluster.Name, Renumber(staying, firstShard: 0))
+            .WithWeights([.. staying.Select(shard => weightByShard.GetValueOrDefault(shard.Key, 1))]);
+        var drained = cluster.Shards.Where(shard => leavingShards.Contains(shard.Key));
+        return new RebalanceRequest(desired) { Leaving = [.. Renumber(drained, firstShard: staying.Count)] };
     }
 
-    /// <summary>The member that a text matches, if it is exactly one.</summary>
-    private static Member? One(DiscoveredCluster cluster, string option, string text, Findings findings)
+    private static IEnumerable<Member> Renumber(IEnumerable<IEnumerable<Member>> shards, int firstShard)
     {
-        var found = cluster.Find(text);
-        if (found.Length == 1)
-            return found[0];
+        return shards.SelectMany((shard, index) => shard.Select(member => member with { Shard = firstShard + index }));
+    }
 
-        findings.Add(Unfit(cluster, option, text, found.Length));
+    /// <summary>The member that an address or id matches, if it is exactly one.</summary>
+    private static Member? FindMember(DiscoveredCluster cluster, string option, string text, Findings findings)
+    {
+        var matches = cluster.Find(text);
+        if (matches.Length == 1)
+            return matches[0];
+
+        findings.Add(NoSingleMatch(cluster, option, text, matches.Length));
         return null;
     }
 
-    /// <summary>The finding about a text that matches no node, or more than one.</summary>
-    public static Diagnostic Unfit(DiscoveredCluster cluster, string option, string text, int count)
+    /// <summary>The finding about an address or id that matches no member, or more than one.</summary>
+    public static Diagnostic NoSingleMatch(DiscoveredCluster cluster, string option, string text, int count)
     {
         if (count > 0)
         {

@@ -46,7 +46,7 @@ internal static class CompletionCommand
     {
         foreach (var stack in OptionsOf(root).Where(option => option.Name == "--stack").Distinct())
         {
-            // Or help would list them.
+            // Without a help name, the help would list all stacks.
             stack.HelpName = "stack";
             stack.CompletionSources.Clear();
             stack.CompletionSources.Add(context => new Project(ProjectFolder.Read(context.ParseResult)).Stacks);

@@ -21,12 +21,14 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         Description = "One command, after --. Default: the lines of the standard input.",
     };
 
-    private readonly Option<string?> _stack = Text("The stack. Default: the selected one.", "--stack", "-s");
-    private readonly Option<string?> _pod = Text("Only this pod, such as a replica or a Sentinel.", "--pod");
-    private readonly Option<string?> _user = Text("One of the declared users. Default: the administrator.", "--user");
-    private readonly Option<string?> _pool = Text("The pool of twemproxy, if it has several.", "--pool");
-    private readonly Option<string?> _namespace = Text("Look in this namespace, and in no stack.", "--namespace", "-n");
-    private readonly Option<string?> _context = Text("With --namespace: the context of the kubeconfig.", "--context");
+    private readonly Option<string?> _stack = StringOption("The stack. Default: the selected one.", "--stack", "-s");
+    private readonly Option<string?> _pod = StringOption("Only this pod, such as a replica or a Sentinel.", "--pod");
+    private readonly Option<string?> _user = StringOption("A declared ACL user. Default: the administrator.", "--user");
+    private readonly Option<string?> _pool = StringOption("The twemproxy pool, if there are several.", "--pool");
+    private readonly Option<string?> _namespace =
+        StringOption("Use this namespace, and no stack.", "--namespace", "-n");
+    private readonly Option<string?> _context =
+        StringOption("With --namespace: the context of the kubeconfig.", "--context");
 
     public Command Create()
     {
@@ -38,7 +40,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         return command;
     }
 
-    private static Option<string?> Text(string description, string name, params string[] aliases) =>
+    private static Option<string?> StringOption(string description, string name, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
@@ -46,15 +48,14 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         if (Check(parsed).ToList() is [_, ..] violations)
             throw new DiagnosticException([.. violations]);
 
-        var (name, words) = (parsed.GetRequiredValue(_name), parsed.GetValue(_command) ?? []);
-        var place = parsed.GetValue(_namespace) is { } given ? new PodLocation(given, parsed.GetValue(_context), null)
-            : PlaceOf(name, await StateReader.ReadAsync(
-                console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken));
+        var name = parsed.GetRequiredValue(_name);
+        var words = parsed.GetValue(_command) ?? [];
+        var location = await FindLocationAsync(parsed, name, cancellationToken);
         try
         {
-            await using var client = await place.ConnectAsync(cancellationToken);
+            await using var client = await location.ConnectAsync(cancellationToken);
             var target = new Target(name, parsed.GetValue(_pod), parsed.GetValue(_user), parsed.GetValue(_pool));
-            var pods = await DeploymentPods.FindAsync(client, place.Namespace, target, cancellationToken);
+            var pods = await DeploymentPods.FindAsync(client, location.Namespace, target, cancellationToken);
             await using var session = await Session.StartAsync(pods, cancellationToken);
             await using var output = Console.OpenStandardOutput();
             var shell = new Shell(session, output, Console.Error, isRaw: Console.IsOutputRedirected);
@@ -72,7 +73,7 @@ internal sealed class ConnectCommand(IAnsiConsole console)
     private IEnumerable<Diagnostic> Check(ParseResult parsed)
     {
         // Otherwise a misspelled --stack would become a part of the command, and that would go to another stack.
-        var early = parsed.Tokens.TakeWhile(token => token.Type != TokenType.DoubleDash)
+        var early = parsed.Tokens.TakeWhile(argument => argument.Type != TokenType.DoubleDash)
             .Intersect(parsed.GetResult(_command)?.Tokens ?? [], ReferenceEqualityComparer.Instance);
         if (early.FirstOrDefault() is Token word)
         {
@@ -97,11 +98,20 @@ internal sealed class ConnectCommand(IAnsiConsole console)
         }
     }
 
-    private static PodLocation PlaceOf(string name, StackRecords records)
+    private async Task<PodLocation> FindLocationAsync(
+        ParseResult parsed, string name, CancellationToken cancellationToken)
     {
-        var names = records.Places.Select(one => one.Name).Order(StringComparer.Ordinal).DefaultIfEmpty("none");
-        return records.Places.Where(one => one.Name == name).ToList() is [var only] ? only.Place
-            : throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
-                name, $"The stack has no single deployment with this name. It has {string.Join(", ", names)}."));
+        if (parsed.GetValue(_namespace) is { } @namespace)
+            return new PodLocation(@namespace, parsed.GetValue(_context), null);
+
+        var records = await StateReader.ReadAsync(
+            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        if (records.Locations.Where(deployment => deployment.Name == name).ToList() is [var only])
+            return only.Location;
+
+        var names = records.Locations.Select(deployment => deployment.Name)
+            .Order(StringComparer.Ordinal).DefaultIfEmpty("none");
+        throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
+            name, $"The stack has no single deployment with this name. It has {string.Join(", ", names)}."));
     }
 }

@@ -19,7 +19,7 @@ internal sealed class DeploymentPods(
     KubeClient client, string @namespace, Target target, int port, IMemberConnector connector, Login? admin,
     Login? user)
 {
-    private static readonly TimeSpan s_answerTime = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
     public Target Target => target;
 
@@ -41,7 +41,8 @@ internal sealed class DeploymentPods(
         var admin = new Login(PodLayout.AdminUser, files[PodLayout.Credential].TrimEnd('\n'));
         if (target.User is not { } user)
             return new(client, @namespace, target, port, connector, admin, admin);
-        var password = user == "default" ? (await ReadAsync($"{target.Name}-auth"))?.GetValueOrDefault("password", "")
+        var password = user == "default"
+            ? (await ReadAsync($"{target.Name}-auth"))?.GetValueOrDefault("password", "")
             : (await ReadAsync($"{target.Name}-users"))?.GetValueOrDefault(user);
         if (password is null)
         {
@@ -61,14 +62,18 @@ internal sealed class DeploymentPods(
     {
         var (pods, _) = await ListAsync(client, @namespace, target, cancellationToken);
         return await Task.WhenAll(pods.Select(async pod =>
-            !PodDiagnosis.IsServing(pod) ? new PodRole(pod.Name(), "not ready")
-            : admin is null ? new PodRole(pod.Name(), PodRole.Proxy)
-            : await AskAsync(pod.Name(), cancellationToken)));
+        {
+            if (!PodDiagnosis.IsServing(pod))
+                return new PodRole(pod.Name(), "not ready");
+            if (admin is null)
+                return new PodRole(pod.Name(), PodRole.Proxy);
+            return await QueryRoleAsync(pod.Name(), cancellationToken);
+        }));
     }
 
-    /// <summary>Connects to a pod, and signs in as the user.</summary>
+    /// <summary>Connects to a pod, and logs in as the user.</summary>
     public Task<Connection> OpenAsync(string pod, CancellationToken cancellationToken) =>
-        WithinAsync(pod, token => OpenAsync(pod, user, token), cancellationToken);
+        WithTimeoutAsync(pod, cancellationToken => OpenAsync(pod, user, cancellationToken), cancellationToken);
 
     private static async Task<(List<JsonObject> Pods, int Port)> ListAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
@@ -78,37 +83,37 @@ internal sealed class DeploymentPods(
         return target.Among(@namespace, [.. pods.Items]);
     }
 
-    private static async Task<T> WithinAsync<T>(
+    private static async Task<T> WithTimeoutAsync<T>(
         string pod, Func<CancellationToken, Task<T>> action, CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(s_answerTime);
+        deadline.CancelAfter(s_timeout);
         try
         {
             return await action(deadline.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"{pod} gave no answer within {s_answerTime.TotalSeconds} s");
+            throw new IOException($"{pod} gave no answer within {s_timeout.TotalSeconds} s");
         }
     }
 
-    private async Task<PodRole> AskAsync(string pod, CancellationToken cancellationToken)
+    private async Task<PodRole> QueryRoleAsync(string pod, CancellationToken cancellationToken)
     {
         try
         {
-            return await WithinAsync(pod, ReadAsync, cancellationToken);
+            return await WithTimeoutAsync(pod, ReadAsync, cancellationToken);
         }
-        catch (Exception silent) when (silent.IsUnreachable())
+        catch (Exception failure) when (failure.IsUnreachable())
         {
-            return new(pod, silent.Message);
+            return new(pod, failure.Message);
         }
 
-        async Task<PodRole> ReadAsync(CancellationToken token)
+        async Task<PodRole> ReadAsync(CancellationToken cancellationToken)
         {
-            await using var connection = await OpenAsync(pod, admin, token);
-            var role = await connection.SendAsync(RespCommand.Create("ROLE"), token);
-            var nodes = await connection.SendAsync(RespCommand.Create("CLUSTER", "NODES"), token);
+            await using var connection = await OpenAsync(pod, admin, cancellationToken);
+            var role = await connection.SendAsync(RespCommand.Create("ROLE"), cancellationToken);
+            var nodes = await connection.SendAsync(RespCommand.Create("CLUSTER", "NODES"), cancellationToken);
             return new(
                 pod, role.IsError ? role.Text : role.Items[0].Text,
                 nodes.IsError ? null : ClusterNodesText.Parse(nodes.Text).Single(node => node.IsMyself));
@@ -122,7 +127,9 @@ internal sealed class DeploymentPods(
         try
         {
             var reply = login is null ? RespValue.Null : await connection.SendAsync(login.Command, cancellationToken);
-            return reply.IsError ? throw new IOException($"{pod} refuses the user {login}: {reply.Text}") : connection;
+            if (reply.IsError)
+                throw new IOException($"{pod} refuses the user {login}: {reply.Text}");
+            return connection;
         }
         catch
         {

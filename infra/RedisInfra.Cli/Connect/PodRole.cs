@@ -2,7 +2,7 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Cli.Connect;
 
-/// <summary>What a pod says about itself. With it, the addresses that pods announce don't matter.</summary>
+/// <summary>The role that a pod reports. Redirections are followed by it, not by announced addresses.</summary>
 /// <param name="Pod">The pod's name.</param>
 /// <param name="Role">The answer to ROLE, <see cref="Proxy"/>, or why there is none.</param>
 /// <param name="Node">Its own line of CLUSTER NODES; null if it isn't in a Redis Cluster.</param>
@@ -11,9 +11,16 @@ internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
     public const string Proxy = "proxy";
 
     /// <summary>Any proxy, any master with slots, or the only master; null if there is none.</summary>
-    public static string? First(IReadOnlyList<PodRole> pods) =>
-        pods.FirstOrDefault(pod => pod.Role == Proxy || pod.Node is { IsMaster: true, Slots.IsEmpty: false })?.Pod
-        ?? (pods.Where(pod => pod is { Role: "master", Node: null }).ToList() is [var only] ? only.Pod : null);
+    public static string? First(IReadOnlyList<PodRole> pods)
+    {
+        var entry = pods.FirstOrDefault(
+            pod => pod.Role == Proxy || pod.Node is { IsMaster: true, Slots.IsEmpty: false });
+        if (entry is not null)
+            return entry.Pod;
+
+        var masters = pods.Where(pod => pod is { Role: "master", Node: null }).ToList();
+        return masters is [var only] ? only.Pod : null;
+    }
 
     /// <summary>The master that has a slot. Of two that say so, the one with the later epoch is right.</summary>
     public static string? Owner(IReadOnlyList<PodRole> pods, int slot) => pods
@@ -21,11 +28,11 @@ internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
         .MaxBy(pod => pod.Node!.ConfigEpoch)?.Pod;
 
     /// <summary>The master that a slot is moving to.</summary>
-    public static string? Importer(IReadOnlyList<PodRole> pods, int slot) => (
-        from pod in pods
-        from open in pod.Node?.OpenSlots ?? []
-        where open.Slot == slot && open.Direction == OpenSlotDirection.Importing
-        select pod.Pod).FirstOrDefault();
+    public static string? Importer(IReadOnlyList<PodRole> pods, int slot) =>
+        pods.FirstOrDefault(pod => pod.IsImporting(slot))?.Pod;
 
     public override string ToString() => $"{Pod}: {Role}";
+
+    private bool IsImporting(int slot) => Node is { } self
+        && self.OpenSlots.Any(open => open.Slot == slot && open.Direction == OpenSlotDirection.Importing);
 }

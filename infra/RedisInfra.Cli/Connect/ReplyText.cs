@@ -16,11 +16,16 @@ internal static class ReplyText
     };
 
     /// <summary>For people. No value can send control sequences to their terminal.</summary>
-    public static byte[] Readable(RespValue reply) => Encoding.UTF8.GetBytes(
-        // Such as the reply to INFO.
-        reply.Kind == RespKind.Bulk && reply.Text.EndsWith('\n')
-            ? string.Join('\n', Escaped(reply.Bytes.Span, "").Replace(@"\x0d\x0a", @"\x0a").Split(@"\x0a"))
-            : $"{Format(reply)}\n");
+    public static byte[] Readable(RespValue reply)
+    {
+        // A string of several lines, such as the reply to INFO, keeps its line breaks.
+        var hasLines = reply.Kind == RespKind.Bulk && reply.Text.EndsWith('\n');
+        if (!hasLines)
+            return Encoding.UTF8.GetBytes($"{Format(reply)}\n");
+
+        var escaped = Escaped(reply.Bytes.Span, "");
+        return Encoding.UTF8.GetBytes(escaped.Replace(@"\x0d\x0a", @"\x0a").Replace(@"\x0a", "\n"));
+    }
 
     /// <summary>Whether it is an error or contains one, as the reply to EXEC may.</summary>
     public static bool HasError(RespValue reply) => reply.IsError || reply.Items.Any(HasError);
@@ -43,9 +48,14 @@ internal static class ReplyText
     private static string Escaped(ReadOnlySpan<byte> bytes, string quoted)
     {
         var encoding = Utf8.IsValid(bytes) ? Encoding.UTF8 : Encoding.Latin1;
-        return string.Concat(encoding.GetString(bytes).Select(letter =>
-            char.IsControl(letter) || (letter > '~' && encoding == Encoding.Latin1)
-                ? string.Concat(encoding.GetBytes($"{letter}").Select(one => $@"\x{one:x2}"))
-                : quoted.Contains(letter) ? $@"\{letter}" : $"{letter}"));
+        return string.Concat(encoding.GetString(bytes).Select(Escape));
+
+        string Escape(char letter)
+        {
+            var isBinary = letter > '~' && encoding == Encoding.Latin1;
+            if (char.IsControl(letter) || isBinary)
+                return string.Concat(encoding.GetBytes($"{letter}").Select(value => $@"\x{value:x2}"));
+            return quoted.Contains(letter) ? $@"\{letter}" : $"{letter}";
+        }
     }
 }

@@ -56,31 +56,13 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
     {
         var reply = await Current.SendAsync(command, cancellationToken);
         // Another pod knows nothing of MULTI and WATCH.
-        var follows = pods.Target.Pod is null && !IsInTransaction && !_isWatching;
-        for (var count = 0; follows && count < MaxRedirections && reply.ErrorCode is "MOVED" or "ASK"; count++)
-        {
-            var isAsk = reply.ErrorCode == "ASK";
-            var slot = int.Parse(reply.Text.Split(' ')[1], CultureInfo.InvariantCulture);
-            if (isAsk || count > 0 || (PodRole.Owner(_roles, slot) ?? Current.Pod) == Current.Pod)
-                _roles = await pods.RolesAsync(cancellationToken);
-            if (((isAsk ? PodRole.Importer(_roles, slot) : null) ?? PodRole.Owner(_roles, slot)) is not { } pod)
-                break;
-            await UseAsync(pod, cancellationToken);
-            if (isAsk)
-                await Current.SendAsync(RespCommand.Create("ASKING"), cancellationToken);
-            reply = await Current.SendAsync(command, cancellationToken);
-        }
+        var mayRedirect = pods.Target.Pod is null && !IsInTransaction && !_isWatching;
+        if (mayRedirect)
+            reply = await FollowRedirectionsAsync(command, reply, cancellationToken);
 
         if (command.Name is "AUTH" or "SELECT" && reply.Text == "OK")
             _settings[command.Name] = command;
-        (IsInTransaction, _isWatching) = (command.Name, reply.Text) switch
-        {
-            ("MULTI", "OK") => (true, _isWatching),
-            ("WATCH", "OK") => (false, true),
-            ("UNWATCH", "OK") or ("RESET", "RESET") => (false, false),
-            ("EXEC" or "DISCARD", _) when IsInTransaction => (false, false),
-            _ => (IsInTransaction, _isWatching),
-        };
+        TrackTransaction(command, reply);
         return reply;
     }
 
@@ -90,9 +72,55 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
             await connection.DisposeAsync();
     }
 
+    private async Task<RespValue> FollowRedirectionsAsync(
+        RespCommand command, RespValue reply, CancellationToken cancellationToken)
+    {
+        for (var count = 0; count < MaxRedirections && reply.ErrorCode is "MOVED" or "ASK"; count++)
+        {
+            var isAsk = reply.ErrorCode == "ASK";
+            var slot = int.Parse(reply.Text.Split(' ')[1], CultureInfo.InvariantCulture);
+            var knowsOtherOwner = PodRole.Owner(_roles, slot) is { } owner && owner != Current.Pod;
+            var areRolesStale = isAsk || count > 0 || !knowsOtherOwner;
+            if (areRolesStale)
+                _roles = await pods.RolesAsync(cancellationToken);
+
+            var importer = isAsk ? PodRole.Importer(_roles, slot) : null;
+            var pod = importer ?? PodRole.Owner(_roles, slot);
+            if (pod is null)
+                break;
+            await UseAsync(pod, cancellationToken);
+            if (isAsk)
+                await Current.SendAsync(RespCommand.Create("ASKING"), cancellationToken);
+            reply = await Current.SendAsync(command, cancellationToken);
+        }
+
+        return reply;
+    }
+
+    private void TrackTransaction(RespCommand command, RespValue reply)
+    {
+        switch (command.Name, reply.Text)
+        {
+            case ("MULTI", "OK"):
+                IsInTransaction = true;
+                break;
+            case ("WATCH", "OK"):
+                IsInTransaction = false;
+                _isWatching = true;
+                break;
+            case ("UNWATCH", "OK") or ("RESET", "RESET"):
+            case ("EXEC" or "DISCARD", _) when IsInTransaction:
+                IsInTransaction = false;
+                _isWatching = false;
+                break;
+        }
+    }
+
     private async Task UseAsync(string pod, CancellationToken cancellationToken)
     {
-        Current = _open[pod] = _open.GetValueOrDefault(pod) ?? await pods.OpenAsync(pod, cancellationToken);
+        if (!_open.ContainsKey(pod))
+            _open[pod] = await pods.OpenAsync(pod, cancellationToken);
+        Current = _open[pod];
         foreach (var setting in _settings.Values)
         {
             if (await Current.SendAsync(setting, cancellationToken) is { IsError: true } refusal)

@@ -5,8 +5,6 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Cli.Connect;
 
 /// <summary>Reads commands and prints their replies. Its methods return whether all went well.</summary>
-/// <param name="session">Gets the commands.</param>
-/// <param name="output">Gets the replies.</param>
 /// <param name="errors">Gets the replies that are errors.</param>
 /// <param name="isRaw">Whether replies are for programs.</param>
 internal sealed class Shell(Session session, Stream output, TextWriter errors, bool isRaw)

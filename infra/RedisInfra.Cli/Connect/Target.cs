@@ -10,20 +10,24 @@ namespace RedisInfra.Cli.Connect;
 internal sealed record Target(string Name, string? Pod = null, string? User = null, string? Pool = null)
 {
     /// <summary>Values of the label app.kubernetes.io/name.</summary>
-    public const string Redis = "redis", Sentinel = "redis-sentinel", Twemproxy = "twemproxy", Zookeeper = "zookeeper";
+    public const string Redis = "redis";
+    public const string Sentinel = "redis-sentinel";
+    public const string Twemproxy = "twemproxy";
+    public const string Zookeeper = "zookeeper";
 
-    private const string Instance = "app.kubernetes.io/instance", StatsPort = "stats";
+    private const string Instance = "app.kubernetes.io/instance";
+    private const string StatsPort = "stats";
 
     public static string KindOf(JsonObject pod) => Label(pod, "app.kubernetes.io/name");
 
     /// <summary>The pods that may get commands, all of one kind, and their port without TLS.</summary>
-    /// <param name="namespace">Where it was looked for.</param>
+    /// <param name="namespace">The namespace that was searched.</param>
     /// <param name="all">All pods of RedisInfra there.</param>
     /// <exception cref="DiagnosticException">The target or an option is wrong.</exception>
     public (List<JsonObject> Pods, int Port) Among(string @namespace, IReadOnlyList<JsonObject> all)
     {
-        var own = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
-        if (own[Zookeeper].FirstOrDefault() is { } server)
+        var podsByKind = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
+        if (podsByKind[Zookeeper].FirstOrDefault() is { } server)
         {
             throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
                 Name, "This is a ZooKeeper ensemble, and connect only speaks the protocol of Redis.",
@@ -31,9 +35,10 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
                     + "zkCli.sh."));
         }
 
-        var hasProxies = own.Contains(Twemproxy) || own[Redis].Any(pod => Label(pod, "redisinfra.io/pool") != "");
-        List<JsonObject> pods = [.. own[hasProxies ? Twemproxy : Redis]];
-        if (pods.Count == 0 && (Pod is null || own.Count == 0))
+        var hasProxies = podsByKind.Contains(Twemproxy)
+            || podsByKind[Redis].Any(pod => Label(pod, "redisinfra.io/pool") != "");
+        List<JsonObject> pods = [.. podsByKind[hasProxies ? Twemproxy : Redis]];
+        if (pods.Count == 0 && (Pod is null || podsByKind.Count == 0))
         {
             throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
                 Name, $"The namespace {@namespace} has no servers or proxies of this deployment."));
@@ -42,12 +47,10 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         if (Pod is not null)
         {
             // Each shard of twemproxy with replicas is an instance of its own.
-            var servers =
-                from pod in all
-                where KindOf(pod) is Redis or Sentinel or Twemproxy
-                let instance = Label(pod, Instance)
-                where instance == Name || (hasProxies && instance.StartsWith($"{Name}-", StringComparison.Ordinal))
-                select pod;
+            bool IsOfDeployment(string instance) =>
+                instance == Name || (hasProxies && instance.StartsWith($"{Name}-", StringComparison.Ordinal));
+            var servers = all.Where(pod => KindOf(pod) is Redis or Sentinel or Twemproxy)
+                .Where(pod => IsOfDeployment(Label(pod, Instance)));
             pods = [Choose("--pod", Pod, servers.ToDictionary(pod => pod.Name()))];
         }
 

@@ -35,16 +35,16 @@ internal sealed class ClusterGuard(IClusterProbe probe)
                 if (request.IsExplicit || probe.IsWithoutLab)
                     throw;
 
-                throw new DiagnosticException([.. refused.Diagnostics, NotTheLab()]);
+                throw new DiagnosticException([.. refused.Diagnostics, LabNotUsed()]);
             }
 
             request.Report($"No cluster answers ({refused.Diagnostics[0].Code}): what depends on it is unknown until "
                 + "deployed.");
             return null;
         }
-        catch (DiagnosticException none)
+        catch (DiagnosticException noCluster)
         {
-            return await FallBackAsync(request, none, cancellationToken);
+            return await FallBackAsync(request, noCluster, cancellationToken);
         }
     }
 
@@ -52,12 +52,12 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private bool IsConfigured(DiagnosticException refused) =>
         probe.HasKubeconfig && !refused.Diagnostics.Any(finding => finding.Is(KubernetesErrors.NoContext));
 
-    private Diagnostic NotTheLab() => LabErrors.AnotherClusterIsConfigured.At(
+    private Diagnostic LabNotUsed() => LabErrors.AnotherClusterIsConfigured.At(
         "lab",
         remedy: $"Start that cluster, or run `./redisinfra lab up` and set KUBECONFIG={probe.LabKubeconfig}.");
 
     private async Task<KubeContext?> FallBackAsync(
-        ClusterRequest request, DiagnosticException none, CancellationToken cancellationToken)
+        ClusterRequest request, DiagnosticException noCluster, CancellationToken cancellationToken)
     {
         if (!probe.IsWithoutLab && await probe.IsLabUpAsync(cancellationToken))
         {
@@ -70,11 +70,11 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         }
         else if (probe.IsWithoutLab)
         {
-            throw none;
+            throw noCluster;
         }
         else
         {
-            await StartLabAsync(request, none, cancellationToken);
+            await StartLabAsync(request, noCluster, cancellationToken);
         }
 
         probe.UseLab();
@@ -82,13 +82,13 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     }
 
     private async Task StartLabAsync(
-        ClusterRequest request, DiagnosticException none, CancellationToken cancellationToken)
+        ClusterRequest request, DiagnosticException noCluster, CancellationToken cancellationToken)
     {
         if (await probe.FindLabObstacleAsync(cancellationToken) is { } obstacle)
         {
             // The lab's script has already put the code and the place before its sentences.
             var text = obstacle.Replace($"{LabErrors.UnfitMachine.Code} lab: ", "", StringComparison.Ordinal);
-            throw new DiagnosticException([.. none.Diagnostics, LabErrors.UnfitMachine.At("lab", text)]);
+            throw new DiagnosticException([.. noCluster.Diagnostics, LabErrors.UnfitMachine.At("lab", text)]);
         }
 
         const string Offer = "No cluster is configured. Create a lab on this machine (about a minute the first time, "
@@ -96,7 +96,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         var agreed = request.Yes || (request.MayAsk && await probe.AskAsync(Offer, cancellationToken));
         if (!agreed)
         {
-            throw new DiagnosticException([.. none.Diagnostics, CommandLineErrors.NeedsConfirmation.At(
+            throw new DiagnosticException([.. noCluster.Diagnostics, CommandLineErrors.NeedsConfirmation.At(
                 "lab", "A lab can be created on this machine, but that needs a confirmation.",
                 remedy: "Run `./redisinfra lab up`, add --yes, or set kubernetes:context to a cluster that answers.")]);
         }

@@ -31,10 +31,10 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
 
     public void UseLab() => Environment.SetEnvironmentVariable("KUBECONFIG", LabScripts.Kubeconfig);
 
-    internal static bool HasOwn(string? asked, string home, string lab) =>
-        string.IsNullOrWhiteSpace(asked)
+    internal static bool HasOwn(string? kubeconfigVariable, string home, string lab) =>
+        string.IsNullOrWhiteSpace(kubeconfigVariable)
             ? File.Exists(Path.Combine(home, ".kube", "config"))
-            : Path.GetFullPath(asked) != Path.GetFullPath(lab);
+            : Path.GetFullPath(kubeconfigVariable) != Path.GetFullPath(lab);
 
     public Task<bool> AskAsync(string question, CancellationToken cancellationToken) =>
         Confirmation.AskAsync(console, question, defaultAnswer: true, cancellationToken);

@@ -16,7 +16,7 @@ internal interface IClusterProbe
     /// <summary>The path of the lab's kubeconfig.</summary>
     string LabKubeconfig { get; }
 
-    /// <summary>Asks the target's API server for its version, with the user's rights.</summary>
+    /// <summary>Asks the target's API server for its version, with the user's credentials.</summary>
     /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002 to RI4006.</exception>
     Task<KubeContext> ReachAsync(KubeTarget target, CancellationToken cancellationToken);
 

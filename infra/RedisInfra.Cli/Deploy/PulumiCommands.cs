@@ -14,19 +14,19 @@ internal static class PulumiCommands
     [
         ("up", "Create or update the resources of a stack."),
         ("preview", "Show what up would do."),
-        ("refresh", "Bring the state in line with what exists."),
+        ("refresh", "Update the state from the resources that exist."),
         ("destroy", "Delete the resources of a stack."),
     ];
 
     private static readonly (string Verb, string Help)[] s_others =
     [
-        ("stack", "Stacks and their outputs."),
-        ("config", "A stack's configuration."),
+        ("stack", "Manage stacks, and show their outputs."),
+        ("config", "Manage a stack's configuration."),
         ("state", "Edit a stack's state."),
-        ("import", "Adopt an existing resource."),
+        ("import", "Import an existing resource into the state."),
         ("cancel", "Remove the lock of a run that died on another machine."),
-        ("login", "Choose the backend of the state."),
-        ("logout", "Forget that backend."),
+        ("login", "Log in to the backend that stores the state."),
+        ("logout", "Log out of that backend."),
     ];
 
     private static readonly Option<string?> s_stack = new("--stack", "-s")
@@ -34,68 +34,80 @@ internal static class PulumiCommands
         Description = "The stack. Default: the selected one.",
     };
 
-    private static readonly Option<bool> s_yes = new("--yes", "-y") { Description = "Ask nothing." };
+    private static readonly Option<bool> s_yes = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
 
     private static readonly Argument<string[]> s_rest = new("arguments")
     {
-        Description = "Those of the same command of pulumi.",
+        Description = "Further arguments, which are passed to pulumi.",
     };
 
     public static IEnumerable<Command> Create(IAnsiConsole console) =>
     [
-        .. s_updates.Select(one => Updating(one.Verb, one.Help, console)),
-        .. s_others.Select(one => Passing(one.Verb, one.Help)),
+        .. s_updates.Select(command => CreateUpdate(command.Verb, command.Help, console)),
+        .. s_others.Select(command => CreatePassThrough(command.Verb, command.Help)),
     ];
 
-    private static Command Updating(string verb, string help, IAnsiConsole console)
+    private static Command CreateUpdate(string verb, string help, IAnsiConsole console)
     {
         var command = new Command(verb, help) { s_stack, s_yes, s_rest };
         var review = new PreviewReview();
         if (verb != "refresh")
             review.AddTo(command);
-        command.SetAction((parsed, token) =>
-            new Update(verb, Rest(parsed), parsed.GetValue(s_yes), new ClusterGuard(new ClusterProbe(console)))
+        command.SetAction((parsed, cancellationToken) =>
+        {
+            var guard = new ClusterGuard(new ClusterProbe(console));
+            var update = new Update(verb, Rest(parsed), parsed.GetValue(s_yes), guard)
             {
                 Review = json => review.Review(parsed, json),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
                 Confirm = console.Profile.Capabilities.Interactive ? ConfirmAsync : null,
-            }.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), token));
+            };
+            return update.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), cancellationToken);
+        });
         return command;
 
         Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken) =>
             Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
     }
 
-    private static Command Passing(string verb, string help)
+    private static Command CreatePassThrough(string verb, string help)
     {
         var asksHelp = new Option<bool>("--help", "-h");
         var command = new Command(verb, help) { s_stack, asksHelp, s_rest };
-        command.SetAction(async (parsed, token) =>
+        command.SetAction(async (parsed, cancellationToken) =>
         {
-            var (folder, name) = (ProjectFolder.Read(parsed), parsed.GetValue(s_stack));
-            var stack = verb == "config" && !parsed.GetValue(asksHelp)
-                ? await Stack.FindAsync(folder, name, token) : null;
-            var cli = stack?.Cli ?? await PulumiCli.OpenAsync(new Project(folder), token);
-            string[] options = parsed.GetValue(asksHelp) ? ["--help"] : name is null ? [] : [$"--stack={name}"];
+            var folder = ProjectFolder.Read(parsed);
+            var name = parsed.GetValue(s_stack);
+            var needsStack = verb == "config" && !parsed.GetValue(asksHelp);
+            var stack = needsStack ? await Stack.FindAsync(folder, name, cancellationToken) : null;
+            var cli = stack?.Cli ?? await PulumiCli.OpenAsync(new Project(folder), cancellationToken);
+            string[] options = [];
+            if (parsed.GetValue(asksHelp))
+                options = ["--help"];
+            else if (name is not null)
+                options = [$"--stack={name}"];
+
             // A stack that has only a file can be configured before its first update.
             if (stack is not null)
             {
-                await stack.ReadAsync(mayCreate: true, [], token);
+                await stack.ReadAsync(mayCreate: true, [], cancellationToken);
                 options = stack.Option;
             }
 
             var rest = Rest(parsed);
             var before = rest.TakeWhile(word => word != "--").ToArray();
-            var result = await cli.PassAsync([verb, .. before, .. options, .. rest[before.Length..]], token);
+            var result = await cli.PassAsync(
+                [verb, .. before, .. options, .. rest[before.Length..]], cancellationToken);
             return result.Succeeded ? ExitCodes.Done : ExitCodes.Failed;
         });
         return command;
     }
 
-    private static string[] Rest(ParseResult parsed) =>
-    [
-        .. from token in parsed.Tokens
-           where token.Type == TokenType.DoubleDash || parsed.GetResult(s_rest)?.Tokens.Contains(token) is true
-           select token.Value,
-    ];
+    /// <summary>The arguments that only the Pulumi CLI knows, with the "--" among them.</summary>
+    private static string[] Rest(ParseResult parsed)
+    {
+        var unknown = parsed.GetResult(s_rest)?.Tokens ?? [];
+        var rest = parsed.Tokens.Where(word => word.Type == TokenType.DoubleDash || unknown.Contains(word));
+        return [.. rest.Select(word => word.Value)];
+    }
 }

@@ -15,9 +15,9 @@ internal static class SetupCommand
         {
             yes,
         };
-        command.SetAction(async (parsed, token) =>
+        command.SetAction(async (parsed, cancellationToken) =>
         {
-            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Read(parsed)), token);
+            var cli = await PulumiCli.OpenAsync(new Project(ProjectFolder.Read(parsed)), cancellationToken);
             Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
             var variables = new Dictionary<string, string>(cli.Variables);
             var probe = new ClusterProbe(console);
@@ -25,7 +25,8 @@ internal static class SetupCommand
             var request = new ClusterRequest(
                 parsed.GetValue(yes) ? "up" : "preview", null, null, parsed.GetValue(yes), MayAsk: false,
                 Console.Error.WriteLine);
-            if (!probe.HasKubeconfig && await new ClusterGuard(probe).EnsureAsync(request, token) is not null)
+            var guard = new ClusterGuard(probe);
+            if (!probe.HasKubeconfig && await guard.EnsureAsync(request, cancellationToken) is not null)
                 variables["KUBECONFIG"] = probe.LabKubeconfig;
             foreach (var (name, value) in variables)
                 Console.WriteLine($"export {name}={Programs.Quoted(value)}");

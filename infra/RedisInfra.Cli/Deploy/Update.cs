@@ -11,10 +11,8 @@ namespace RedisInfra.Cli.Deploy;
 /// up, preview, refresh or destroy: finds the cluster, cleans up after a killed run, shows the preview with its
 /// effects, asks, and then leaves the work to the Pulumi CLI.
 /// </summary>
-/// <param name="verb">The command.</param>
 /// <param name="options">The options for the CLI.</param>
-/// <param name="yes">Whether nothing is asked.</param>
-/// <param name="guard">Finds the cluster.</param>
+/// <param name="yes">Whether to skip the confirmation.</param>
 internal sealed class Update(string verb, string[] options, bool yes, ClusterGuard guard)
 {
     /// <summary>Options that the preview for the effects doesn't have, or must not get.</summary>
@@ -37,15 +35,16 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     private bool IsJson => Has("--json", "-j");
 
-    private bool OnlyLooks => verb == "preview" || Has("--preview-only");
+    private bool IsPreviewOnly => verb == "preview" || Has("--preview-only");
 
     /// <summary>Whether an option asks for details that only the CLI's own display of a preview has.</summary>
     private bool WantsDetails => Has(s_details);
 
+    private bool IsUnattended => yes || Has("--json", "-j", "--non-interactive")
+        || Environment.GetEnvironmentVariable("PULUMI_SKIP_CONFIRMATIONS") is not null;
+
     /// <summary>Whether this command asks for the confirmation. The CLI only asks after a preview of its own.</summary>
-    private bool AsksItself =>
-        Confirm is not null && !yes && !OnlyLooks && !WantsDetails && !Has("--json", "-j", "--non-interactive")
-        && Environment.GetEnvironmentVariable("PULUMI_SKIP_CONFIRMATIONS") is null;
+    private bool AsksItself => Confirm is not null && !IsUnattended && !IsPreviewOnly && !WantsDetails;
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
@@ -67,16 +66,16 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         var state = await stack.ReadAsync(mayCreate: verb is "up" or "preview", [], cancellationToken);
         using var run = new StackRun(stack, state, settings, file is not null || Has("--config", "-c"));
         var hasCluster = await FindClusterAsync(run, cancellationToken);
-        if (!OnlyLooks)
+        if (!IsPreviewOnly)
             await run.RecoverAsync(hasCluster, cancellationToken);
 
         if (verb == "refresh" || SkipsPreview)
-            return await LeaveToCliAsync(run, yes && !OnlyLooks ? ["--yes"] : [], cancellationToken);
+            return await RunPulumiAsync(run, yes && !IsPreviewOnly ? ["--yes"] : [], cancellationToken);
         var isApplied = receipt is not null && receipt.Matches(state);
         if (await ReviewAsync(stack, run, isApplied, cancellationToken) is { } earlyExit)
             return earlyExit;
 
-        var exit = await LeaveToCliAsync(run, yes || AsksItself ? ["--yes", "--skip-preview"] : [], cancellationToken);
+        var exit = await RunPulumiAsync(run, yes || AsksItself ? ["--yes", "--skip-preview"] : [], cancellationToken);
         if (exit == ExitCodes.Done && receipt is not null && !cancellationToken.IsCancellationRequested)
             await SaveReceiptAsync(stack, receipt, cancellationToken);
         return exit;
@@ -91,10 +90,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     }
 
     /// <summary>Runs the preview, shows it, and asks. Returns the exit code if the command ends here.</summary>
-    /// <param name="stack">The stack.</param>
-    /// <param name="run">Runs the CLI.</param>
     /// <param name="isApplied">Whether the state is known to be the result of the same declaration.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     private async Task<int?> ReviewAsync(Stack stack, StackRun run, bool isApplied, CancellationToken cancellationToken)
     {
         var reviewedState = AsksItself ? await stack.ReadAsync(mayCreate: false, [], cancellationToken) : null;
@@ -105,10 +101,10 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         cancellationToken.ThrowIfCancellationRequested();
         if (ShowEffects(result) is not { } summary)
             return ExitCodes.Refused;
-        if (!summary.HasChanges && (OnlyLooks || isApplied))
+        if (!summary.HasChanges && (IsPreviewOnly || isApplied))
             return ShowPreview(result, summary);
-        if (OnlyLooks)
-            return WantsDetails ? await LeaveToCliAsync(run, [], cancellationToken) : ShowPreview(result, summary);
+        if (IsPreviewOnly)
+            return WantsDetails ? await RunPulumiAsync(run, [], cancellationToken) : ShowPreview(result, summary);
 
         // The CLI would find out by its own preview, which is skipped.
         if (summary.HasChanges && Has("--expect-no-changes"))
@@ -139,44 +135,51 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private PreviewSummary? ShowEffects(PulumiResult preview)
     {
         if (!preview.Output.StartsWith('{'))
-            return Tell(preview) ? throw new IOException("pulumi printed no preview") : null;
+        {
+            if (ReportErrors(preview))
+                throw new IOException("pulumi printed no preview");
+            return null;
+        }
 
         var json = JsonNode.Parse(preview.Output)!;
         var summary = new PreviewSummary(json);
         if (!preview.Succeeded)
         {
             Console.Write(IsJson ? preview.Output : summary.Messages);
-            Tell(preview);
+            ReportErrors(preview);
             return null;
         }
 
         var (effects, refusal) = Review(json);
-        (IsJson ? Console.Error : Console.Out).WriteLine(effects);
-        return refusal is null ? summary : throw new RefusedException(refusal);
+        var output = IsJson ? Console.Error : Console.Out;
+        output.WriteLine(effects);
+        if (refusal is not null)
+            throw new RefusedException(refusal);
+        return summary;
     }
 
     private int ShowPreview(PulumiResult preview, PreviewSummary summary)
     {
         Console.Write(IsJson ? preview.Output : summary.Text);
-        Tell(preview);
+        ReportErrors(preview);
         if (!summary.HasChanges || !Has("--expect-no-changes"))
             return ExitCodes.Done;
         Console.Error.WriteLine("error: no changes were expected but changes were proposed");
         return ExitCodes.Failed;
     }
 
-    private async Task<int> LeaveToCliAsync(StackRun run, string[] answer, CancellationToken cancellationToken)
+    private async Task<int> RunPulumiAsync(StackRun run, string[] answer, CancellationToken cancellationToken)
     {
         var result = await run.ShowAsync([verb, .. options, .. answer], cancellationToken);
-        return Tell(result) ? ExitCodes.Done : ExitCodes.Failed;
+        return ReportErrors(result) ? ExitCodes.Done : ExitCodes.Failed;
     }
 
     private async Task<bool> FindClusterAsync(StackRun run, CancellationToken cancellationToken)
     {
-        var request = new ClusterRequest(
-            verb, await run.SettingAsync("kubernetes:kubeconfig", cancellationToken),
-            await run.SettingAsync("kubernetes:context", cancellationToken), yes,
-            MayAsk: !Console.IsInputRedirected && !Console.IsOutputRedirected, Console.Error.WriteLine)
+        var kubeconfig = await run.SettingAsync("kubernetes:kubeconfig", cancellationToken);
+        var context = await run.SettingAsync("kubernetes:context", cancellationToken);
+        var hasTerminal = !Console.IsInputRedirected && !Console.IsOutputRedirected;
+        var request = new ClusterRequest(verb, kubeconfig, context, yes, MayAsk: hasTerminal, Console.Error.WriteLine)
         {
             ForgetsUnreachable = Environment.GetEnvironmentVariable("PULUMI_K8S_DELETE_UNREACHABLE") is "true" or "1",
         };
@@ -184,7 +187,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     }
 
     /// <summary>Shows the errors and warnings of the CLI. Returns whether it succeeded.</summary>
-    private static bool Tell(PulumiResult result)
+    private static bool ReportErrors(PulumiResult result)
     {
         if (result.Refusal is { } refusal)
             throw new DiagnosticException(refusal);
@@ -194,8 +197,14 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     private bool Has(params string[] names) => options.Any(word => Is(word, names));
 
-    private string? ValueOf(string name) => Array.FindIndex(options, word => Is(word, [name])) is >= 0 and var at
-        ? options[at].Split('=', 2).Concat(options[(at + 1)..]).ElementAtOrDefault(1) : null;
+    /// <summary>The value of an option that is written as "--name=value" or as "--name value".</summary>
+    private string? ValueOf(string name)
+    {
+        var index = Array.FindIndex(options, word => Is(word, [name]));
+        if (index < 0)
+            return null;
+        return options[index].Split('=', 2) is [_, var value] ? value : options.ElementAtOrDefault(index + 1);
+    }
 
     private static bool Is(string word, string[] names) =>
         names.Contains(word.Split('=')[0]) && !word.EndsWith("=false", StringComparison.Ordinal);

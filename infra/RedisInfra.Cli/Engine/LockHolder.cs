@@ -8,20 +8,20 @@ namespace RedisInfra.Cli.Engine;
 /// <summary>A process that has locked a stack in a folder or a bucket.</summary>
 internal sealed partial record LockHolder(string User, string Host, int Id, string Since)
 {
-    /// <summary>Whether it certainly ended. That can only be known on its own machine.</summary>
+    /// <summary>Whether the process has certainly ended. That can only be known on its own machine.</summary>
     public bool IsDead => Host == Dns.GetHostName() && !IsPulumi(Id);
 
     /// <summary>The holders that an error of the Pulumi CLI names.</summary>
     public static IReadOnlyList<LockHolder> In(string errors) =>
     [
-        .. Line().Matches(errors).Select(match => match.Groups).Select(found => new LockHolder(
-            found["user"].Value, found["host"].Value, int.Parse(found["id"].Value, CultureInfo.InvariantCulture),
-            found["since"].Value)),
+        .. Line().Matches(errors).Select(match => match.Groups).Select(groups => new LockHolder(
+            groups["user"].Value, groups["host"].Value, int.Parse(groups["id"].Value, CultureInfo.InvariantCulture),
+            groups["since"].Value)),
     ];
 
     public override string ToString() => $"process {Id} of {User} on {Host} since {Since}";
 
-    /// <summary>Another program may have got its id. A killed process has no command line.</summary>
+    /// <summary>Another program may have got the same id. A killed process has no command line.</summary>
     private static bool IsPulumi(int id)
     {
         try

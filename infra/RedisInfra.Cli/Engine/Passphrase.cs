@@ -5,7 +5,8 @@ namespace RedisInfra.Cli.Engine;
 /// <summary>This machine's passphrase, for users who haven't set one: docs/adr/0006-passphrase.md.</summary>
 internal static class Passphrase
 {
-    public const string Variable = "PULUMI_CONFIG_PASSPHRASE", FileVariable = "PULUMI_CONFIG_PASSPHRASE_FILE";
+    public const string Variable = "PULUMI_CONFIG_PASSPHRASE";
+    public const string FileVariable = "PULUMI_CONFIG_PASSPHRASE_FILE";
 
     /// <summary>An empty passphrase counts, as it does for Pulumi.</summary>
     public static bool IsSet => Environment.GetEnvironmentVariable(Variable) is not null

@@ -13,10 +13,10 @@ namespace RedisInfra.Cli.Engine;
 internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> Names, IReadOnlyList<string> ToRefresh)
 {
     /// <summary>The engine updates a resource with such an error, even if nothing has changed.</summary>
-    private const string Mark = "an earlier run was killed while it worked on this resource";
+    private const string Marker = "an earlier run was killed while it worked on this resource";
 
     /// <summary>The resource whose refresh fails in another cluster.</summary>
-    private const string Guard = "redisinfra:index:ClusterIdentityCheck";
+    private const string IdentityCheck = "redisinfra:index:ClusterIdentityCheck";
 
     /// <summary>Null if there is nothing to settle.</summary>
     /// <param name="exported">What <c>pulumi stack export</c> prints.</param>
@@ -26,65 +26,80 @@ internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> N
         if (state["deployment"]?["resources"] is not JsonArray resources)
             return null;
         var pending = state["deployment"]!["pending_operations"] as JsonArray ?? [];
-        var own = pending.Where(operation => IsOwn(operation!["resource"]!)).ToList();
-        foreach (var operation in own)
+        var settled = pending.Where(operation => HasKnownProvider(operation!["resource"]!)).ToList();
+        foreach (var operation in settled)
         {
             pending.Remove(operation);
             var resource = operation!["resource"]!;
             if ((string?)operation["type"] != "creating")
                 MarkAll(resources, [Urn(resource)]);
-            else if (IsObject(resource))
+            else if (IsKubernetesObject(resource))
                 Add(resources, resource.DeepClone());
         }
 
-        // Also those of a run that was killed before its refresh.
-        string[] objects = [.. resources.Where(one => IsObject(one!) && IsMarked(one!)).Select(one => Urn(one!))];
-        string[] names =
-            [.. own.Select(one => Urn(one!["resource"]!)).Union(objects).Select(PlannedStep.NameIn).Distinct()];
-        var guards = resources.Where(one => (string?)one!["type"] == Guard).Select(one => Urn(one!));
-        return names.Length == 0 ? null : new(state, names, objects.Length == 0 ? [] : [.. objects.Union(guards)]);
+        // This includes the objects of a run that was killed before its refresh.
+        var entries = resources.OfType<JsonNode>().ToList();
+        var markedObjects = entries.Where(IsKubernetesObject).Where(IsMarked).Select(Urn).ToList();
+        var interrupted = settled.Select(operation => Urn(operation!["resource"]!)).Union(markedObjects);
+        var names = interrupted.Select(PlannedStep.NameIn).Distinct().ToList();
+        if (names.Count == 0)
+            return null;
+
+        var identityChecks = entries.Where(resource => (string?)resource["type"] == IdentityCheck).Select(Urn);
+        return new(state, names, markedObjects.Count == 0 ? [] : [.. markedObjects.Union(identityChecks)]);
     }
 
-    /// <summary>A refresh removes the marks, but the update must still wait until these objects are ready.</summary>
+    /// <summary>A refresh removes the markers, but the update must still wait until these objects are ready.</summary>
     public JsonNode MarkAgain(JsonNode refreshed)
     {
         var state = refreshed.DeepClone();
         MarkAll(
             state["deployment"]?["resources"] as JsonArray ?? [],
-            [.. ToRefresh.Where(urn => PlannedStep.TypeIn(urn) != Guard)]);
+            [.. ToRefresh.Where(urn => PlannedStep.TypeIn(urn) != IdentityCheck)]);
         return state;
     }
 
-    /// <summary>Records an object that may have been created. Check has fixed its name.</summary>
-    private static void Add(JsonArray resources, JsonNode made)
+    /// <summary>Records an object that may have been created. Check has already chosen its name.</summary>
+    private static void Add(JsonArray resources, JsonNode created)
     {
-        if (PlannedStep.Text(made["inputs"], "metadata", "name") is not { } name)
+        if (PlannedStep.Text(created["inputs"], "metadata", "name") is not { } name)
             return;
-        made["id"] = PlannedStep.Text(made["inputs"], "metadata", "namespace") is { } space ? $"{space}/{name}" : name;
-        made["outputs"] = made["inputs"]!.DeepClone();
-        made["initErrors"] = new JsonArray(Mark);
-        // It may replace an object, and what depends on that one must stay behind it.
-        var old = resources.FirstOrDefault(one => Urn(one!) == Urn(made) && one!["delete"] is null);
-        resources.Insert(old is null ? resources.Count : resources.IndexOf(old), made);
-        if (old is not null && (old["pendingReplacement"] is not null || (string?)old["id"] == (string?)made["id"]))
+        var @namespace = PlannedStep.Text(created["inputs"], "metadata", "namespace");
+        var id = @namespace is null ? name : $"{@namespace}/{name}";
+        created["id"] = id;
+        created["outputs"] = created["inputs"]!.DeepClone();
+        created["initErrors"] = new JsonArray(Marker);
+
+        var old = resources.FirstOrDefault(resource => Urn(resource!) == Urn(created) && resource!["delete"] is null);
+        if (old is null)
+        {
+            resources.Add(created);
+            return;
+        }
+
+        // The object replaces an old one, and the resources that depend on the old one must stay behind both.
+        resources.Insert(resources.IndexOf(old), created);
+        var isOldGone = old["pendingReplacement"] is not null || (string?)old["id"] == id;
+        if (isOldGone)
             resources.Remove(old);
         else
-            old?["delete"] = true;
+            old["delete"] = true;
     }
 
     private static void MarkAll(JsonArray resources, string[] urns)
     {
-        foreach (var resource in resources.Where(one => urns.Contains(Urn(one!)) && one!["delete"] is null))
-            resource!["initErrors"] = new JsonArray(Mark);
+        foreach (var resource in resources.Where(entry => urns.Contains(Urn(entry!)) && entry!["delete"] is null))
+            resource!["initErrors"] = new JsonArray(Marker);
     }
 
     private static bool IsMarked(JsonNode resource) => resource["initErrors"] is JsonArray errors
-        && errors.Any(error => (string?)error == Mark);
+        && errors.Any(error => (string?)error == Marker);
 
-    /// <summary>Whether RedisInfra knows its provider. Ours and Random can repeat a creation.</summary>
-    private static bool IsOwn(JsonNode resource) => Package(resource) is "kubernetes" or "redisinfra" or "random";
+    /// <summary>Our provider and Random can repeat a creation, and objects of Kubernetes can be refreshed.</summary>
+    private static bool HasKnownProvider(JsonNode resource) =>
+        Package(resource) is "kubernetes" or "redisinfra" or "random";
 
-    private static bool IsObject(JsonNode resource) => Package(resource) == "kubernetes";
+    private static bool IsKubernetesObject(JsonNode resource) => Package(resource) == "kubernetes";
 
     private static string Package(JsonNode resource) => $"{resource["type"]}".Split(':')[0];
 

@@ -50,7 +50,7 @@ internal static class Programs
         return home;
     }
 
-    /// <summary>A text as one word of a shell.</summary>
+    /// <summary>Quotes a string as one word for a shell.</summary>
     public static string Quoted(string text) => $"'{text.Replace("'", @"'\''")}'";
 
     private static void WriteScript(string folder, string name)

@@ -10,10 +10,16 @@ internal sealed record Project(string Folder)
     public string? Backend => File.Text("backend", "url");
 
     /// <summary>Whether it names no program, so that the one of RedisInfra reads its stack files.</summary>
-    public bool HasOnlyStackFiles =>
-        (File.Text("runtime") ?? File.Text("runtime", "name")) == "dotnet"
-        && File.Text("runtime", "options", "binary") is null
-        && Directory.Exists(Main) && !Directory.EnumerateFiles(Main, "*.*proj").Any();
+    public bool HasOnlyStackFiles
+    {
+        get
+        {
+            var runtime = File.Text("runtime") ?? File.Text("runtime", "name");
+            if (runtime != "dotnet" || File.Text("runtime", "options", "binary") is not null)
+                return false;
+            return Directory.Exists(Main) && !Directory.EnumerateFiles(Main, "*.*proj").Any();
+        }
+    }
 
     /// <summary>Whether its program is the program of RedisInfra that reads stack files.</summary>
     public bool RunsOwnProgram =>

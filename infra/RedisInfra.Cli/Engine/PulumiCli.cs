@@ -64,7 +64,7 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         StartThrough(start, "/usr/bin/setpriv", "--pdeathsig", "KILL");
 
         var started = new TaskCompletionSource<Process>(TaskCreationOptions.RunContinuationsAsynchronously);
-        // For the kernel, the parent is the thread that started it. So this thread waits until the end.
+        // For the kernel, the parent is the thread that started the child. So this thread waits until the end.
         var ended = Task.Factory.StartNew(
             () =>
             {
@@ -73,19 +73,21 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
                 child.WaitForExit();
             },
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        // If the start fails, only the task "ended" completes, with the exception.
         await await Task.WhenAny(started.Task, ended);
         using var process = await started.Task;
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Forward);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
-        var (output, errors) = (Read(start.RedirectStandardOutput ? process.StandardOutput : null),
-            Read(start.RedirectStandardError ? process.StandardError : null));
+        var output = Read(start.RedirectStandardOutput ? process.StandardOutput : null);
+        var errors = Read(start.RedirectStandardError ? process.StandardError : null);
         await ended;
         return new(process.ExitCode == 0, await output, await errors);
 
         void Forward(PosixSignalContext signal)
         {
             signal.Cancel = true;
-            if (!ended.IsCompleted && !(SharesTerminal && signal.Signal == PosixSignal.SIGINT))
+            var arrivesByItself = SharesTerminal && signal.Signal == PosixSignal.SIGINT;
+            if (!ended.IsCompleted && !arrivesByItself)
                 _ = Kill(process.Id, SigInt);
         }
 
@@ -93,7 +95,7 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
             stream?.ReadToEndAsync(CancellationToken.None) ?? Task.FromResult("");
     }
 
-    /// <summary>Lets a program of Linux start it, which then becomes it. Other systems do without.</summary>
+    /// <summary>Starts the CLI through a wrapper that execs it, if this system has the wrapper.</summary>
     private static void StartThrough(ProcessStartInfo start, string program, params string[] options)
     {
         if (!File.Exists(program))

@@ -7,7 +7,9 @@ namespace RedisInfra.Cli.Engine;
 internal static class PulumiEnvironment
 {
     public const string Backend = "PULUMI_BACKEND_URL";
-    private const string Home = "PULUMI_HOME", Credentials = "PULUMI_CREDENTIALS_PATH", Folder = "file://";
+    private const string Home = "PULUMI_HOME";
+    private const string Credentials = "PULUMI_CREDENTIALS_PATH";
+    private const string FileScheme = "file://";
 
     /// <summary>What this program was built with: "official" or "stand-ins".</summary>
     public static string Sdk { get; } = typeof(Project).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
@@ -21,21 +23,23 @@ internal static class PulumiEnvironment
     public static IReadOnlyDictionary<string, string> Prepare(string cli, Project project)
     {
         var path = (Variable("PATH") ?? "").Split(Path.PathSeparator);
+        string[] neededFolders = [Programs.PrepareCommands(), Path.GetDirectoryName(cli)!];
         var variables = new Dictionary<string, string>
         {
-            ["PATH"] = string.Join(
-                Path.PathSeparator,
-                new[] { Programs.PrepareCommands(), Path.GetDirectoryName(cli)! }.Except(path).Concat(path)),
+            ["PATH"] = string.Join(Path.PathSeparator, neededFolders.Except(path).Concat(path)),
             ["PulumiSdk"] = Sdk,
         };
         var login = Variable(Credentials) ?? Variable(Home) ?? Path.Combine(UserFolder, ".pulumi");
         if (Sdk != "official")
         {
-            var home = variables[Home] = Programs.PrepareStandInHome();
+            var home = Programs.PrepareStandInHome();
+            variables[Home] = home;
             variables["PULUMI_IGNORE_AMBIENT_PLUGINS"] = "true";
             variables["PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION"] = "true";
             variables["PULUMI_SKIP_UPDATE_CHECK"] = "true";
-            variables[Credentials] = login = CurrentLogin(login) is null ? home : login;
+            if (CurrentLogin(login) is null)
+                login = home;
+            variables[Credentials] = login;
         }
 
         if (BackendOf(project, CurrentLogin(login), Variable) is { } backend)
@@ -51,14 +55,24 @@ internal static class PulumiEnvironment
     /// </summary>
     internal static string? BackendOf(Project project, string? login, Func<string, string?> variable)
     {
-        var local = Folder + project.Folder;
-        var url = variable(Backend) ?? project.Backend
-            ?? (Directory.Exists(Path.Combine(project.Folder, ".pulumi", "stacks")) ? local : login)
-            ?? (variable("PULUMI_ACCESS_TOKEN") is null ? local : null);
-        // The CLI may be started in another folder.
-        return url is not null && url.StartsWith(Folder, StringComparison.Ordinal)
-            && url[Folder.Length..] is var folder and not ['/' or '~', ..]
-            ? Folder + Path.GetFullPath(Path.Combine(project.Folder, folder)) : url;
+        var url = variable(Backend) ?? project.Backend ?? DefaultBackend(project, login, variable);
+        if (url is null || !url.StartsWith(FileScheme, StringComparison.Ordinal))
+            return url;
+
+        // A relative path is made absolute, because the CLI may be started in another folder.
+        var folder = url[FileScheme.Length..];
+        var isAbsolute = folder is ['/' or '~', ..];
+        return isAbsolute ? url : FileScheme + Path.GetFullPath(Path.Combine(project.Folder, folder));
+    }
+
+    private static string? DefaultBackend(Project project, string? login, Func<string, string?> variable)
+    {
+        var local = FileScheme + project.Folder;
+        if (Directory.Exists(Path.Combine(project.Folder, ".pulumi", "stacks")))
+            return local;
+        if (login is not null)
+            return login;
+        return variable("PULUMI_ACCESS_TOKEN") is null ? local : null;
     }
 
     private static string UserFolder => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
@@ -66,7 +80,12 @@ internal static class PulumiEnvironment
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
-    private static string? CurrentLogin(string folder) =>
-        Path.Combine(folder, "credentials.json") is var file && File.Exists(file)
-        && (string?)JsonNode.Parse(File.ReadAllText(file))?["current"] is { Length: > 0 } url ? url : null;
+    private static string? CurrentLogin(string folder)
+    {
+        var file = Path.Combine(folder, "credentials.json");
+        if (!File.Exists(file))
+            return null;
+        var url = (string?)JsonNode.Parse(File.ReadAllText(file))?["current"];
+        return string.IsNullOrEmpty(url) ? null : url;
+    }
 }

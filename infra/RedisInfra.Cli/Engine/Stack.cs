@@ -22,7 +22,7 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
         }
     }
 
-    /// <summary>The named stack; else that of the environment, the selected one, or the only one.</summary>
+    /// <summary>The named stack; else the stack in PULUMI_STACK, the selected stack, or the only stack.</summary>
     /// <exception cref="DiagnosticException">RI1001: there is no project. RI6025: no stack is selected.</exception>
     public static async Task<Stack> FindAsync(string folder, string? name, CancellationToken cancellationToken)
     {
@@ -46,7 +46,6 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
     /// <summary>Reads the state, as <c>pulumi stack export</c> prints it.</summary>
     /// <param name="mayCreate">Whether a stack that has only a file is created.</param>
     /// <param name="options">Options of that command.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="DiagnosticException">RI6025: there is no such stack. RI6023: it can't be read.</exception>
     public async Task<JsonNode> ReadAsync(bool mayCreate, string[] options, CancellationToken cancellationToken)
     {

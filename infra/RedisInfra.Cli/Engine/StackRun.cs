@@ -14,17 +14,19 @@ internal sealed class StackRun : IDisposable
     private readonly JsonNode _state;
     private readonly YamlFile _settings;
     private readonly string[] _options;
-    private readonly FileStream? _turn;
+    private readonly FileStream? _cleanupLock;
 
-    /// <param name="stack">The stack.</param>
-    /// <param name="state">Its state.</param>
-    /// <param name="settings">Its file.</param>
+    /// <param name="settings">The stack file.</param>
     /// <param name="editsSettings">Whether the command line sets values in that file.</param>
     public StackRun(Stack stack, JsonNode state, YamlFile settings, bool editsSettings)
     {
-        (_stack, _state, _settings) = (stack, state, settings);
+        _stack = stack;
+        _state = state;
+        _settings = settings;
         var salt = (string?)state["deployment"]?["secrets_providers"]?["state"]?["salt"];
-        var file = editsSettings || (settings.At("encryptionsalt") ?? settings.At("secretsprovider")) is not null
+        var namesSecretsProvider = (settings.At("encryptionsalt") ?? settings.At("secretsprovider")) is not null;
+        // Otherwise the CLI would write this machine's salt into the stack file, so it gets a copy.
+        var file = editsSettings || namesSecretsProvider
             ? settings.Path
             : settings.CopyTo(_copies.FullName, salt is null ? [] : [("encryptionsalt", salt)]);
         _options = [.. stack.Option, "--config-file", file];
@@ -34,52 +36,59 @@ internal sealed class StackRun : IDisposable
             _stack = stack with { Cli = stack.Cli with { Folder = _copies.FullName } };
         }
 
-        _turn = TakeTurn(stack);
+        _cleanupLock = TryTakeCleanupLock(stack);
     }
 
     /// <summary>A value of the stack's configuration; null if there is none.</summary>
     public async Task<string?> SettingAsync(string key, CancellationToken cancellationToken)
     {
         var value = _settings.At("config", key) ?? _stack.Project.File.At("config", key);
-        if (value is YamlScalarNode || (value is null && _settings.At("environment") is null))
-            return value?.ToString();
+        if (value is YamlScalarNode)
+            return value.ToString();
+        var importsSettings = _settings.At("environment") is not null;
+        if (value is null && !importsSettings)
+            return null;
+
+        // Only the CLI can read a value that is encrypted or imported.
         var read = await ReadAsync(["config", "get", key], cancellationToken);
         return value is null && !read.Succeeded ? null : read.Required("config get").TrimEnd('\n');
     }
 
     /// <summary>Runs a command and reads its output.</summary>
     public Task<PulumiResult> ReadAsync(string[] arguments, CancellationToken cancellationToken) =>
-        UnlockedAsync(() => _stack.Cli.ReadAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
+        RetryAfterStaleLockAsync(
+            () => _stack.Cli.ReadAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
 
     /// <summary>Runs a command whose output the user sees.</summary>
     public Task<PulumiResult> ShowAsync(string[] arguments, CancellationToken cancellationToken) =>
-        UnlockedAsync(() => _stack.Cli.ShowAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
+        RetryAfterStaleLockAsync(
+            () => _stack.Cli.ShowAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
 
     /// <summary>Turns the operations that a killed run left pending into work for the next update.</summary>
-    /// <param name="asksCluster">Whether the cluster can say which of their objects exist.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    public async Task RecoverAsync(bool asksCluster, CancellationToken cancellationToken)
+    /// <param name="hasCluster">Whether the cluster can say which of their objects exist.</param>
+    public async Task RecoverAsync(bool hasCluster, CancellationToken cancellationToken)
     {
-        if (_turn is null || PendingOperations.Settle(_state) is not { } settled)
+        if (_cleanupLock is null || PendingOperations.Settle(_state) is not { } settled)
             return;
         await ImportAsync(settled.State, cancellationToken);
         Console.Error.WriteLine($"An earlier run was killed. Continuing with: {string.Join(", ", settled.Names)}.");
-        if (!asksCluster || settled.ToRefresh.Count == 0)
+        if (!hasCluster || settled.ToRefresh.Count == 0)
             return;
 
         var refresh = await ReadAsync(
             ["refresh", "--yes", "--skip-preview", .. settled.ToRefresh.Select(urn => $"--target={urn}")],
             cancellationToken);
         // A refresh that fails, as it does in another cluster, may have dropped resources.
-        var state = refresh.Succeeded
-            ? settled.MarkAgain(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None)) : settled.State;
+        var state = settled.State;
+        if (refresh.Succeeded)
+            state = settled.MarkAgain(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None));
         await ImportAsync(state, CancellationToken.None);
         refresh.Required("refresh");
     }
 
     public void Dispose()
     {
-        _turn?.Dispose();
+        _cleanupLock?.Dispose();
         _copies.Delete(recursive: true);
     }
 
@@ -87,7 +96,7 @@ internal sealed class StackRun : IDisposable
     {
         var file = Path.Combine(_copies.FullName, "state.json");
         await File.WriteAllTextAsync(file, state.ToJsonString(), cancellationToken);
-        var import = await UnlockedAsync(
+        var import = await RetryAfterStaleLockAsync(
             () => _stack.Cli.ReadAsync(["stack", "import", "--file", file, .. _stack.Option], cancellationToken),
             cancellationToken);
         import.Required("stack import");
@@ -95,22 +104,28 @@ internal sealed class StackRun : IDisposable
     }
 
     /// <summary>Runs a command again if only dead processes had locked the stack.</summary>
-    private async Task<PulumiResult> UnlockedAsync(Func<Task<PulumiResult>> run, CancellationToken cancellationToken)
+    private async Task<PulumiResult> RetryAfterStaleLockAsync(
+        Func<Task<PulumiResult>> run, CancellationToken cancellationToken)
     {
         var result = await run();
         var holders = LockHolder.In(result.Errors);
-        if (result.Succeeded || _turn is null || holders.Count == 0 || !holders.All(holder => holder.IsDead))
+        if (result.Succeeded || _cleanupLock is null)
             return result;
-        (await _stack.Cli.ReadAsync(["cancel", "--yes", .. _stack.Option], cancellationToken)).Required("cancel");
+        var isLockStale = holders.Count > 0 && holders.All(holder => holder.IsDead);
+        if (!isLockStale)
+            return result;
+
+        var cancel = await _stack.Cli.ReadAsync(["cancel", "--yes", .. _stack.Option], cancellationToken);
+        cancel.Required("cancel");
         Console.Error.WriteLine($"Removed the lock of {holders[0]}, which no longer exists.");
         return await run();
     }
 
     /// <summary>
-    /// Only one run on this machine may clean up: a second one could remove the new lock of the first. Null if another
-    /// has the turn.
+    /// Only one run on this machine may clean up: a second run could remove the new stack lock of the first. Returns
+    /// null if another run may clean up.
     /// </summary>
-    private static FileStream? TakeTurn(Stack stack)
+    private static FileStream? TryTakeCleanupLock(Stack stack)
     {
         try
         {

@@ -26,7 +26,6 @@ internal sealed class UpdateReceipt
     }
 
     /// <summary>The receipt of a stack; null if its files don't determine what the program declares.</summary>
-    /// <param name="stack">The stack.</param>
     /// <param name="cache">The folder for the receipts of all stacks.</param>
     public static UpdateReceipt? Find(Stack stack, string cache)
     {

@@ -19,19 +19,27 @@ internal sealed record YamlFile(string Path, YamlMappingNode Root)
         catch (Exception invalid) when (invalid is YamlException or InvalidOperationException)
         {
             // The parser's message may quote a password.
-            var place = invalid is YamlException yaml ? $"{path}, line {yaml.Start.Line}" : path;
-            throw new DiagnosticException(StackFileErrors.InvalidYaml.At(place));
+            var location = invalid is YamlException yaml ? $"{path}, line {yaml.Start.Line}" : path;
+            throw new DiagnosticException(StackFileErrors.InvalidYaml.At(location));
         }
 
         return new(path, stream.Documents is [{ RootNode: YamlMappingNode root }, ..] ? root : []);
     }
 
     /// <summary>A value in nested maps; null if there is none.</summary>
-    public YamlNode? At(params string[] keys) => keys.Aggregate(
-        (YamlNode?)Root,
-        (node, key) => node is YamlMappingNode map && map.Children.TryGetValue(key, out var value) ? value : null);
+    public YamlNode? At(params string[] keys)
+    {
+        YamlNode? node = Root;
+        foreach (var key in keys)
+        {
+            if (node is not YamlMappingNode map || !map.Children.TryGetValue(key, out node))
+                return null;
+        }
 
-    /// <summary>A text in nested maps; null if there is none.</summary>
+        return node;
+    }
+
+    /// <summary>A string in nested maps; null if there is none.</summary>
     public string? Text(params string[] keys) =>
         At(keys) is YamlScalarNode { Value: { Length: > 0 } text } ? text : null;
 

@@ -6,6 +6,8 @@ namespace RedisInfra.Cli.Previews;
 /// <summary>A step of a preview, as <c>pulumi preview --json</c> writes it.</summary>
 internal sealed record PlannedStep(JsonNode Json)
 {
+    public const string OwnTypePrefix = "redisinfra:index:";
+
     /// <summary>"create", "update", "delete", "same", "replace", …</summary>
     public string Op { get; } = (string?)Json["op"] ?? "";
 
@@ -16,10 +18,10 @@ internal sealed record PlannedStep(JsonNode Json)
 
     public string Name => NameIn(Urn);
 
-    /// <summary>The type of the outermost component of RedisInfra that it belongs to; "" for none.</summary>
+    /// <summary>The type of the outermost component of RedisInfra that the resource belongs to; "" for none.</summary>
     public string Component => TypesIn(Urn).FirstOrDefault(IsOwn) ?? "";
 
-    /// <summary>The name of that component, or else its own.</summary>
+    /// <summary>The name of that component, or else of the resource.</summary>
     public string Deployment { get; init; } = "";
 
     /// <summary>The URN of its parent; "" for none.</summary>
@@ -37,8 +39,8 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>The properties that require the replacement.</summary>
     public IReadOnlyList<string> Reasons { get; init; } = [];
 
-    /// <summary>Whether a StatefulSet is only replaced for larger claims. Its pods keep running.</summary>
-    public bool OnlyGrowsClaims => Reasons.Count > 0
+    /// <summary>Whether a StatefulSet is only replaced for larger PVCs. Its pods keep running.</summary>
+    public bool OnlyGrowsPvcs => Reasons.Count > 0
         && Reasons.All(path => path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal));
 
     /// <summary>The names of the changed inputs.</summary>
@@ -59,13 +61,13 @@ internal sealed record PlannedStep(JsonNode Json)
     public static string NameIn(string urn) => urn.Split("::")[^1];
 
     /// <summary>Whether a type is a component or a resource of RedisInfra.</summary>
-    public static bool IsOwn(string type) => type.StartsWith("redisinfra:index:", StringComparison.Ordinal);
+    public static bool IsOwn(string type) => type.StartsWith(OwnTypePrefix, StringComparison.Ordinal);
 
-    /// <summary>A value in nested maps. A map that is secret or unknown is a text, and has no values.</summary>
+    /// <summary>A value in nested maps. A map that is secret or unknown is a string, and has no values.</summary>
     public static JsonNode? Value(JsonNode? map, params string[] path) =>
         path.Aggregate(map, (node, key) => (node as JsonObject)?[key]);
 
-    /// <summary>A text in nested maps; null if there is none.</summary>
+    /// <summary>A string in nested maps; null if there is none.</summary>
     public static string? Text(JsonNode? map, params string[] path) =>
         Value(map, path) is JsonValue value && value.TryGetValue(out string? text) ? text : null;
 

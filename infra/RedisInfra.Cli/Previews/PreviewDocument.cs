@@ -17,11 +17,15 @@ internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOn
             [.. Items(json["diagnostics"]).Select(PreviewMessage.Read)]);
 
         // A shard with replicas is a component in a component.
-        string DeploymentOf(string urn) =>
-            byUrn[urn].FirstOrDefault()?.Parent is { } parent && PlannedStep.IsOwn(PlannedStep.TypeIn(parent))
-                ? DeploymentOf(parent) : PlannedStep.NameIn(urn);
+        string DeploymentOf(string urn)
+        {
+            var parent = byUrn[urn].FirstOrDefault()?.Parent;
+            if (parent is not null && PlannedStep.IsOwn(PlannedStep.TypeIn(parent)))
+                return DeploymentOf(parent);
+            return PlannedStep.NameIn(urn);
+        }
 
-        // Not every step of a replacement has them.
+        // Not every step of a replacement has the reasons.
         string[] ReasonsOf(string urn) =>
             [.. byUrn[urn].SelectMany(step => Items(step.Json["replaceReasons"])).Select(path => $"{path}").Distinct()];
     }

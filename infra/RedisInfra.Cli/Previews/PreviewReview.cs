@@ -12,21 +12,21 @@ namespace RedisInfra.Cli.Previews;
 /// </summary>
 internal sealed class PreviewReview
 {
-    private const int MostLines = 15;
+    private const int MaxLines = 15;
     private static readonly EffectKind[] s_refusable =
         [EffectKind.DataLoss, EffectKind.Replace, EffectKind.Restart, EffectKind.Drift];
 
     private readonly Option<EffectKind[]> _failOn = new("--fail-on")
     {
-        Description = "Exit with 2, before anything is changed, if the preview shows one of these effects: "
-            + $"{Words()}. Separate several with commas. Each also fails if the servers can't be checked.",
+        Description = "Exit with code 2, before anything is changed, if the preview shows one of these effects: "
+            + $"{FormatRefusable()}. Separate several with commas. Each also fails if servers can't be checked.",
         CustomParser = result =>
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
             foreach (var unknown in words.Except(s_refusable.Select(Effect.WordOf)))
             {
                 var invalid = CommandLineErrors.InvalidOption.At(
-                    "--fail-on", $"\"{unknown}\" isn't an effect.", remedy: $"Use one of these: {Words()}.");
+                    "--fail-on", $"\"{unknown}\" isn't an effect.", remedy: $"Use one of these: {FormatRefusable()}.");
                 result.AddError(invalid.ToString());
             }
 
@@ -51,7 +51,6 @@ internal sealed class PreviewReview
         parsed.GetValue(_failOn) is { Length: > 0 } || parsed.GetValue(_markdown) is not null;
 
     /// <summary>The effects as text; and why the command is refused, if it is.</summary>
-    /// <param name="parsed">The command line.</param>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
     public (string Text, string? Refusal) Review(ParseResult parsed, JsonNode json)
     {
@@ -59,13 +58,10 @@ internal sealed class PreviewReview
         var effects = PreviewEffects.In(preview);
         if (parsed.GetValue(_markdown) is { } file)
             File.WriteAllText(file.FullName, ToMarkdown(effects, json["changeSummary"] as JsonObject ?? []));
-        var refused = parsed.GetValue(_failOn) ?? [];
-        string[] reasons =
-        [
-            .. from effect in effects
-               where refused.Contains(effect.Kind) || (effect.Kind == EffectKind.Unknown && refused.Length > 0)
-               select Line(effect),
-        ];
+        var failOn = parsed.GetValue(_failOn) ?? [];
+        // What couldn't be checked may have any effect.
+        bool IsRefused(EffectKind kind) => failOn.Contains(kind) || (kind == EffectKind.Unknown && failOn.Length > 0);
+        var reasons = effects.Where(effect => IsRefused(effect.Kind)).Select(Line).ToArray();
         List<string> refusals = [.. Removals.RenamesIn(preview).Select(rename => $"{rename}")];
         if (reasons.Length > 0)
         {
@@ -80,8 +76,8 @@ internal sealed class PreviewReview
     {
         if (effects.Count == 0)
             return "Effects: no data moves, and no pod restarts.\n";
-        var more = effects.Count > MostLines ? $"\n    and {effects.Count - MostLines} more" : "";
-        return $"Effects:{Lines(effects.Take(MostLines).Select(Line))}{more}\n";
+        var more = effects.Count > MaxLines ? $"\n    and {effects.Count - MaxLines} more" : "";
+        return $"Effects:{Lines(effects.Take(MaxLines).Select(Line))}{more}\n";
     }
 
     internal static string ToMarkdown(IReadOnlyList<PreviewEffect> effects, JsonObject changes)
@@ -97,8 +93,9 @@ internal sealed class PreviewReview
             foreach (var effect in effects)
             {
                 var word = Effect.WordOf(effect.Kind);
-                text.Append($"| {(effect.Kind == EffectKind.DataLoss ? $"**{word}**" : word)} | {effect.Deployment} | ")
-                    .Append(effect.Text.Replace("|", "\\|")).Append(" |\n");
+                var kind = effect.Kind == EffectKind.DataLoss ? $"**{word}**" : word;
+                var description = effect.Text.Replace("|", "\\|");
+                text.Append($"| {kind} | {effect.Deployment} | {description} |\n");
             }
         }
 
@@ -111,5 +108,5 @@ internal sealed class PreviewReview
     private static string Line(PreviewEffect effect) =>
         $"{Effect.WordOf(effect.Kind)}: {effect.Deployment}: {effect.Text}";
 
-    private static string Words() => string.Join(", ", s_refusable.Select(Effect.WordOf));
+    private static string FormatRefusable() => string.Join(", ", s_refusable.Select(Effect.WordOf));
 }

@@ -15,8 +15,16 @@ internal sealed class PreviewSummary(JsonNode json)
     public string Text => Steps + Messages + Counts;
 
     /// <summary>The messages, below the name of their resource.</summary>
-    public string Messages => json["diagnostics"] is JsonArray { Count: > 0 } all
-        ? "Diagnostics:\n" + string.Concat(all.GroupBy(message => (string?)message!["urn"] ?? "").Select(Block)) : "";
+    public string Messages
+    {
+        get
+        {
+            if (json["diagnostics"] is not JsonArray { Count: > 0 } messages)
+                return "";
+            var byResource = messages.GroupBy(message => (string?)message!["urn"] ?? "");
+            return "Diagnostics:\n" + string.Concat(byResource.Select(Block));
+        }
+    }
 
     private string Steps
     {
@@ -57,10 +65,11 @@ internal sealed class PreviewSummary(JsonNode json)
         _ => "=",
     };
 
-    private static string Block(IGrouping<string, JsonNode?> messages) =>
-        (messages.Key == "" ? "" : $"  {PlannedStep.TypeIn(messages.Key)} ({PlannedStep.NameIn(messages.Key)}):\n")
-        + string.Concat(
-            messages.SelectMany(message => $"{message!["message"]}".TrimEnd().Split('\n'))
-                .Select(line => $"    {line}\n"))
-        + "\n";
+    private static string Block(IGrouping<string, JsonNode?> messages)
+    {
+        var urn = messages.Key;
+        var heading = urn == "" ? "" : $"  {PlannedStep.TypeIn(urn)} ({PlannedStep.NameIn(urn)}):\n";
+        var lines = messages.SelectMany(message => $"{message!["message"]}".TrimEnd().Split('\n'));
+        return heading + string.Concat(lines.Select(line => $"    {line}\n")) + "\n";
+    }
 }

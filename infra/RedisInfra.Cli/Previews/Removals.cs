@@ -13,32 +13,50 @@ namespace RedisInfra.Cli.Previews;
 /// </summary>
 internal static class Removals
 {
-    private const string Own = "redisinfra:index:";
-    private const string Preflight = $"{Own}Preflight", Drain = $"{Own}Drain";
-    private const string Claim = "kubernetes:core/v1:PersistentVolumeClaim";
+    private const string Preflight = $"{PlannedStep.OwnTypePrefix}Preflight";
+    private const string Drain = $"{PlannedStep.OwnTypePrefix}Drain";
+    private const string Volumes = $"{PlannedStep.OwnTypePrefix}Volumes";
+    private const string RedisCluster = $"{PlannedStep.OwnTypePrefix}RedisCluster";
+    private const string TwemproxyPool = $"{PlannedStep.OwnTypePrefix}TwemproxyPool";
+    private const string Pvc = "kubernetes:core/v1:PersistentVolumeClaim";
 
-    /// <summary>The effects of removed deployments and pools, and of replaced claims and workloads.</summary>
-    public static IEnumerable<PreviewEffect> EffectsIn(PreviewDocument preview) =>
-        Removed(preview).Select(Effect).Concat(preview.Steps.Where(step => step.Replaces).SelectMany(Replaced));
+    /// <summary>The effects of removed deployments and pools, and of replaced PVCs and workloads.</summary>
+    public static IEnumerable<PreviewEffect> EffectsIn(PreviewDocument preview)
+    {
+        var deletionsByDeployment = preview.Steps
+            .Where(step => step is { Op: "delete", Component.Length: > 0 })
+            .GroupBy(step => step.Deployment);
+        var removals = deletionsByDeployment.Where(deletions => deletions.Any(RemovesServers)).Select(EffectOfRemoval);
+        var replacements = preview.Steps.Where(step => step.Replaces).SelectMany(EffectsOfReplacement);
+        return removals.Concat(replacements);
+    }
 
     /// <summary>
     /// A refusal for each deployment or pool that is removed while one of the same kind is created. That is what
     /// another name in a program or a stack file looks like.
     /// </summary>
-    public static IEnumerable<Diagnostic> RenamesIn(PreviewDocument preview) =>
-        from removed in preview.Steps
-        where removed.Op == "delete" && (removed.Type == Preflight || IsPoolDrain(removed))
-        let created = preview.Steps.FirstOrDefault(step => step.Op == "create" && CouldReplace(step, removed))
-        where created is not null
-        orderby NameOf(removed)
-        select CommandLineErrors.Rename.At(
-            NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
+    public static IEnumerable<Diagnostic> RenamesIn(PreviewDocument preview)
+    {
+        var removals = preview.Steps.Where(step => step.Op == "delete" && StandsForDeploymentOrPool(step));
+        foreach (var removed in removals.OrderBy(NameOf))
+        {
+            var created = preview.Steps.FirstOrDefault(step => step.Op == "create" && CouldReplace(step, removed));
+            if (created is null)
+                continue;
+            yield return CommandLineErrors.Rename.At(
+                NameOf(removed), $"{NameOf(removed)} is removed while {NameOf(created)} is created.");
+        }
+    }
+
+    /// <summary>Each deployment has one Preflight, and each pool has one Drain.</summary>
+    private static bool StandsForDeploymentOrPool(PlannedStep step) => step.Type == Preflight || IsPoolDrain(step);
 
     private static bool CouldReplace(PlannedStep created, PlannedStep removed)
     {
         if (created.Type != removed.Type || created.Component != removed.Component)
             return false;
-        return created.Type == Preflight || (IsPoolDrain(created) && created.Deployment == removed.Deployment);
+        var isPoolOfSameDeployment = IsPoolDrain(created) && created.Deployment == removed.Deployment;
+        return created.Type == Preflight || isPoolOfSameDeployment;
     }
 
     /// <summary>"cache" for a deployment, "cache/alpha" for a pool.</summary>
@@ -54,36 +72,46 @@ internal static class Removals
     private static bool IsDrain(PlannedStep step, string kind) =>
         step.Type == Drain && PlannedStep.Text(step.New ?? step.Old, "kind") == kind;
 
-    /// <summary>
-    /// The deleted resources of each deployment that loses its servers. Shards don't count whose drain stays: it moves
-    /// their keys first.
-    /// </summary>
-    private static IEnumerable<IGrouping<string, PlannedStep>> Removed(PreviewDocument preview) =>
-        from step in preview.Steps
-        where step is { Op: "delete", Component.Length: > 0 }
-        group step by step.Deployment into removed
-        where removed.Any(step => IsDrain(step, ClusterSpec.Kind) || IsPoolDrain(step)
-            || (step.Component is not ($"{Own}RedisCluster" or $"{Own}TwemproxyPool")
-                && (step.OldDurability is not null || DeletesClaims(step))))
-        select removed;
-
-    private static PreviewEffect Effect(IGrouping<string, PlannedStep> removed)
+    /// <summary>Whether a deletion takes servers away without moving their keys first.</summary>
+    private static bool RemovesServers(PlannedStep deletion)
     {
-        string[] pools = [.. removed.Where(IsPoolDrain).Select(NameOf)];
-        var what = pools.Length == 0 || removed.Any(step => step.Type == Preflight)
-            ? "it is removed" : $"{Amounts.List(pools)} {(pools.Length == 1 ? "is" : "are")} removed";
-        return removed.Any(DeletesClaims)
-            ? new(EffectKind.DataLoss, removed.Key, $"{what}, and its claims are deleted")
-            : removed.Any(KeepsDataInPods)
-            ? new(EffectKind.DataLoss, removed.Key, $"{what} with all its keys, because they are only in its pods")
-            : new(EffectKind.Data, removed.Key, $"{what}; its volumes are kept");
+        if (IsDrain(deletion, ClusterSpec.Kind) || IsPoolDrain(deletion))
+            return true;
+
+        // As long as the Drain of a cluster or pool stays, it moves the keys of removed shards first.
+        if (deletion.Component is RedisCluster or TwemproxyPool)
+            return false;
+
+        var isWorkloadWithData = deletion.OldDurability is not null;
+        return isWorkloadWithData || DeletesPvcs(deletion);
     }
 
-    private static IEnumerable<PreviewEffect> Replaced(PlannedStep step)
+    private static PreviewEffect EffectOfRemoval(IGrouping<string, PlannedStep> deletions)
     {
-        if (step.Type == Claim && DeletesClaims(step))
-            yield return new(EffectKind.DataLoss, step.Deployment, $"claim {step.Name} is replaced by an empty one");
-        if (KeepsDataInPods(step) && !step.OnlyGrowsClaims)
+        var deployment = deletions.Key;
+        var removal = FormatRemoval(deletions);
+        if (deletions.Any(DeletesPvcs))
+            return new(EffectKind.DataLoss, deployment, $"{removal}, and its PVCs are deleted");
+        if (!deletions.Any(KeepsDataInPods))
+            return new(EffectKind.Data, deployment, $"{removal}; its volumes are kept");
+        return new(EffectKind.DataLoss, deployment, $"{removal} with all its keys, because they are only in its pods");
+    }
+
+    /// <summary>Says whether the whole deployment is removed, or only some of its pools.</summary>
+    private static string FormatRemoval(IEnumerable<PlannedStep> deletions)
+    {
+        var pools = deletions.Where(IsPoolDrain).Select(NameOf).ToList();
+        var isWholeDeployment = pools.Count == 0 || deletions.Any(step => step.Type == Preflight);
+        if (isWholeDeployment)
+            return "it is removed";
+        return pools.Count == 1 ? $"{pools[0]} is removed" : $"{Amounts.List(pools)} are removed";
+    }
+
+    private static IEnumerable<PreviewEffect> EffectsOfReplacement(PlannedStep step)
+    {
+        if (step.Type == Pvc && DeletesPvcs(step))
+            yield return new(EffectKind.DataLoss, step.Deployment, $"PVC {step.Name} is replaced by an empty one");
+        if (KeepsDataInPods(step) && !step.OnlyGrowsPvcs)
         {
             yield return new(
                 EffectKind.DataLoss, step.Deployment,
@@ -91,12 +119,17 @@ internal static class Removals
         }
     }
 
-    /// <summary>A claim on NFS names its volume, whose files are never deleted.</summary>
-    private static bool DeletesClaims(PlannedStep step) => step.Type == Claim
-        ? step is { IsRetained: false, Component.Length: > 0 }
-            && PlannedStep.Text(step.Old, "spec", "volumeName") is null
-        : (step.Type == $"{Own}Volumes" || step.Type == Drain)
-            && PlannedStep.Text(step.Old, "kubernetes", "claimPolicy") == "delete";
+    /// <summary>Whether deleting the resource deletes PVCs together with their data.</summary>
+    private static bool DeletesPvcs(PlannedStep step)
+    {
+        if (step.Type is Volumes or Drain)
+            return PlannedStep.Text(step.Old, "kubernetes", "claimPolicy") == "delete";
+        if (step is not { Type: Pvc, IsRetained: false, Component.Length: > 0 })
+            return false;
+
+        // A PVC on NFS names its volume, whose files are never deleted.
+        return PlannedStep.Text(step.Old, "spec", "volumeName") is null;
+    }
 
     private static bool KeepsDataInPods(PlannedStep step) =>
         step.OldDurability is Durability.None or Durability.Replicas;

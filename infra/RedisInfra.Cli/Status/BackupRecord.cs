@@ -19,11 +19,15 @@ internal sealed record BackupRecord(string CronJob, PodLocation Pods)
     public string Name => CronJob[..CronJob.LastIndexOf('-')];
 
     /// <summary>Null for other resources.</summary>
-    public static BackupRecord? From(StateResource resource) =>
-        resource.Type == ResourceType && PodLocation.Read(resource.Inputs["kubernetes"]) is { } place
-            ? new(SpecJson.Read<BackupCheckSpec>(resource.Inputs[SpecJson.InputName]).Name, place) : null;
+    public static BackupRecord? From(StateResource resource)
+    {
+        if (resource.Type != ResourceType || PodLocation.Read(resource.Inputs["kubernetes"]) is not { } location)
+            return null;
+        var spec = SpecJson.Read<BackupCheckSpec>(resource.Inputs[SpecJson.InputName]);
+        return new(spec.Name, location);
+    }
 
-    /// <summary>The CronJob of the backups, or that of their tests.</summary>
+    /// <summary>The CronJob of the backups, or the CronJob of their test restores.</summary>
     /// <exception cref="DiagnosticException">It doesn't exist.</exception>
     public async Task<JsonObject> GetAsync(KubeClient client, bool isTest, CancellationToken cancellationToken) =>
         await client.GetAsync(

@@ -23,12 +23,13 @@ internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? 
             var jobs = await client.ListAsync(
                 BackupJob.ApiVersion, "Job", null, new(Labels: "app.kubernetes.io/managed-by=redisinfra"),
                 cancellationToken);
-            var (taken, tested) = (CronJobs.HistoryOf(backups, jobs.Items), CronJobs.HistoryOf(tests, jobs.Items));
+            var taken = CronJobs.HistoryOf(backups, jobs.Items);
+            var tested = CronJobs.HistoryOf(tests, jobs.Items);
             var now = TimeProvider.System.GetUtcNow();
+            var target = BackupJob.From(backups).ReadSettings()?.Place ?? "";
+            Diagnostic?[] findings = [taken.Judge(now, isTest: false), tested.Judge(now, isTest: true)];
             return (
-                new(record.Name, BackupJob.From(backups).ReadSettings()?.Place ?? "",
-                    taken.LastSuccess, tested.LastSuccess),
-                [.. new[] { taken.Judge(now, isTest: false), tested.Judge(now, isTest: true) }.OfType<Diagnostic>()]);
+                new(record.Name, target, taken.LastSuccess, tested.LastSuccess), [.. findings.OfType<Diagnostic>()]);
         }
         catch (DiagnosticException failure)
         {
@@ -40,12 +41,16 @@ internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? 
         }
     }
 
-    public static Table ToTable(IEnumerable<BackupStatus> all)
+    public static Table ToTable(IEnumerable<BackupStatus> statuses)
     {
         var table = new Table().Border(TableBorder.Rounded)
             .AddColumns("backups of", "target", "last backup", "last test that passed");
-        foreach (var one in all)
-            table.AddRow(Markup.Escape(one.Name), Markup.Escape(one.Target), Ago(one.LastBackup), Ago(one.LastTest));
+        foreach (var status in statuses)
+        {
+            table.AddRow(
+                Markup.Escape(status.Name), Markup.Escape(status.Target), Ago(status.LastBackup), Ago(status.LastTest));
+        }
+
         return table;
     }
 

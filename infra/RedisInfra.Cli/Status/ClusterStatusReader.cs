@@ -27,29 +27,30 @@ internal static class ClusterStatusReader
     internal static async Task<ClusterStatus> DescribeAsync(
         string name, ClusterConnections connections, ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var facts = new Dictionary<string, InfoText>();
-        foreach (var (member, info) in await Task.WhenAll(observed.Live.Select(
-            view => AskInfoAsync(connections, view.Member, cancellationToken))))
+        var infos = new Dictionary<string, InfoText>();
+        var answers = await Task.WhenAll(
+            observed.Live.Select(view => QueryInfoAsync(connections, view.Member, cancellationToken)));
+        foreach (var (member, info) in answers)
         {
             if (info is not null)
-                facts[member] = info;
+                infos[member] = info;
         }
 
         IReadOnlyList<HealthFinding> findings =
         [
-            .. observed.Live.Where(view => !facts.ContainsKey(view.Member.Name)).Select(view =>
+            .. observed.Live.Where(view => !infos.ContainsKey(view.Member.Name)).Select(view =>
                 new HealthFinding(HealthCode.MemberUnreachable, view.Member.Name, "stopped answering")),
             .. ClusterHealth.Check(observed),
         ];
         return new ClusterStatus(
             name,
-            findings.All(f => f.Severity != Severity.Error),
+            findings.All(finding => finding.Severity != Severity.Error),
             observed.ClaimedSlots.Count,
-            [.. observed.Views.Select(view => Describe(view, observed, facts, findings))],
-            [.. findings.Select(f => f.ToString())]);
+            [.. observed.Views.Select(view => Describe(view, observed, infos, findings))],
+            [.. findings.Select(finding => finding.ToString())]);
     }
 
-    private static async Task<(string Name, InfoText? Info)> AskInfoAsync(
+    private static async Task<(string Name, InfoText? Info)> QueryInfoAsync(
         ClusterConnections connections, Member member, CancellationToken cancellationToken)
     {
         try
@@ -59,31 +60,32 @@ internal static class ClusterStatusReader
         }
         catch (Exception lost) when (lost.IsRequestFailure())
         {
-            return (member.Name, null); // it answered a moment ago: its row shows what is known
+            return (member.Name, null); // The member answered a moment ago, so its row shows what is known.
         }
     }
 
     private static MemberStatus Describe(
-        NodeView view, ObservedCluster observed, Dictionary<string, InfoText> facts,
+        NodeView view, ObservedCluster observed, Dictionary<string, InfoText> infos,
         IReadOnlyList<HealthFinding> findings)
     {
         var member = view.Member;
-        if (view is NodeView.Unreachable silent)
+        if (view is NodeView.Unreachable unreachable)
         {
             // Null, because 0 would mean that the member has no keys.
             return new MemberStatus(
-                member.Name, "", member.Shard, null, null, null, null, "", ClusterHealth.Describe(silent.Reason));
+                member.Name, "", member.Shard, null, null, null, null, "", ClusterHealth.Describe(unreachable.Reason));
         }
 
         var live = (NodeView.Live)view;
-        var wrong = findings.FirstOrDefault(f => f.Member == member.Name && f.Severity == Severity.Error);
-        var info = facts.GetValueOrDefault(member.Name);
+        var error = findings.FirstOrDefault(
+            finding => finding.Member == member.Name && finding.Severity == Severity.Error);
+        var info = infos.GetValueOrDefault(member.Name);
         var master = live.Self.Master is { } id ? observed.ById(id) : null;
         return new MemberStatus(
             member.Name, live.Self.IsMaster ? "master" : "replica", member.Shard, live.Self.Slots.Count,
             info?.KeyCount ?? live.KeyCount, info?.Number("used_memory"),
-            Lag(info, master is null ? null : facts.GetValueOrDefault(master.Member.Name)),
-            live.Self.IsMaster ? "" : live.IsMasterLinkUp ? "up" : "down", wrong?.What ?? "ok");
+            Lag(info, master is null ? null : infos.GetValueOrDefault(master.Member.Name)),
+            Cells.Link(live.Self.IsMaster, live.IsMasterLinkUp), error?.What ?? "ok");
     }
 
     private static long? Lag(InfoText? replica, InfoText? master) =>

@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Votes">Whether it votes.</param>
 /// <param name="LagChanges">The number of changes that it is behind the leader.</param>
 /// <param name="OutstandingRequests">The number of requests that wait for an answer.</param>
-/// <param name="Nodes">The number of nodes that it has.</param>
+/// <param name="Nodes">The number of znodes that it has.</param>
 /// <param name="DataBytes">The approximate size of its data.</param>
 /// <param name="Version">ZooKeeper's version; "" when it isn't known.</param>
 /// <param name="State">"ok", or the problem.</param>

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 namespace RedisInfra.Cli.Status;
 
 /// <summary>The status of a ZooKeeper ensemble.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Ok">Whether exactly the declared servers vote, and all of them serve.</param>
 /// <param name="Votes">The number of servers that vote; null when no server reports it.</param>
 /// <param name="Version">The version of the ensemble's configuration, in hexadecimal digits as ZooKeeper writes it;

@@ -19,48 +19,47 @@ internal static class EnsembleStatusReader
         DeployedTopology<EnsembleSpec> ensemble, CancellationToken cancellationToken)
     {
         var spec = ensemble.Spec;
-        var place = ensemble.Pods;
-        await using var client = await place.ConnectAsync(cancellationToken);
+        var location = ensemble.Pods;
+        await using var client = await location.ConnectAsync(cancellationToken);
         // Reading needs no password.
-        var access = new EnsembleAccess(new PodConnector(client, place.Namespace), "", s_timeout, TimeProvider.System);
+        var access = new EnsembleAccess(
+            new PodConnector(client, location.Namespace), "", s_timeout, TimeProvider.System);
         var view = await new EnsembleResizer(access, spec.Where).LookAsync(spec.Servers, cancellationToken);
         var answers = await Task.WhenAll(ServersOf(spec, view.Configuration).Select(async server => (
             server.Id,
             Answer: await access.AskAsync(server, "srvr", cancellationToken)
                 + await access.AskAsync(server, "mntr", cancellationToken))));
-        return BuildStatus(spec, view.Configuration, answers.ToDictionary(one => one.Id, one => one.Answer));
+        return BuildStatus(spec, view.Configuration, answers.ToDictionary(reply => reply.Id, reply => reply.Answer));
     }
 
     /// <summary>The status from the servers' answers.</summary>
-    /// <param name="spec">The declared ensemble.</param>
-    /// <param name="now">The ensemble's configuration; null when no server reports it.</param>
+    /// <param name="configuration">The ensemble's configuration; null when no server reports it.</param>
     /// <param name="answers">Each server's answers to srvr and to mntr, by its number.</param>
     public static EnsembleStatus BuildStatus(
-        EnsembleSpec spec, ZookeeperConfiguration? now, IReadOnlyDictionary<int, string> answers)
+        EnsembleSpec spec, ZookeeperConfiguration? configuration, IReadOnlyDictionary<int, string> answers)
     {
-        var servers = ServersOf(spec, now);
-        var leader = servers.FirstOrDefault(one => FourLetterWord.RoleOf(answers[one.Id]) == ZookeeperRole.Leader);
+        var servers = ServersOf(spec, configuration);
+        var leader = servers.FirstOrDefault(
+            server => FourLetterWord.RoleOf(answers[server.Id]) == ZookeeperRole.Leader);
         var newest = leader is null ? null : Zxid(answers[leader.Id]);
         ImmutableArray<EnsembleServerRow> rows =
         [
             .. servers.Select(server => Row(
-                server, now?.Voters.Any(voter => voter.Id == server.Id), answers[server.Id], newest)),
+                server, configuration?.Voters.Any(voter => voter.Id == server.Id), answers[server.Id], newest)),
         ];
-        ImmutableArray<string> findings = [.. Findings(spec, now)];
+        ImmutableArray<string> findings = [.. Findings(spec, configuration)];
         return new EnsembleStatus(
-            spec.Name, findings.IsEmpty && rows.All(row => row.State == "ok"), now?.Voters.Count(),
-            now?.Version.ToString("x", CultureInfo.InvariantCulture), rows, findings);
+            spec.Name, findings.IsEmpty && rows.All(row => row.State == "ok"), configuration?.Voters.Count(),
+            configuration?.Version.ToString("x", CultureInfo.InvariantCulture), rows, findings);
     }
 
-    private static List<ZookeeperServer> ServersOf(EnsembleSpec spec, ZookeeperConfiguration? now) =>
-        [.. spec.Servers.Concat(now?.Servers ?? []).DistinctBy(server => server.Id)];
+    private static List<ZookeeperServer> ServersOf(EnsembleSpec spec, ZookeeperConfiguration? configuration) =>
+        [.. spec.Servers.Concat(configuration?.Servers ?? []).DistinctBy(server => server.Id)];
 
     private static EnsembleServerRow Row(ZookeeperServer server, bool? votes, string answer, long? newest)
     {
         var role = FourLetterWord.RoleOf(answer);
-        var state = answer.Length == 0 ? "doesn't answer"
-            : role == ZookeeperRole.None ? "has no leader, so it doesn't serve"
-            : votes is false ? "has no vote" : "ok";
+        var state = StateOf(answer, role, votes);
         return new EnsembleServerRow(
             server.Pod, role == ZookeeperRole.None ? "" : role.ToString().ToLowerInvariant(), votes,
             Lag(newest, Zxid(answer)), Number(answer, "Outstanding: "), Number(answer, "Node count: "),
@@ -68,15 +67,24 @@ internal static class EnsembleStatusReader
             (FourLetterWord.Find(answer, "Zookeeper version: ") ?? "").Split('-', ',')[0], state);
     }
 
-    private static IEnumerable<string> Findings(EnsembleSpec spec, ZookeeperConfiguration? now)
+    private static string StateOf(string answer, ZookeeperRole role, bool? votes)
     {
-        if (now is null)
+        if (answer.Length == 0)
+            return "doesn't answer";
+        if (role == ZookeeperRole.None)
+            return "has no leader, so it doesn't serve";
+        return votes is false ? "has no vote" : "ok";
+    }
+
+    private static IEnumerable<string> Findings(EnsembleSpec spec, ZookeeperConfiguration? configuration)
+    {
+        if (configuration is null)
         {
             yield return $"no server of {spec.Name} reports who votes";
             yield break;
         }
 
-        var steps = ZookeeperPlanner.Steps(now, spec.Servers);
+        var steps = ZookeeperPlanner.Steps(configuration, spec.Servers);
         if (!steps.IsEmpty)
             yield return $"{spec.Name} differs from the stack's state until {string.Join(", ", steps)}. Run up again";
     }
@@ -85,12 +93,12 @@ internal static class EnsembleStatusReader
     /// The changes that a server is behind the leader. Changes before the last election don't count: a follower shows
     /// its last one until the next change.
     /// </summary>
-    private static long? Lag(long? newest, long? own)
+    private static long? Lag(long? leaderZxid, long? serverZxid)
     {
-        if (newest is not { } leader || own is not { } server)
+        if (leaderZxid is not { } leader || serverZxid is not { } server)
             return null;
-        var begin = leader >> CounterBits << CounterBits;
-        return Math.Max(0, leader - Math.Max(begin, server));
+        var startOfEpoch = leader >> CounterBits << CounterBits;
+        return Math.Max(0, leader - Math.Max(startOfEpoch, server));
     }
 
     private static long? Zxid(string answer) => FourLetterWord.Find(answer, "Zxid: 0x") is { } text

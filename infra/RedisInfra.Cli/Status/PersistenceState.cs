@@ -14,18 +14,22 @@ internal readonly record struct PersistenceState(bool Ok, string Text)
         if (info.IsLoading)
             return new(false, $"loading, {info.Text("loading_loaded_perc")} %");
         var parts = new List<string>();
-        var isLogged = info.Number("aof_enabled") == 1;
-        var logOk = info.Text("aof_last_write_status") is "ok" or ""
-            && info.Text("aof_last_bgrewrite_status") is "ok" or "";
-        if (isLogged)
-            parts.Add(logOk ? "append-only ok" : "append-only failed");
-        var saves = savePoints is { Length: > 0 };
-        var savesOk = info.Text("rdb_last_bgsave_status") is "ok" or "";
+        var hasAof = info.Number("aof_enabled") == 1;
+        var isAofOk = IsOk("aof_last_write_status") && IsOk("aof_last_bgrewrite_status");
+        if (hasAof)
+            parts.Add(isAofOk ? "append-only ok" : "append-only failed");
+
         // A snapshot that failed stops writes only where there are save points.
-        if (saves)
-            parts.Add(savesOk ? "snapshots ok" : "snapshot failed");
+        var hasSnapshots = savePoints is { Length: > 0 };
+        var isSnapshotOk = IsOk("rdb_last_bgsave_status");
+        if (hasSnapshots)
+            parts.Add(isSnapshotOk ? "snapshots ok" : "snapshot failed");
+
         if (parts.Count == 0)
             return new(true, savePoints is null ? "" : "none");
-        return new((!isLogged || logOk) && (!saves || savesOk), string.Join(", ", parts));
+        var hasFailed = (hasAof && !isAofOk) || (hasSnapshots && !isSnapshotOk);
+        return new(!hasFailed, string.Join(", ", parts));
+
+        bool IsOk(string field) => info.Text(field) is "ok" or "";
     }
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
-using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
+using static RedisInfra.Cli.Status.Cells;
 
 namespace RedisInfra.Cli.Status;
 
@@ -11,7 +11,7 @@ internal static class PlainViews
     {
         var table = new Table().Border(TableBorder.Rounded).Title("single servers");
         table.AddColumns("name", "endpoint");
-        AddNumbers(table, "pods", "keys", "memory");
+        table.AddNumberColumns("pods", "keys", "memory");
         table.AddColumns("persistence", "state");
         foreach (var server in servers)
         {
@@ -26,13 +26,15 @@ internal static class PlainViews
 
     public static Table Render(PoolStatus pool)
     {
+        var openness = pool.IsOpen is true ? "open" : "closed";
         var ring = pool.Generation is { } generation
-            ? $"generation {generation} is {(pool.IsOpen is true ? "open" : "closed")}" : "no shard reports its ring";
+            ? $"generation {generation} is {openness}"
+            : "no shard reports its ring";
         var table = new Table().Border(TableBorder.Rounded).Title(
-            $"{Markup.Escape(pool.Name)}: {(pool.Ok ? "[green]ok[/]" : "[red]not ok[/]")}, "
+            $"{Markup.Escape(pool.Name)}: {Health(pool.Ok)}, "
             + $"{pool.ProxiesReady} of {pool.Proxies} proxies serve, {ring}");
         table.AddColumn("shard");
-        AddNumbers(table, "weight", "share", "keys", "memory");
+        table.AddNumberColumns("weight", "share", "keys", "memory");
         table.AddColumns("persistence", "state");
         foreach (var shard in pool.Shards)
         {
@@ -51,9 +53,9 @@ internal static class PlainViews
             ? $"{count} of {ensemble.Servers.Length} servers vote, configuration {ensemble.Version}"
             : "no server reports who votes";
         var table = new Table().Border(TableBorder.Rounded).Title(
-            $"{Markup.Escape(ensemble.Name)}: {(ensemble.Ok ? "[green]ok[/]" : "[red]not ok[/]")}, {votes}");
+            $"{Markup.Escape(ensemble.Name)}: {Health(ensemble.Ok)}, {votes}");
         table.AddColumns("node", "role", "votes");
-        AddNumbers(table, "lag", "waiting", "nodes", "data");
+        table.AddNumberColumns("lag", "waiting", "nodes", "data");
         table.AddColumns("version", "state");
         foreach (var server in ensemble.Servers)
         {
@@ -65,16 +67,4 @@ internal static class PlainViews
 
         return table;
     }
-
-    private static void AddNumbers(Table table, params string[] names)
-    {
-        foreach (var name in names)
-            table.AddColumn(new TableColumn(name).RightAligned());
-    }
-
-    private static string State(string state) => state == "ok" ? "[green]ok[/]" : $"[red]{Markup.Escape(state)}[/]";
-
-    private static string Bytes(long? value) => value is { } bytes ? Amounts.Bytes(bytes) : "";
-
-    private static string Number(long? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "";
 }

@@ -1,13 +1,16 @@
 namespace RedisInfra.Cli.Status;
 
 /// <summary>The pods of a deployment with Redis.</summary>
-/// <param name="Place">The cluster and the namespace.</param>
+/// <param name="Location">The cluster and the namespace.</param>
 /// <param name="Selector">Their label selector.</param>
-internal sealed record PodGroup(PodLocation Place, string Selector)
+internal sealed record PodGroup(PodLocation Location, string Selector)
 {
     /// <summary>Reads it from the resource that gives the pods their users; null for other resources.</summary>
-    public static PodGroup? From(StateResource resource) =>
-        resource.Type == "redisinfra:index:Credentials" && PodLocation.Read(resource.Inputs["kubernetes"]) is { } place
-            ? new PodGroup(place, $"{resource.Inputs["spec"]?["pods"]}")
-            : null;
+    public static PodGroup? From(StateResource resource)
+    {
+        if (resource.Type != "redisinfra:index:Credentials")
+            return null;
+        var location = PodLocation.Read(resource.Inputs["kubernetes"]);
+        return location is null ? null : new PodGroup(location, $"{resource.Inputs["spec"]?["pods"]}");
+    }
 }

@@ -15,30 +15,32 @@ internal static class PoolStatusReader
         DeployedTopology<PoolSpec> pool, CancellationToken cancellationToken)
     {
         var spec = pool.Spec;
-        var place = pool.Pods;
-        await using var client = await place.ConnectAsync(cancellationToken);
-        var (all, ready) = await ServerAnswers.PodsAsync(client, place.Namespace, spec.Proxies, cancellationToken);
-        var connector = new PodConnector(client, place.Namespace);
+        var location = pool.Pods;
+        await using var client = await location.ConnectAsync(cancellationToken);
+        var (proxies, ready) = await ServerAnswers.PodsAsync(
+            client, location.Namespace, spec.Proxies, cancellationToken);
+        var connector = new PodConnector(client, location.Namespace);
         await using var masters = new ShardMasters(connector, pool.Access, spec.Members);
         await using var nodes = new ClusterConnections(masters, pool.Access);
-        var answers = await Task.WhenAll(spec.Ring.Servers.Select((server, index) => ServerAnswers.AskAsync(
+        var answers = await Task.WhenAll(spec.Ring.Servers.Select((server, index) => ServerAnswers.QueryAsync(
             nodes, new Member(server.Name, index, 0, server.Host, server.Port), cancellationToken)));
-        return BuildStatus(spec, ready.Count, all.Count, answers);
+        return BuildStatus(spec, ready.Count, proxies.Count, answers);
     }
 
     /// <summary>The status from the answers, one for each declared shard.</summary>
     public static PoolStatus BuildStatus(
         PoolSpec spec, int proxiesReady, int proxies, IReadOnlyList<ServerAnswers> answers)
     {
-        var words = answers.Select(answer => RingFenceText.Read(spec.Ring.Name, answer.Fence)).ToList();
+        var fences = answers.Select(answer => RingFenceText.Read(spec.Ring.Name, answer.Fence)).ToList();
         // A server may have restarted with an old snapshot, so the highest generation counts.
-        var fence = words.OfType<RingFence>().MaxBy(word => word.Generation);
+        var fence = fences.OfType<RingFence>().MaxBy(shardFence => shardFence.Generation);
         var ring = new KeyRing(spec.Ring);
-        var shares = ring.Servers.Zip(RingShares.Compute(ring)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
+        var shares = ring.Servers.Zip(RingShares.Compute(ring))
+            .ToDictionary(pair => pair.First.Name, pair => pair.Second);
         ImmutableArray<ShardStatus> shards =
         [
             .. spec.Ring.Servers.Select((server, index) => Shard(
-                server, shares[server.Name], answers[index], words[index], fence)),
+                server, shares[server.Name], answers[index], fences[index], fence)),
         ];
         ImmutableArray<string> findings = [.. Findings(spec, fence, proxiesReady, proxies)];
         return new PoolStatus(
@@ -47,15 +49,22 @@ internal static class PoolStatusReader
     }
 
     private static ShardStatus Shard(
-        RingServer server, double share, ServerAnswers answers, RingFence? word, RingFence? fence)
+        RingServer server, double share, ServerAnswers answers, RingFence? shardFence, RingFence? fence)
     {
-        var state = answers.Silence.Length > 0 ? answers.Silence
-            : !answers.Persistence.Ok ? answers.Persistence.Text
-            : fence is not null && word?.Generation != fence.Generation ? $"has generation {word?.Generation ?? 0}"
-            : "ok";
+        var state = StateOf(answers, shardFence, fence);
         return new ShardStatus(
             server.Name, server.Weight, Math.Round(100 * share, 1), answers.Info?.KeyCount,
             answers.Info?.Number("used_memory"), answers.Persistence.Text, state);
+    }
+
+    private static string StateOf(ServerAnswers answers, RingFence? shardFence, RingFence? newestFence)
+    {
+        if (answers.Failure.Length > 0)
+            return answers.Failure;
+        if (!answers.Persistence.Ok)
+            return answers.Persistence.Text;
+        var isBehind = newestFence is not null && shardFence?.Generation != newestFence.Generation;
+        return isBehind ? $"has generation {shardFence?.Generation ?? 0}" : "ok";
     }
 
     private static IEnumerable<string> Findings(PoolSpec spec, RingFence? fence, int proxiesReady, int proxies)

@@ -6,8 +6,6 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Name">The master's name at the Sentinels.</param>
 /// <param name="Ok">Whether there is no problem.</param>
 /// <param name="Master">The master; null when not all agree.</param>
-/// <param name="Servers">The servers.</param>
-/// <param name="Sentinels">The Sentinels.</param>
 /// <param name="Findings">The problems, including warnings.</param>
 internal sealed record SentinelStatus(
     string Name, bool Ok, string? Master, ImmutableArray<SentinelServerRow> Servers,

@@ -1,6 +1,5 @@
-using System.Globalization;
-using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
+using static RedisInfra.Cli.Status.Cells;
 
 namespace RedisInfra.Cli.Status;
 
@@ -20,20 +19,17 @@ internal static class SentinelStatusView
 
     private static Table Servers(SentinelStatus set)
     {
-        var state = set.Ok ? "[green]ok[/]" : "[red]not ok[/]";
+        var state = Health(set.Ok);
         var master = set.Master is null ? "no master that all agree on" : $"master {Markup.Escape(set.Master)}";
         var table = new Table().Border(TableBorder.Rounded).Title($"{Markup.Escape(set.Name)}: {state}, {master}");
         table.AddColumns("node", "role");
-        foreach (var number in new[] { "keys", "memory", "lag" })
-            table.AddColumn(new TableColumn(number).RightAligned());
-
+        table.AddNumberColumns("keys", "memory", "lag");
         table.AddColumns("link", "state");
         foreach (var row in set.Servers)
         {
             table.AddRow(
                 Markup.Escape(row.Node), row.Role, Number(row.Keys),
-                row.MemoryBytes is { } memory ? Amounts.Bytes(memory) : "",
-                row.LagBytes is { } lag ? Amounts.Bytes(lag) : "", row.Link, State(row.State));
+                Bytes(row.MemoryBytes), Bytes(row.LagBytes), row.Link, State(row.State));
         }
 
         return table;
@@ -43,9 +39,7 @@ internal static class SentinelStatusView
     {
         var table = new Table().Border(TableBorder.Rounded);
         table.AddColumns("sentinel", "names");
-        foreach (var number in new[] { "quorum", "others", "replicas" })
-            table.AddColumn(new TableColumn(number).RightAligned());
-
+        table.AddNumberColumns("quorum", "others", "replicas");
         table.AddColumn("state");
         foreach (var row in set.Sentinels)
         {
@@ -55,8 +49,4 @@ internal static class SentinelStatusView
 
         return table;
     }
-
-    private static string State(string state) => state == "ok" ? "[green]ok[/]" : $"[red]{Markup.Escape(state)}[/]";
-
-    private static string Number(long? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "";
 }

@@ -7,15 +7,14 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>The answers of one server that knows no others.</summary>
+/// <summary>The answers of a standalone server, or of a shard of twemproxy.</summary>
 /// <param name="Info">The answer to INFO; null when the server doesn't answer.</param>
 /// <param name="Persistence">The state of its persistence.</param>
 /// <param name="Fence">The ring that it allows, if it is a shard of twemproxy; else "".</param>
-/// <param name="Silence">The reason why the server doesn't answer; "" when it does.</param>
-internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistence, string Fence, string Silence)
+/// <param name="Failure">The reason why the server doesn't answer; "" when it does.</param>
+internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistence, string Fence, string Failure)
 {
-    /// <summary>Asks a server.</summary>
-    public static async Task<ServerAnswers> AskAsync(
+    public static async Task<ServerAnswers> QueryAsync(
         INodes nodes, Member member, CancellationToken cancellationToken)
     {
         try
@@ -25,27 +24,28 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistenc
                 [RespCommand.Create("INFO"), RespCommand.Create("CONFIG", "GET", "save"), ServerMarker.Fence.Read],
                 default, cancellationToken);
             if (replies[0].IsError)
-                return Silent(replies[0].Text);
+                return Failed(replies[0].Text);
             if (replies[2].IsError)
-                return Silent(replies[2].Text);
+                return Failed(replies[2].Text);
             var info = InfoText.Parse(replies[0].Text);
             var save = replies[1].Items is [_, var value] ? value.Text : null;
             return new ServerAnswers(info, PersistenceState.From(info, save), ServerMarker.TextOf(replies[2]), "");
         }
         catch (Exception lost) when (lost.IsRequestFailure())
         {
-            return Silent(lost.Message);
+            return Failed(lost.Message);
         }
     }
 
     /// <summary>The pods that a selector matches, and which of them are ready.</summary>
     public static async Task<(IReadOnlyList<string> All, IReadOnlyList<string> Ready)> PodsAsync(
-        KubeClient client, string place, string selector, CancellationToken cancellationToken)
+        KubeClient client, string @namespace, string selector, CancellationToken cancellationToken)
     {
-        var pods = await client.ListAsync("v1", "Pod", place, new KubeSelector(Labels: selector), cancellationToken);
+        var pods = await client.ListAsync(
+            "v1", "Pod", @namespace, new KubeSelector(Labels: selector), cancellationToken);
         var serving = pods.Items.Where(PodDiagnosis.IsServing);
         return ([.. pods.Items.Select(PodFacts.Name)], [.. serving.Select(PodFacts.Name)]);
     }
 
-    private static ServerAnswers Silent(string why) => new(null, new(false, ""), "", why);
+    private static ServerAnswers Failed(string why) => new(null, new(false, ""), "", why);
 }

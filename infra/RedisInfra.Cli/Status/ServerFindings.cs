@@ -16,20 +16,24 @@ internal static class ServerFindings
     public static async Task<IReadOnlyList<Diagnostic>> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
-        var found = new List<Diagnostic?>();
-        foreach (var (place, selector) in records.Groups)
+        var findings = new List<Diagnostic?>();
+        foreach (var (location, selector) in records.Groups)
         {
-            await using var client = await place.ConnectAsync(cancellationToken);
+            await using var client = await location.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync(
-                "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
+                "v1", "Pod", location.Namespace, new KubeSelector(Labels: selector), cancellationToken);
             var servers = pods.Items.Where(pod => PodDiagnosis.IsServing(pod))
                 .Select(PodAgent.From).Where(agent => agent.Container == ServerContainers.Redis);
-            var findings = await Concurrently.SelectAsync(servers, async agent => Judge(
-                agent.Pod, await place.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken)));
-            found.AddRange(findings.SelectMany(own => own));
+            var findingsByServer = await Concurrently.SelectAsync(servers, async agent =>
+            {
+                var reply = await location.CallAsync(client, agent, new AgentCall.Describe(), cancellationToken);
+                return Judge(agent.Pod, reply);
+            });
+            foreach (var serverFindings in findingsByServer)
+                findings.AddRange(serverFindings);
         }
 
-        return [.. found.OfType<Diagnostic>().Distinct()];
+        return [.. findings.OfType<Diagnostic>().Distinct()];
     }
 
     private static IEnumerable<Diagnostic?> Judge(string pod, AgentReply reply)

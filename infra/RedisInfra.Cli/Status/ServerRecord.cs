@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Status;
 
 /// <summary>A single server in a stack's state.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Pods">The cluster and the namespace of its pod.</param>
 /// <param name="Selector">The label selector of its pod.</param>
 internal sealed record ServerRecord(string Name, PodLocation Pods, string Selector)
@@ -32,14 +31,14 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
     /// <summary>Reads it from the component's children; null while its workload doesn't exist.</summary>
     public static ServerRecord? From(StateResource component, IEnumerable<StateResource> resources)
     {
-        var children = resources.Where(one => one.Parent == component.Urn).ToList();
-        var workload = children.FirstOrDefault(one => s_workloads.Contains(one.Type))?.Inputs;
+        var children = resources.Where(resource => resource.Parent == component.Urn).ToList();
+        var workload = children.FirstOrDefault(child => s_workloads.Contains(child.Type))?.Inputs;
         var labels = workload?["spec"]?["selector"]?["matchLabels"] as JsonObject ?? [];
-        var secret = children.FirstOrDefault(one => one.Type == "redisinfra:index:Credentials")?.Inputs;
-        if (workload is null || PodLocation.Read(secret?["kubernetes"]) is not { } place)
+        var secret = children.FirstOrDefault(child => child.Type == "redisinfra:index:Credentials")?.Inputs;
+        if (workload is null || PodLocation.Read(secret?["kubernetes"]) is not { } location)
             return null;
         return new ServerRecord(
-            component.Name, place,
+            component.Name, location,
             string.Join(',', labels.OrderBy(label => label.Key, StringComparer.Ordinal)
                 .Select(label => $"{label.Key}={label.Value}")))
         {

@@ -1,7 +1,6 @@
 namespace RedisInfra.Cli.Status;
 
 /// <summary>The status of a single server.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Ok">Whether its pod is ready, it answers, and its persistence works.</param>
 /// <param name="Endpoint">Its address for clients: "host:port".</param>
 /// <param name="PodsReady">The number of its pods that are ready: at most one.</param>

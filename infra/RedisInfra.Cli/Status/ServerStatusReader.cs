@@ -9,16 +9,16 @@ internal static class ServerStatusReader
 {
     public static async Task<ServerStatus> ReadAsync(ServerRecord record, CancellationToken cancellationToken)
     {
-        var place = record.Pods;
-        await using var client = await place.ConnectAsync(cancellationToken);
-        var (all, ready) = await ServerAnswers.PodsAsync(
-            client, place.Namespace, record.Selector, cancellationToken);
-        if ((ready.Count > 0 ? ready : all).FirstOrDefault() is not { } pod)
+        var location = record.Pods;
+        await using var client = await location.ConnectAsync(cancellationToken);
+        var (pods, ready) = await ServerAnswers.PodsAsync(
+            client, location.Namespace, record.Selector, cancellationToken);
+        if ((ready.Count > 0 ? ready : pods).FirstOrDefault() is not { } pod)
             return new ServerStatus(record.Name, false, record.Endpoint, 0, null, null, "", "it has no pod");
         await using var nodes = new ClusterConnections(
-            await new PodConnector(client, place.Namespace).WithTlsAsync(place.CaSecret, cancellationToken),
+            await new PodConnector(client, location.Namespace).WithTlsAsync(location.CaSecret, cancellationToken),
             new ClusterAccess { User = ServerRecord.User, Password = record.Password });
-        var answers = await ServerAnswers.AskAsync(
+        var answers = await ServerAnswers.QueryAsync(
             nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);
         return BuildStatus(record, ready.Count, answers);
     }
@@ -26,11 +26,18 @@ internal static class ServerStatusReader
     /// <summary>The status from the answers.</summary>
     public static ServerStatus BuildStatus(ServerRecord record, int podsReady, ServerAnswers answers)
     {
-        var state = answers.Silence.Length > 0 ? answers.Silence
-            : podsReady == 0 ? "its pod isn't ready"
-            : answers.Persistence.Ok ? "ok" : answers.Persistence.Text;
+        var state = StateOf(podsReady, answers);
         return new ServerStatus(
             record.Name, state == "ok", record.Endpoint, podsReady, answers.Info?.KeyCount,
             answers.Info?.Number("used_memory"), answers.Persistence.Text, state);
+    }
+
+    private static string StateOf(int podsReady, ServerAnswers answers)
+    {
+        if (answers.Failure.Length > 0)
+            return answers.Failure;
+        if (podsReady == 0)
+            return "its pod isn't ready";
+        return answers.Persistence.Ok ? "ok" : answers.Persistence.Text;
     }
 }

@@ -33,35 +33,47 @@ internal sealed record StackRecords(
     public ImmutableArray<BackupRecord> Backups { get; init; } = [];
 
     /// <summary>Where each deployment is, by its name.</summary>
-    public IEnumerable<(string Name, PodLocation Place)> Places { get; init; } = [];
+    public IEnumerable<(string Name, PodLocation Location)> Locations { get; init; } = [];
 
     /// <summary>Whether some of them are in the user's current cluster.</summary>
     public bool UseCurrentContext => Clusters.Select(cluster => cluster.Pods)
         .Concat(Servers.Select(server => server.Pods)).Concat(Pools.Select(pool => pool.Pods))
         .Concat(Sentinels.Select(set => set.Pods)).Concat(Ensembles.Select(ensemble => ensemble.Pods))
-        .Any(place => place is { Kubeconfig: null, Context: null });
+        .Any(location => location is { Kubeconfig: null, Context: null });
 
-    /// <summary>Finds them among a state's resources.</summary>
-    public static StackRecords From(IReadOnlyCollection<StateResource> resources) => new(
-        Topologies<ClusterSpec>(resources),
-        [
-            .. resources.Where(one => one.Type == ServerRecord.ComponentType)
-                .Select(one => ServerRecord.From(one, resources)).OfType<ServerRecord>(),
-        ],
-        Topologies<PoolSpec>(resources), Topologies<DeclaredSet>(resources), Topologies<EnsembleSpec>(resources))
+    /// <summary>Finds the deployments among a state's resources.</summary>
+    public static StackRecords From(IReadOnlyCollection<StateResource> resources)
     {
-        Groups = [.. resources.Select(PodGroup.From).OfType<PodGroup>()],
-        Places =
-            from one in resources
-            let place = PodLocation.Read(one.Inputs["kubernetes"])
-            where place is not null
-            let name = (string?)one.Inputs["kubernetes"]!["deployment"]
-            where name is not null
-            group place by (name, place.Namespace, place.Context, place.Kubeconfig) into same
-            select (same.Key.name, same.MaxBy(place => place.Identity is not null)!),
-        Backups = [.. resources.Select(BackupRecord.From).OfType<BackupRecord>()],
-        Unfinished = [.. resources.Where(one => IsUnfinished(one, resources)).Select(one => one.Name)],
-    };
+        var servers = resources.Where(resource => resource.Type == ServerRecord.ComponentType)
+            .Select(component => ServerRecord.From(component, resources))
+            .OfType<ServerRecord>();
+        var unfinished = resources.Where(resource => IsUnfinished(resource, resources));
+        return new(
+            Topologies<ClusterSpec>(resources), [.. servers], Topologies<PoolSpec>(resources),
+            Topologies<DeclaredSet>(resources), Topologies<EnsembleSpec>(resources))
+        {
+            Groups = [.. resources.Select(PodGroup.From).OfType<PodGroup>()],
+            Locations = LocationsIn(resources).GroupBy(WithoutDetails).Select(PreferWithIdentity),
+            Backups = [.. resources.Select(BackupRecord.From).OfType<BackupRecord>()],
+            Unfinished = [.. unfinished.Select(component => component.Name)],
+        };
+
+        static (string, PodLocation) WithoutDetails((string Name, PodLocation Location) entry) =>
+            (entry.Name, entry.Location with { CaSecret = null, Identity = null });
+
+        static (string, PodLocation) PreferWithIdentity(IEnumerable<(string Name, PodLocation Location)> entries) =>
+            entries.MaxBy(entry => entry.Location.Identity is not null);
+    }
+
+    /// <summary>The deployment and the location of each resource. A deployment has many such resources.</summary>
+    private static IEnumerable<(string Name, PodLocation Location)> LocationsIn(IEnumerable<StateResource> resources)
+    {
+        foreach (var kubernetes in resources.Select(resource => resource.Inputs["kubernetes"]))
+        {
+            if (PodLocation.Read(kubernetes) is { } location && (string?)kubernetes!["deployment"] is { } name)
+                yield return (name, location);
+        }
+    }
 
     private static ImmutableArray<DeployedTopology<TSpec>> Topologies<TSpec>(IEnumerable<StateResource> resources)
         where TSpec : ITopologySpec<TSpec>

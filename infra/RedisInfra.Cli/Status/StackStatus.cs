@@ -12,44 +12,50 @@ internal sealed record StackStatus(
 {
     public ImmutableArray<BackupStatus> Backups { get; init; } = [];
 
-    /// <summary>Findings about full servers, about backups, and about what couldn't be looked at.</summary>
+    /// <summary>Findings about full servers, about backups, and about what couldn't be checked.</summary>
     public ImmutableArray<string> Findings { get; init; } = [];
 
     /// <summary>Findings about servers that are nearly full, and a backup that failed. All is still ok.</summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
-    public bool Ok => Clusters.All(one => one.Ok) && Servers.All(one => one.Ok) && Pools.All(one => one.Ok)
-        && Sentinels.All(one => one.Ok) && Ensembles.All(one => one.Ok) && Findings.IsEmpty;
+    public bool Ok => Findings.IsEmpty
+        && Clusters.All(cluster => cluster.Ok)
+        && Servers.All(server => server.Ok)
+        && Pools.All(pool => pool.Ok)
+        && Sentinels.All(set => set.Ok)
+        && Ensembles.All(ensemble => ensemble.Ok);
 
     public bool IsEmpty =>
         Clusters.IsEmpty && Servers.IsEmpty && Pools.IsEmpty && Sentinels.IsEmpty && Ensembles.IsEmpty
         && Findings.IsEmpty;
 
-    /// <summary>Reads the status of all at the same time.</summary>
+    /// <summary>Reads the status of all deployments at the same time.</summary>
     public static async Task<StackStatus> ReadAsync(StackRecords records, CancellationToken cancellationToken)
     {
-        var clusters = Task.WhenAll(records.Clusters.Select(
-            one => ClusterStatusReader.ReadAsync(one, cancellationToken)));
-        var servers = Task.WhenAll(records.Servers.Select(one => ServerStatusReader.ReadAsync(one, cancellationToken)));
-        var pools = Task.WhenAll(records.Pools.Select(one => PoolStatusReader.ReadAsync(one, cancellationToken)));
+        var clusters = ReadAllAsync(records.Clusters, ClusterStatusReader.ReadAsync);
+        var servers = ReadAllAsync(records.Servers, ServerStatusReader.ReadAsync);
+        var pools = ReadAllAsync(records.Pools, PoolStatusReader.ReadAsync);
         var sentinels = Concurrently.SelectAsync(
-            records.Sentinels, one => SentinelStatusReader.ReadAsync(one, cancellationToken));
-        var ensembles = Task.WhenAll(records.Ensembles.Select(
-            one => EnsembleStatusReader.ReadAsync(one, cancellationToken)));
-        var backups = await Task.WhenAll(records.Backups.Select(one => BackupStatus.ReadAsync(one, cancellationToken)));
-        var found = (await ServerFindings.FindAsync(records, cancellationToken))
-            .Concat(backups.SelectMany(one => one.Findings))
+            records.Sentinels, set => SentinelStatusReader.ReadAsync(set, cancellationToken));
+        var ensembles = ReadAllAsync(records.Ensembles, EnsembleStatusReader.ReadAsync);
+        var backups = await ReadAllAsync(records.Backups, BackupStatus.ReadAsync);
+        var serverFindings = await ServerFindings.FindAsync(records, cancellationToken);
+        var bySeverity = serverFindings.Concat(backups.SelectMany(backup => backup.Findings))
             .ToLookup(finding => finding.Severity, finding => $"{finding}");
         return new StackStatus(
             [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles])
         {
-            Backups = [.. backups.Select(one => one.Status)],
+            Backups = [.. backups.Select(backup => backup.Status)],
             Findings =
             [
                 .. records.Unfinished.Select(name => CommandLineErrors.FirstUpdateUnfinished.At(name).ToString()),
-                .. found[Severity.Error],
+                .. bySeverity[Severity.Error],
             ],
-            Warnings = [.. found[Severity.Warning]],
+            Warnings = [.. bySeverity[Severity.Warning]],
         };
+
+        Task<TStatus[]> ReadAllAsync<TRecord, TStatus>(
+            IEnumerable<TRecord> deployments, Func<TRecord, CancellationToken, Task<TStatus>> read) =>
+            Task.WhenAll(deployments.Select(deployment => read(deployment, cancellationToken)));
     }
 }

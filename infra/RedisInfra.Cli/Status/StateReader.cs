@@ -8,21 +8,15 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Reads the deployments in a stack's state, and finds their cluster as up does.</summary>
 internal static class StateReader
 {
-    private const string SecretMark = "4dabf18193072939515e22adb298388d";
+    private const string SecretMarker = "4dabf18193072939515e22adb298388d";
 
     public static async Task<StackRecords> ReadAsync(
         IAnsiConsole console, string folder, string? name, CancellationToken cancellationToken)
     {
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
         var state = await stack.ReadAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
-        var records = StackRecords.From(
-        [
-            .. (state["deployment"]?["resources"] as JsonArray ?? []).OfType<JsonObject>()
-                .Where(r => r["delete"] is null)
-                .Select(r => new StateResource(
-                    (string?)r["urn"] ?? "", (string?)r["type"] ?? "", (string?)r["parent"] ?? "",
-                    Reveal(r["inputs"]) as JsonObject ?? []).In(Reveal(r["outputs"]?[StateResource.IdentityName]))),
-        ]);
+        var entries = (state["deployment"]?["resources"] as JsonArray ?? []).OfType<JsonObject>();
+        var records = StackRecords.From([.. entries.Where(entry => entry["delete"] is null).Select(ReadResource)]);
         if (records.UseCurrentContext)
         {
             // Messages don't go to the output, which is one document with --json.
@@ -34,12 +28,21 @@ internal static class StateReader
         return records;
     }
 
-    // A secret has the form {mark, plaintext: its JSON}.
+    private static StateResource ReadResource(JsonObject entry)
+    {
+        var resource = new StateResource(
+            (string?)entry["urn"] ?? "", (string?)entry["type"] ?? "", (string?)entry["parent"] ?? "",
+            Reveal(entry["inputs"]) as JsonObject ?? []);
+        return resource.In(Reveal(entry["outputs"]?[StateResource.IdentityName]));
+    }
+
+    /// <summary>Unwraps all secrets. A secret is a map with the marker, and with its JSON in "plaintext".</summary>
     private static JsonNode? Reveal(JsonNode? node) => node switch
     {
-        JsonObject o when o.ContainsKey(SecretMark) => Reveal(JsonNode.Parse((string?)o["plaintext"] ?? "null")),
-        JsonObject o => new JsonObject(o.Select(p => KeyValuePair.Create(p.Key, Reveal(p.Value)))),
-        JsonArray a => new JsonArray([.. a.Select(Reveal)]),
+        JsonObject secret when secret.ContainsKey(SecretMarker) =>
+            Reveal(JsonNode.Parse((string?)secret["plaintext"] ?? "null")),
+        JsonObject map => new JsonObject(map.Select(entry => KeyValuePair.Create(entry.Key, Reveal(entry.Value)))),
+        JsonArray list => new JsonArray([.. list.Select(Reveal)]),
         _ => node?.DeepClone(),
     };
 }

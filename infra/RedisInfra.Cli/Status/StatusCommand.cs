@@ -13,21 +13,21 @@ internal static class StatusCommand
     {
         var stack = new Option<string?>("--stack", "-s") { Description = "The stack. Default: the selected one." };
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
-        var command = new Command("status", "Show the state of a stack's Redis.")
+        var command = new Command("status", "Show the health of a stack's deployments.")
         {
             stack, json,
         };
-        command.SetAction(async (parsed, token) =>
+        command.SetAction(async (parsed, cancellationToken) =>
         {
             var records = await StateReader.ReadAsync(
-                console, ProjectFolder.Read(parsed), parsed.GetValue(stack), token);
-            var status = await StackStatus.ReadAsync(records, token);
+                console, ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
+            var status = await StackStatus.ReadAsync(records, cancellationToken);
             if (parsed.GetValue(json))
                 await parsed.InvocationConfiguration.Output.WriteLineAsync(StatusView.ToJson(status));
             else
                 StatusView.Show(console, status);
             if (!status.Ok)
-                await WarnAsync(records, token);
+                await WarnAsync(records, cancellationToken);
 
             return status.Ok ? ExitCodes.Done : ExitCodes.Failed;
         });

@@ -1,8 +1,7 @@
-using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
+using static RedisInfra.Cli.Status.Cells;
 
 namespace RedisInfra.Cli.Status;
 
@@ -74,26 +73,23 @@ internal static class StatusView
 
     private static Table ToTable(ClusterStatus cluster)
     {
-        var state = cluster.Ok ? "[green]ok[/]" : "[red]not ok[/]";
         var table = new Table().Border(TableBorder.Rounded)
-            .Title($"{Markup.Escape(cluster.Name)}: {state}, {cluster.SlotsAssigned} of 16384 slots");
+            .Title($"{Markup.Escape(cluster.Name)}: {Health(cluster.Ok)}, {cluster.SlotsAssigned} of 16384 slots");
         table.AddColumns("node", "role");
-        foreach (var number in new[] { "shard", "slots", "keys", "memory", "lag" })
-            table.AddColumn(new TableColumn(number).RightAligned());
-
+        table.AddNumberColumns("shard", "slots", "keys", "memory", "lag");
         table.AddColumns("link", "state");
-        foreach (var m in cluster.Members.OrderBy(m => m.Shard).ThenBy(m => m.Role, StringComparer.Ordinal)
-            .ThenBy(m => m.Node, StringComparer.Ordinal))
+        var members = cluster.Members
+            .OrderBy(member => member.Shard)
+            .ThenBy(member => member.Role, StringComparer.Ordinal)
+            .ThenBy(member => member.Node, StringComparer.Ordinal);
+        foreach (var member in members)
         {
             table.AddRow(
-                Markup.Escape(m.Node), m.Role, Number(m.Shard), Number(m.Slots), Number(m.Keys),
-                m.MemoryBytes is { } memory ? Amounts.Bytes(memory) : "",
-                m.LagBytes is { } lag ? Amounts.Bytes(lag) : "", m.Link,
-                m.State == "ok" ? "[green]ok[/]" : $"[red]{Markup.Escape(m.State)}[/]");
+                Markup.Escape(member.Node), member.Role, Number(member.Shard), Number(member.Slots),
+                Number(member.Keys), Bytes(member.MemoryBytes), Bytes(member.LagBytes), member.Link,
+                State(member.State));
         }
 
         return table;
     }
-
-    private static string Number(long? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "";
 }

@@ -15,21 +15,22 @@ internal static class DamagedServers
     public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Others)> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
-        var (damaged, others) = (new List<DamagedServer>(), new List<Diagnostic>());
-        foreach (var (place, selector) in records.Groups)
+        List<DamagedServer> damaged = [];
+        List<Diagnostic> others = [];
+        foreach (var (location, selector) in records.Groups)
         {
-            await using var client = await place.ConnectAsync(cancellationToken);
+            await using var client = await location.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync(
-                "v1", "Pod", place.Namespace, new KubeSelector(Labels: selector), cancellationToken);
+                "v1", "Pod", location.Namespace, new KubeSelector(Labels: selector), cancellationToken);
             var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
                 .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
             var replies = await Concurrently.SelectAsync(
-                agents, agent => place.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
+                agents, agent => location.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
             foreach (var (agent, reply) in agents.Zip(replies))
             {
                 if (reply.Status?.Damage is { } damage)
-                    damaged.Add(new DamagedServer(place, agent, damage));
-                else if (Finding(place, agent.Pod, reply) is { } finding)
+                    damaged.Add(new DamagedServer(location, agent, damage));
+                else if (Finding(location, agent.Pod, reply) is { } finding)
                     others.Add(finding);
             }
         }
@@ -41,14 +42,14 @@ internal static class DamagedServers
     public static async Task<AgentReply> RepairAsync(
         DamagedServer server, bool discard, CancellationToken cancellationToken)
     {
-        await using var client = await server.Place.ConnectAsync(cancellationToken);
-        return await server.Place.CallAsync(client, server.Agent, new AgentCall.Repair(discard), cancellationToken);
+        await using var client = await server.Location.ConnectAsync(cancellationToken);
+        return await server.Location.CallAsync(client, server.Agent, new AgentCall.Repair(discard), cancellationToken);
     }
 
-    private static Diagnostic? Finding(PodLocation place, string pod, AgentReply reply) => reply.Status switch
+    private static Diagnostic? Finding(PodLocation location, string pod, AgentReply reply) => reply.Status switch
     {
         null => CommandLineErrors.ServerNotChecked.At(
-            $"{place.Namespace}/{pod}",
+            $"{location.Namespace}/{pod}",
             $"The pod isn't ready, and its files couldn't be checked: {reply.Message.TrimEnd('.')}."),
         { FailedToLoad: true } => CommandLineErrors.FilesNotLoaded.At(pod),
         _ => null,

@@ -19,14 +19,16 @@ internal static class RepairCommands
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
         var discard = new Option<string?>("--discard")
         {
-            Description = "Only this pod, and it starts without any data. Its damaged files stay on the volume.",
+            Description = "Start this pod empty, and repair no other. Its damaged files stay on the volume.",
             HelpName = "pod",
         };
-        var data = new Command("data", "Repair files that Redis can't read, after copying them.") { discard, yes };
-        data.SetAction(async (parsed, token) =>
+        var data = new Command("data", "Repair damaged AOF and RDB files, and keep a copy of them.") { discard, yes };
+        data.SetAction(async (parsed, cancellationToken) =>
         {
-            var records = await StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(stack), token);
-            return await RepairAsync(console, records, parsed.GetValue(discard), parsed.GetValue(yes), token);
+            var records = await StateReader.ReadAsync(
+                console, ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
+            return await RepairAsync(
+                console, records, parsed.GetValue(discard), parsed.GetValue(yes), cancellationToken);
         });
         return new Command("repair", "Repair servers that can't start.") { stack, data };
     }

@@ -17,14 +17,16 @@ namespace RedisInfra.Cli.Takeover;
 /// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It changes nothing.</summary>
 internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?> variable)
 {
-    private readonly Option<string?> _service = Text("A Service that leads to the servers or Sentinels.", "--service");
+    private readonly Option<string?> _service = StringOption("A Service of the servers or Sentinels.", "--service");
     private readonly AddressList _nodes = new("--nodes", "Addresses of servers or Sentinels.");
-    private readonly Option<string?> _file = Text("A nutcracker.yml with the servers.", "--nutcracker-file");
-    private readonly Option<string?> _pool = Text("Its pool, if it has several.", "--pool");
-    private readonly Option<string?> _master = Text("The master, if the Sentinels watch several.", "--master-name");
-    private readonly Option<string?> _namespace = Text("The namespace of their pods, if any.", "--namespace", "-n");
-    private readonly Option<string?> _context = Text("The context of the kubeconfig.", "--context");
-    private readonly Option<string?> _name = Text("The name of the new deployment. Default: store.", "--name");
+    private readonly Option<string?> _file = StringOption("A nutcracker.yml with the servers.", "--nutcracker-file");
+    private readonly Option<string?> _pool = StringOption("The pool in that file, if it has several.", "--pool");
+    private readonly Option<string?> _master =
+        StringOption("The master, if Sentinels monitor several.", "--master-name");
+    private readonly Option<string?> _namespace =
+        StringOption("The namespace of their pods, if any.", "--namespace", "-n");
+    private readonly Option<string?> _context = StringOption("The context of the kubeconfig.", "--context");
+    private readonly Option<string?> _name = StringOption("The name of the new deployment. Default: store.", "--name");
     private readonly Option<bool> _csharp = new("--csharp") { Description = "Print C# instead of a stack file." };
     private readonly AccessOptions _access = new(variable);
 
@@ -35,28 +37,29 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
             _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _csharp,
         };
         _access.AddTo(command);
-        command.SetAction((parsed, token) => CommandRun.RunAsync(
-            console, parsed, isJson: false, timeout: null, (_, stop) => RunAsync(parsed, stop), token));
+        command.SetAction((parsed, cancellationToken) => CommandRun.RunAsync(
+            console, parsed, isJson: false, timeout: null,
+            (_, cancellationToken) => RunAsync(parsed, cancellationToken), cancellationToken));
         return command;
     }
 
-    private static Option<string?> Text(string description, string name, params string[] aliases) =>
+    private static Option<string?> StringOption(string description, string name, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken token)
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var (request, access) = Read(parsed);
-        await using var client = request.Namespace == "" ? null
-            : await new PodLocation(request.Namespace, parsed.GetValue(_context), null).ConnectAsync(token);
+        var location = new PodLocation(request.Namespace, parsed.GetValue(_context), null);
+        await using var client = request.Namespace == "" ? null : await location.ConnectAsync(cancellationToken);
         try
         {
             if (client is not null)
             {
-                var directory = await client.DirectoryAsync(request.Namespace, token);
+                var directory = await client.DirectoryAsync(request.Namespace, cancellationToken);
                 access = access with { Directory = directory, Pods = new PodConnector(client, request.Namespace) };
             }
 
-            var proposal = await ProposeAsync(request, access, client, token);
+            var proposal = await ProposeAsync(request, access, client, cancellationToken);
             var name = parsed.GetValue(_name) ?? "store";
             await parsed.InvocationConfiguration.Output.WriteAsync(
                 parsed.GetValue(_csharp) ? proposal.CSharp(name) : proposal.StackFile(name));
@@ -70,21 +73,25 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
 
     /// <summary>Without a password, it tries those in the Secrets that the pods use.</summary>
     private static async Task<Proposal> ProposeAsync(
-        TakeoverRequest request, ServerAccess access, KubeClient? client, CancellationToken token)
+        TakeoverRequest request, ServerAccess access, KubeClient? client, CancellationToken cancellationToken)
     {
         var seeds = ServerSeeds.From(request, access.Directory);
-        var source = await InstallationReader.ReadAsync(access, seeds, token);
+        var source = await InstallationReader.ReadAsync(access, seeds, cancellationToken);
         (string, string)? secret = null;
         var names = access.Login is null ? access.Directory.SecretsOf(seeds.Places.Select(seed => seed.Place)) : [];
         foreach (var name in names.TakeWhile(_ => source.Problems().Any()))
         {
-            var found = await client!.GetAsync("v1", "Secret", request.Namespace, name, token);
-            foreach (var (key, text) in (found?.SecretTexts() ?? []).Where(entry => !entry.Value.Contains('\n')))
+            var candidate = await client!.GetAsync("v1", "Secret", request.Namespace, name, cancellationToken);
+            foreach (var (key, text) in (candidate?.SecretTexts() ?? []).Where(entry => !entry.Value.Contains('\n')))
             {
                 var tried = access with { Login = new(null, text) };
-                var read = await InstallationReader.ReadAsync(tried, seeds, token);
+                var read = await InstallationReader.ReadAsync(tried, seeds, cancellationToken);
                 if (secret is null && !read.Problems().Any())
-                    (access, source, secret) = (tried, read, (name, key));
+                {
+                    access = tried;
+                    source = read;
+                    secret = (name, key);
+                }
             }
         }
 
@@ -98,13 +105,14 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         }
 
         var sentinel = source.Servers.FirstOrDefault(server => server.Watches is not null);
-        return new(request, source, await SourceSurveyor.ReadAsync(access, source, TimeProvider.System, token))
+        var survey = await SourceSurveyor.ReadAsync(access, source, TimeProvider.System, cancellationToken);
+        var needsNoPassword = await access.IsOpenAsync(source.Masters[0].Location, cancellationToken);
+        return new(request, source, survey)
         {
             Services = [.. access.Directory.ServicesOf(source)],
             Secret = secret,
-            PasswordLength = await access.IsOpenAsync(source.Masters[0].Location, token) ? 0
-                : access.Login!.Password.Length,
-            HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, token),
+            PasswordLength = needsNoPassword ? 0 : access.Login!.Password.Length,
+            HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, cancellationToken),
         };
     }
 
@@ -134,7 +142,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         if (request is { Service: not null, Namespace: "" })
             findings.Mismatch("--service", "This option needs --namespace.", "Add --namespace.");
         findings.ThrowIfAny();
-        Login? own = login.Password is { } password ? new(login.User, password) : null;
-        return (request, new() { Login = own, Tls = login.Tls });
+        Login? credentials = login.Password is { } password ? new(login.User, password) : null;
+        return (request, new() { Login = credentials, Tls = login.Tls });
     }
 }

@@ -19,7 +19,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     /// <summary>The Secret that has its password, if one is known.</summary>
     public (string Name, string Key)? Secret { get; init; }
 
-    /// <summary>0 if clients need none.</summary>
+    /// <summary>The length of the clients' password; 0 if they need none.</summary>
     public int PasswordLength { get; init; }
 
     public bool HasOpenSentinels { get; init; }
@@ -27,7 +27,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private int Replicas =>
         (Source.Servers.Count(server => server.Watches is null) - Source.Masters.Count) / Source.Masters.Count;
 
-    /// <summary>Replicas without Sentinels get some, because only they make failovers possible.</summary>
+    /// <summary>A master with replicas gets Sentinels, because only Sentinels make failovers possible.</summary>
     private BackupTopology Topology =>
         Source.Topology == BackupTopology.Standalone && Replicas > 0 ? BackupTopology.Sentinel : Source.Topology;
 
@@ -54,7 +54,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Request.User is { } user)
             yield return $"The deployment needs the password of the clients, and its takeover that of {user}.";
         if (Request.Tls)
-            yield return "Declare TLS with a certificate that the clients trust, and name the old authority's Secret.";
+            yield return "Declare TLS with a certificate that the clients trust, and name the old CA's Secret.";
         if (Survey.ModuleTypes is [_, ..] types)
             yield return $"Declare the modules for keys of the type {string.Join(", ", types)}.";
         if (Survey.Users is [_, ..] users)
@@ -93,11 +93,11 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private Setting Pool()
     {
         var ring = Source.Ring!;
-        Setting[] settings =
-        [
-            .. ring.ListenPort() is int port and >= 1024 ? [Setting.Create("Port", port)] : Array.Empty<Setting>(),
-            ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Create("HashTag", ring.HashTag), .. Servers(),
-        ];
+        List<Setting> settings = [];
+        if (ring.ListenPort() is int port and >= 1024)
+            settings.Add(Setting.Create("Port", port));
+        settings.Add(ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Create("HashTag", ring.HashTag));
+        settings.AddRange(Servers());
         return new("Pools", "", "") { Inner = [new("main", "", "new()") { Inner = settings }] };
     }
 
@@ -109,7 +109,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Topology != BackupTopology.Standalone)
             yield return Setting.Create("ReplicasPerShard", replicas);
         // Room for what it was allowed to hold, and for half as much again as it has.
-        var data = Source.Masters.Max(one => Math.Max(one.Info.Number("maxmemory"), one.Info.DataMemory * 3 / 2));
+        var data = Source.Masters.Max(
+            master => Math.Max(master.Info.Number("maxmemory"), master.Info.DataMemory * 3 / 2));
         var memory = Enumerable.Range(1, 1 << 12).Select(steps => steps * 512)
             .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
         var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)memory / 512));
@@ -118,23 +119,31 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return new(
             "Storage", $"{{ claims: {{ size: {disk}Gi }} }}",
             $"new RedisStorage.Claims {{ Size = Quantity.Gibibytes({disk}) }}");
-        if (Source.Masters[0].Info.Text("maxmemory_policy") is not ("noeviction" or "") and var policy)
+        var policy = Source.Masters[0].Info.Text("maxmemory_policy");
+        if (policy is not ("noeviction" or ""))
             yield return Setting.Create("MaxMemoryPolicy", policy);
     }
 
     private IEnumerable<Setting> Passwords()
     {
-        const string FromConfig = "new Config().RequireSecret(\"redisPassword\")";
-        yield return PasswordLength == 0 ? Setting.Create("Password", "")
-            : Secret is var (name, key)
-            ? new("Password", $"{{ name: {name}, key: {key} }}", FromConfig) { Key = "passwordSecret" }
-            : new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
+        yield return Password();
         var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
         if (hasOpenSentinels)
             yield return Setting.Create("SentinelPassword", "");
         // The password of another user says nothing about that of the clients.
-        if (PasswordLength == 0 || (PasswordLength < StrongPassword && Request.User is null) || hasOpenSentinels)
+        var isShort = PasswordLength < StrongPassword && Request.User is null;
+        if (PasswordLength == 0 || isShort || hasOpenSentinels)
             yield return Setting.Create("AllowWeakPasswords", true);
+    }
+
+    private Setting Password()
+    {
+        const string FromConfig = "new Config().RequireSecret(\"redisPassword\")";
+        if (PasswordLength == 0)
+            return Setting.Create("Password", "");
+        if (Secret is not { } secret)
+            return new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
+        return new("Password", $"{{ name: {secret.Name}, key: {secret.Key} }}", FromConfig) { Key = "passwordSecret" };
     }
 
     /// <summary>An argument, with its value in a stack file and in C#.</summary>
@@ -147,16 +156,18 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
 
         public IEnumerable<string> Yaml() =>
-            [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(one => one.Yaml()).Select(line => $"  {line}")];
+            [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(setting => setting.Yaml()).Select(line => $"  {line}")];
 
         public IEnumerable<string> Code()
         {
-            var (head, isList) = (Key == Name ? InCode : $"{Name} = {InCode}".TrimEnd(), InCode == "");
-            return Inner is [] ? [$"{head},"] :
-            [
-                head, isList ? "[" : "{", .. Inner.SelectMany(one => one.Code()).Select(line => $"    {line}"),
-                isList ? "]," : "},",
-            ];
+            // An item of a list, such as a pool, has a key in YAML but no name in C#.
+            var head = Key == Name ? InCode : $"{Name} = {InCode}".TrimEnd();
+            if (Inner is [])
+                return [$"{head},"];
+
+            var body = Inner.SelectMany(setting => setting.Code()).Select(line => $"    {line}");
+            var isList = InCode == "";
+            return isList ? [head, "[", .. body, "],"] : [head, "{", .. body, "},"];
         }
 
         private static string Literal(object value) => value switch

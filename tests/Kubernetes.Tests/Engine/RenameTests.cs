@@ -19,7 +19,7 @@ public sealed class RenameTests
 
         project.WriteDeployment("queue", Server);
         (await project.RunAsync("up", "--yes")).Refused(
-            "RI6052 cache", "data-loss: cache: it is removed, and its claims are deleted");
+            "RI6052 cache", "data-loss: cache: it is removed, and its PVCs are deleted");
 
         Assert.Equal(before.Keys.Order(), (await project.ObjectsAsync()).Keys.Order());
         Assert.Equal("value", await project.RedisAsync("cache-0", "GET key"));

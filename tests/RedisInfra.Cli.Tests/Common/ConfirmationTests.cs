@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Tests.Common;
 
-public sealed class ConfirmationTests
+public class ConfirmationTests
 {
     [Theory]
     [InlineData("y\n", false, true)]

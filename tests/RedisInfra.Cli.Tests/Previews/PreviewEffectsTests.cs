@@ -87,7 +87,7 @@ public sealed class PreviewEffectsTests
 
     [Theory]
     [InlineData("volume", "retain", "data: orders: it is removed; its volumes are kept")]
-    [InlineData("volume", "delete", "data-loss: orders: it is removed, and its claims are deleted")]
+    [InlineData("volume", "delete", "data-loss: orders: it is removed, and its PVCs are deleted")]
     [InlineData("replicas", "retain",
         "data-loss: orders: it is removed with all its keys, because they are only in its pods")]
     public void In_Removed_SaysWhatBecomesOfItsData(string durability, string policy, string expected)

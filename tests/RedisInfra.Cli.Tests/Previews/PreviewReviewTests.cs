@@ -18,9 +18,9 @@ public sealed class PreviewReviewTests
     private readonly JsonNode _document = Recorded();
 
     [Theory]
-    [InlineData("data-loss", "data-loss: jobs: it is removed, and its claims are deleted")]
+    [InlineData("data-loss", "data-loss: jobs: it is removed, and its PVCs are deleted")]
     [InlineData("data-loss", "data-loss: pages: RI3462 pool \"pages/alpha\": ")]
-    [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its claims are deleted")]
+    [InlineData("data-loss", "data-loss: pages: pages/beta is removed, and its PVCs are deleted")]
     [InlineData("drift", "drift: cache: RI4644 cache-0: the user guest was changed by hand")]
     [InlineData("restart", "restart: cache: 1 pod restarts, because of ")]
     public void Of_FailOn_RefusesTheEffect(string effect, string line) =>

@@ -82,8 +82,8 @@ public sealed class UncheckedTests
         nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
             .ReturnsAsync([RespValue.Bulk("loading:1"), RespValue.Null, loading]);
 
-        var answers = await ServerAnswers.AskAsync(nodes.Object, s_member, default);
+        var answers = await ServerAnswers.QueryAsync(nodes.Object, s_member, default);
 
-        Assert.Equal("LOADING the data", answers.Silence);
+        Assert.Equal("LOADING the data", answers.Failure);
     }
 }

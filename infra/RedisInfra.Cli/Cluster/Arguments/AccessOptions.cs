@@ -5,7 +5,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
-/// <summary>The options for signing in to servers.</summary>
+/// <summary>The options for logging in to servers.</summary>
 internal sealed class AccessOptions(Func<string, string?> variable)
 {
     private readonly Option<string?> _user = new("--user") { Description = "The ACL user. Default: the default user." };
@@ -37,8 +37,8 @@ internal sealed class AccessOptions(Func<string, string?> variable)
 
     public void AddTo(Command command)
     {
-        Option[] all = [_user, _password, _passwordFile, _tls, _ca, _skipNameCheck];
-        foreach (var option in all)
+        Option[] options = [_user, _password, _passwordFile, _tls, _ca, _skipNameCheck];
+        foreach (var option in options)
             command.Add(option);
     }
 
@@ -73,9 +73,8 @@ internal sealed class AccessOptions(Func<string, string?> variable)
         if (file is not null)
             return ArgumentFile.ReadPassword(_passwordFile, file, findings);
 
-        var name = new[] { "REDISINFRA_PASSWORD", "REDISCLI_AUTH" }.FirstOrDefault(
-            name => !string.IsNullOrEmpty(variable(name)));
-        return given ?? (name is null ? null : variable(name));
+        string[] variables = ["REDISINFRA_PASSWORD", "REDISCLI_AUTH"];
+        return given ?? variables.Select(variable).FirstOrDefault(value => !string.IsNullOrEmpty(value));
     }
 
     private TlsSettings? Tls(ParseResult parsed, Findings findings)
@@ -107,9 +106,9 @@ internal sealed class AccessOptions(Func<string, string?> variable)
     {
         try
         {
-            var found = new X509Certificate2Collection();
-            found.ImportFromPem(text);
-            return found.Count > 0;
+            var certificates = new X509Certificate2Collection();
+            certificates.ImportFromPem(text);
+            return certificates.Count > 0;
         }
         catch (System.Security.Cryptography.CryptographicException)
         {

@@ -4,7 +4,7 @@ using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
-/// <summary>An option that names nodes: "host:port", separated by commas or given more than once.</summary>
+/// <summary>An option that names servers: "host:port", separated by commas or given more than once.</summary>
 internal sealed class AddressList(string name, string description)
 {
     public Option<string[]> Option { get; } = new(name)
@@ -15,12 +15,12 @@ internal sealed class AddressList(string name, string description)
         AllowMultipleArgumentsPerToken = false,
     };
 
-    /// <summary>The texts between the commas.</summary>
+    /// <summary>The strings between the commas.</summary>
     public ImmutableArray<string> Texts(ParseResult parsed) => Split(parsed.GetValue(Option));
 
     public ImmutableArray<ServerAddress> Read(ParseResult parsed, Findings findings)
     {
-        var found = ImmutableArray.CreateBuilder<ServerAddress>();
+        var addresses = ImmutableArray.CreateBuilder<ServerAddress>();
         foreach (var text in Texts(parsed))
         {
             if (!ServerAddress.TryParse(text, out var address))
@@ -29,17 +29,17 @@ internal sealed class AddressList(string name, string description)
                     Option.Name, $"\"{text}\" isn't host:port.",
                     "Write a name or an IP, a colon and a port. Put an IPv6 address in brackets: [::1]:6379.");
             }
-            else if (found.Contains(address))
+            else if (addresses.Contains(address))
             {
                 findings.Invalid(Option.Name, $"{address} is given twice.", "Name each member once.");
             }
             else
             {
-                found.Add(address);
+                addresses.Add(address);
             }
         }
 
-        return found.ToImmutable();
+        return addresses.ToImmutable();
     }
 
     public static ImmutableArray<string> Split(IEnumerable<string>? values) =>

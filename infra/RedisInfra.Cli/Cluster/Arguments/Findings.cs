@@ -6,9 +6,9 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 /// <summary>Collects the errors in a command line, to report all of them at once.</summary>
 internal sealed class Findings
 {
-    private readonly List<Diagnostic> _found = [];
+    private readonly List<Diagnostic> _errors = [];
 
-    public bool Any => _found.Count > 0;
+    public bool Any => _errors.Count > 0;
 
     /// <summary>The value of an option is invalid.</summary>
     public void Invalid(string option, string text, string remedy) =>
@@ -18,12 +18,12 @@ internal sealed class Findings
     public void Mismatch(string option, string text, string remedy) =>
         Add(CommandLineErrors.OptionsDontFit.At(option, text, remedy: remedy));
 
-    public void Add(Diagnostic found) => _found.Add(found);
+    public void Add(Diagnostic error) => _errors.Add(error);
 
     /// <exception cref="DiagnosticException">Something was found.</exception>
     public void ThrowIfAny()
     {
-        if (_found.Count > 0)
-            throw new DiagnosticException(_found);
+        if (_errors.Count > 0)
+            throw new DiagnosticException(_errors);
     }
 }

@@ -11,12 +11,12 @@ internal sealed class MoveFlags
         [.. Enum.GetNames<MethodChoice>().Select(name => name.ToLowerInvariant())];
 
     private readonly NumberOption _budget = NumberOption.Create(
-        "--budget-ms", "The time that a batch of keys may block the servers: more is faster. Default: a quarter of a "
+        "--budget-ms", "How long a batch of keys may block the servers: longer is faster. Default: a quarter of a "
             + "round trip, from 1 to 20.", 0.1, 1000);
 
     private readonly Option<bool> _gentle = new("--gentle")
     {
-        Description = "Use a quarter of the budget, and pause three times as long as it took: clients hardly notice.",
+        Description = "Use a quarter of the budget, and pause three times as long as each batch took.",
     };
 
     private readonly NumberOption _latency = NumberOption.Create(
@@ -43,23 +43,23 @@ internal sealed class MoveFlags
 
     public void AddTo(Command command)
     {
-        Option[] all =
+        Option[] options =
         [
             _budget.Option, _gentle, _latency.Option, _method, _fingerprint, DryRun, Yes, Json,
         ];
-        foreach (var option in all)
+        foreach (var option in options)
             command.Add(option);
     }
 
     public MoveSettings Read(ParseResult parsed, TimeSpan? timeout, Findings findings)
     {
-        var standard = new MoveOptions();
-        var options = standard with
+        var defaults = new MoveOptions();
+        var options = defaults with
         {
             Budget = _budget.Read(parsed, findings) is { } budget ? TimeSpan.FromMilliseconds(budget) : null,
             Gentle = parsed.GetValue(_gentle),
             LatencyLimit = _latency.Read(parsed, findings) is { } limit ? TimeSpan.FromMilliseconds(limit) : null,
-            Timeout = timeout ?? standard.Timeout,
+            Timeout = timeout ?? defaults.Timeout,
             ExpectedFingerprint = Fingerprint(parsed, findings),
         };
         var text = parsed.GetValue(_method) ?? s_methods[0];

@@ -7,23 +7,25 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 /// <summary>An option with a number or a duration within a range. An invalid value becomes a finding.</summary>
 internal sealed class NumberOption
 {
-    private readonly double _least;
-    private readonly double _most;
+    private readonly double _min;
+    private readonly double _max;
     private readonly bool _isDuration;
 
-    private NumberOption(string name, string description, string helpName, double least, double most, bool isDuration)
+    private NumberOption(string name, string description, string helpName, double min, double max, bool isDuration)
     {
-        (_least, _most, _isDuration) = (least, most, isDuration);
+        _min = min;
+        _max = max;
+        _isDuration = isDuration;
         Option = new Option<string?>(name) { Description = description, HelpName = helpName };
     }
 
     public Option<string?> Option { get; }
 
-    public static NumberOption Create(string name, string description, double least, double most) =>
-        new(name, description, "N", least, most, isDuration: false);
+    public static NumberOption Create(string name, string description, double min, double max) =>
+        new(name, description, "N", min, max, isDuration: false);
 
-    public static NumberOption Duration(string name, string description, TimeSpan least, TimeSpan most) =>
-        new(name, description, "TIME", least.TotalSeconds, most.TotalSeconds, isDuration: true);
+    public static NumberOption Duration(string name, string description, TimeSpan min, TimeSpan max) =>
+        new(name, description, "TIME", min.TotalSeconds, max.TotalSeconds, isDuration: true);
 
     /// <summary>The number; null when it is missing or invalid.</summary>
     public double? Read(ParseResult parsed, Findings findings)
@@ -32,13 +34,12 @@ internal sealed class NumberOption
         if (text is null)
             return null;
 
-        if (double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
-            && number >= _least && number <= _most)
-        {
+        var isNumber = double.TryParse(
+            text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number);
+        if (isNumber && IsInRange(number))
             return number;
-        }
 
-        Refuse(text, string.Create(CultureInfo.InvariantCulture, $"{_least} to {_most}"), findings);
+        Refuse(text, string.Create(CultureInfo.InvariantCulture, $"{_min} to {_max}"), findings);
         return null;
     }
 
@@ -49,7 +50,7 @@ internal sealed class NumberOption
         if (number is null || number == Math.Floor(number.Value))
             return (int?)number;
 
-        Refuse(parsed.GetValue(Option)!, string.Create(CultureInfo.InvariantCulture, $"{_least} to {_most}, whole"),
+        Refuse(parsed.GetValue(Option)!, string.Create(CultureInfo.InvariantCulture, $"{_min} to {_max}, whole"),
             findings);
         return null;
     }
@@ -61,16 +62,15 @@ internal sealed class NumberOption
         if (text is null)
             return null;
 
-        if (_isDuration && Durations.TryParse(text, out var duration)
-            && duration.TotalSeconds >= _least && duration.TotalSeconds <= _most)
-        {
+        if (_isDuration && Durations.TryParse(text, out var duration) && IsInRange(duration.TotalSeconds))
             return duration;
-        }
 
         Refuse(text, string.Create(CultureInfo.InvariantCulture,
-            $"{_least:0}s to {TimeSpan.FromSeconds(_most).TotalHours:0}h with its unit"), findings);
+            $"{_min:0}s to {TimeSpan.FromSeconds(_max).TotalHours:0}h with its unit"), findings);
         return null;
     }
+
+    private bool IsInRange(double number) => number >= _min && number <= _max;
 
     private void Refuse(string text, string range, Findings findings) =>
         findings.Invalid(Option.Name, $"\"{text}\" isn't {range}.", "Use such a value, or leave the option out.");

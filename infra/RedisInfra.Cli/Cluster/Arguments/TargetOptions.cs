@@ -3,25 +3,25 @@ using System.CommandLine;
 namespace RedisInfra.Cli.Cluster.Arguments;
 
 /// <summary>The options that every cluster command has.</summary>
-internal sealed class TargetOptions(Func<string, string?> variable, bool isStanding = true)
+internal sealed class TargetOptions(Func<string, string?> variable, bool clusterExists = true)
 {
-    private readonly AddressList _nodes = new("--nodes", isStanding
-        ? "Nodes of the cluster; one that answers is enough to find the others."
-        : "All nodes of the new cluster.");
+    private readonly AddressList _nodes = new("--nodes", clusterExists
+        ? "Members of the cluster. One reachable member is enough to find the others."
+        : "All members of the new cluster.");
 
     private readonly AddressList _without = new(
-        "--without", "Nodes that are down for good and own no slots: they don't have to answer.");
+        "--without", "Members that are permanently down and own no slots. They may be unreachable.");
 
     private readonly AccessOptions _access = new(variable);
 
     private readonly NumberOption _timeout = NumberOption.Duration(
-        "--timeout", "The limit for the whole command: 30s, 10m, 2h.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(7));
+        "--timeout", "The timeout of the whole command: 30s, 10m, 2h.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(7));
 
-    /// <summary>Adds the options; a cluster that doesn't exist yet has no nodes to leave out.</summary>
+    /// <summary>Adds the options; a cluster that doesn't exist yet has no members to leave out.</summary>
     public void AddTo(Command command)
     {
         command.Add(_nodes.Option);
-        if (isStanding)
+        if (clusterExists)
             command.Add(_without.Option);
 
         _access.AddTo(command);

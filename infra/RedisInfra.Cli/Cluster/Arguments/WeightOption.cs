@@ -13,16 +13,16 @@ internal sealed class WeightOption
 
     public Option<string[]> Option { get; } = new("--weights")
     {
-        Description = "Each node's part of the slots, by host:port or by the first digits of its id (4 or more); 0 "
-            + "empties it. Default: 1 each.",
-        HelpName = "node=2,…",
+        Description = "Each master's share of the slots, by host:port or by the first digits of its id (4 or more). "
+            + "0 drains the master. Default: 1 each.",
+        HelpName = "member=2,…",
         Arity = ArgumentArity.OneOrMore,
         AllowMultipleArgumentsPerToken = false,
     };
 
     public ImmutableArray<(string Node, int Weight)> Read(ParseResult parsed, Findings findings)
     {
-        var found = ImmutableArray.CreateBuilder<(string, int)>();
+        var weights = ImmutableArray.CreateBuilder<(string, int)>();
         foreach (var text in AddressList.Split(parsed.GetValue(Option)))
         {
             var at = text.LastIndexOf('=');
@@ -30,7 +30,7 @@ internal sealed class WeightOption
                 && int.TryParse(text.AsSpan(at + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var weight)
                 && weight <= MaxWeight)
             {
-                found.Add((text[..at], weight));
+                weights.Add((text[..at], weight));
                 continue;
             }
 
@@ -39,6 +39,6 @@ internal sealed class WeightOption
                 "Write it like 10.0.0.7:6379=2.");
         }
 
-        return found.ToImmutable();
+        return weights.ToImmutable();
     }
 }

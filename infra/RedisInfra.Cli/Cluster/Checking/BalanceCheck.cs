@@ -15,15 +15,16 @@ internal static class BalanceCheck
             return [];
 
         var fewest = SlotRange.SlotCount / masters.Count;
-        foreach (var view in masters.Where(view => view.Self.Slots.Count is var count
-            && (count < fewest || count > fewest + 1)))
+        var evenShare = SlotRange.SlotCount % masters.Count == 0 ? $"{fewest}" : $"{fewest} or {fewest + 1}";
+        foreach (var view in masters)
         {
-            notes.Add($"{view.Member.Name}: owns {view.Self.Slots.Count} slots, an even spread gives it {fewest}"
-                + (SlotRange.SlotCount % masters.Count == 0 ? "" : $" or {fewest + 1}"));
+            var slots = view.Self.Slots.Count;
+            if (slots < fewest || slots > fewest + 1)
+                notes.Add($"{view.Member.Name}: owns {slots} slots, an even spread gives it {evenShare}");
         }
 
-        var followed = cluster.Observed.Live.Select(view => view.Self.Master).ToHashSet();
-        foreach (var view in masters.Where(view => !view.Self.Slots.IsEmpty && !followed.Contains(view.Self.Id)))
+        var replicated = cluster.Observed.Live.Select(view => view.Self.Master).ToHashSet();
+        foreach (var view in masters.Where(view => !view.Self.Slots.IsEmpty && !replicated.Contains(view.Self.Id)))
             notes.Add($"{view.Member.Name}: has no replica");
 
         notes.AddRange(cluster.Gone.Select(node =>

@@ -18,19 +18,19 @@ internal static class CheckCommand
     {
         var target = new TargetOptions(variable);
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
-        var command = new Command("check", "Ask every node and compare: agreement, slots, open slots, links, replicas, "
-            + "balance. Exit code 1 when something is wrong.")
+        var command = new Command("check", "Check that all members agree, and check slots, open slots, replication "
+            + "links, replicas and balance. The exit code is 1 if something is wrong.")
         {
             json,
         };
         target.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
+            var cluster = target.Read(parsed, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), where.Timeout,
-                (output, stop) => CheckAsync(where, output, stop), token);
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+                (output, cancellationToken) => CheckAsync(cluster, output, cancellationToken), cancellationToken);
         });
         return command;
     }
@@ -51,7 +51,7 @@ internal static class CheckCommand
         problems.AddRange(await StrandedKeys.FindAsync(
             session.Nodes, cluster.Name, cluster.Observed, cluster.Members, cancellationToken));
         var ok = status.Ok && cluster.Problems.Concat(problems).All(problem => problem.Severity != Severity.Error);
-        status = status with { Ok = ok, Findings = [.. status.Findings, .. problems.Select(found => $"{found}")] };
+        status = status with { Ok = ok, Findings = [.. status.Findings, .. problems.Select(problem => $"{problem}")] };
         var notes = BalanceCheck.Notes(cluster);
         var fingerprint = ClusterFingerprint.Compute(cluster.Observed);
         if (!output.IsJson)

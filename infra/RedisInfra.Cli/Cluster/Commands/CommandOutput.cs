@@ -9,10 +9,6 @@ namespace RedisInfra.Cli.Cluster.Commands;
 /// The output of a cluster command. People get tables and lines; with --json the standard output is one document, and
 /// progress goes to the standard error.
 /// </summary>
-/// <param name="Console">The terminal, or plain lines.</param>
-/// <param name="Out">The standard output.</param>
-/// <param name="Error">The standard error.</param>
-/// <param name="IsJson">Whether one document is wanted.</param>
 internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextWriter Error, bool IsJson)
 {
     /// <summary>Whether the output is an interactive terminal.</summary>

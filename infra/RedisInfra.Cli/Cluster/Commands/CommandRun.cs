@@ -19,10 +19,10 @@ internal static class CommandRun
         var output = new CommandOutput(
             console, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error, isJson);
         using var limit = timeout is { } time ? new CancellationTokenSource(time) : new CancellationTokenSource();
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         try
         {
-            return await work(output, either.Token);
+            return await work(output, linked.Token);
         }
         catch (Exception exception) when (Outcome(exception, limit.IsCancellationRequested) is { } outcome)
         {
@@ -33,10 +33,10 @@ internal static class CommandRun
     }
 
     /// <summary>The exit code and the message for an exception; null for a bug of ours.</summary>
-    private static (int ExitCode, string Message)? Outcome(Exception exception, bool isLate) => exception switch
+    private static (int ExitCode, string Message)? Outcome(Exception exception, bool hasTimedOut) => exception switch
     {
         DiagnosticException or RefusedException => (ExitCodes.Refused, exception.Message),
-        OperationCanceledException when isLate => (ExitCodes.Failed, "not finished within --timeout"),
+        OperationCanceledException when hasTimedOut => (ExitCodes.Failed, "not finished within --timeout"),
         OperationCanceledException => (ExitCodes.Failed, "cancelled"),
         StoppedException => (ExitCodes.Failed, exception.Message),
         _ when exception.IsRequestFailure() => (ExitCodes.Failed, exception.Message),

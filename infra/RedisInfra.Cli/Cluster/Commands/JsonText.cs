@@ -15,14 +15,14 @@ internal static class JsonText
 
     public static IReadOnlyList<object> ToDocuments(IEnumerable<Diagnostic> diagnostics) =>
     [
-        .. diagnostics.Select(found => new
+        .. diagnostics.Select(diagnostic => new
         {
-            found.Code,
-            Severity = found.Severity.ToString().ToLowerInvariant(),
-            found.Where,
-            found.Text,
-            found.Cause,
-            found.Remedy,
+            diagnostic.Code,
+            Severity = diagnostic.Severity.ToString().ToLowerInvariant(),
+            diagnostic.Where,
+            diagnostic.Text,
+            diagnostic.Cause,
+            diagnostic.Remedy,
         }),
     ];
 }

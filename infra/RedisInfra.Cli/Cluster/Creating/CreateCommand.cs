@@ -21,26 +21,29 @@ internal static class CreateCommand
 
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {
-        var target = new TargetOptions(variable, isStanding: false);
+        var target = new TargetOptions(variable, clusterExists: false);
         var replicas = NumberOption.Create("--replicas", "Replicas of each master. Default: 0.", 0, MaxReplicas);
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done; change nothing." };
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
-        var command = new Command("create", "Create a cluster of empty nodes. Members of a shard are placed on "
-            + "different hosts where possible. Nodes that have keys or belong to another cluster are refused.")
+        var command = new Command("create", "Create a cluster of empty servers. Members of a shard are placed on "
+            + "different hosts where possible. Servers that have keys or belong to another cluster are refused.")
         {
             replicas.Option, dryRun, yes, json,
         };
         target.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
+            var cluster = target.Read(parsed, findings);
             var count = replicas.ReadWhole(parsed, findings) ?? 0;
-            var desired = findings.Any ? null : CreateLayout.Create(where.Nodes, count, findings);
+            var desired = findings.Any ? null : CreateLayout.Create(cluster.Nodes, count, findings);
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), null, (output, stop) => FormAsync(
-                where, desired!, parsed.GetValue(dryRun), parsed.GetValue(yes), output, stop), token);
+            return CommandRun.RunAsync(
+                console, parsed, parsed.GetValue(json), timeout: null, RunAsync, cancellationToken);
+
+            Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken) =>
+                FormAsync(cluster, desired!, parsed.GetValue(dryRun), parsed.GetValue(yes), output, cancellationToken);
         });
         return command;
     }
@@ -73,26 +76,27 @@ internal static class CreateCommand
             return ExitCodes.Done;
         }
 
-        if (isNew && !yes && !await output.ConfirmAsync("Create this cluster?", cancellationToken))
+        var needsConfirmation = isNew && !yes;
+        if (needsConfirmation && !await output.ConfirmAsync("Create this cluster?", cancellationToken))
             throw new OperationCanceledException();
 
         var outcome = await former.FormAsync(cancellationToken);
-        output.Report($"the cluster is ready after {Amounts.Time(outcome.Elapsed)}: all nodes agree");
+        output.Report($"the cluster is ready after {Amounts.Time(outcome.Elapsed)}: all members agree");
         output.Write(Document(desired, outcome.IsAdopted ? "stood" : "formed"));
         return ExitCodes.Done;
     }
 
     /// <summary>
-    /// Refuses nodes that don't answer: a mistyped address is more likely than a node that is still starting.
+    /// Refuses unreachable servers: a mistyped address is more likely than a server that is still starting.
     /// </summary>
     private static async Task RequireAllAsync(
         ClusterConnections nodes, DesiredCluster desired, CancellationToken cancellationToken)
     {
         var observed = await nodes.ObserveAsync(desired, cancellationToken);
-        var silent = observed.Unreachable.Where(view => view.Reason == UnreachableReason.Unreachable).ToList();
-        if (silent.Count > 0)
+        var unreachable = observed.Unreachable.Where(view => view.Reason == UnreachableReason.Unreachable).ToList();
+        if (unreachable.Count > 0)
         {
-            throw new DiagnosticException([.. silent.Select(view => CommandLineErrors.MemberUnreachable.At(
+            throw new DiagnosticException([.. unreachable.Select(view => CommandLineErrors.MemberUnreachable.At(
                 $"member {view.Member.Name}", $"The member is unreachable ({view.Detail}).",
                 remedy: "Start the member, or correct its address."))]);
         }
@@ -112,12 +116,13 @@ internal static class CreateCommand
         }
 
         output.Console.Write(table);
-        var together = desired.Shards.Where(shard =>
+        var colocated = desired.Shards.Where(shard =>
             shard.Members.Select(member => member.Location).Distinct().Count() < shard.Members.Length).ToList();
-        if (together.Count > 0)
+        if (colocated.Count > 0)
         {
-            output.Report($"{together.Count} of {desired.Shards.Length} shards have members that share a host, and fail "
-                + "with it");
+            output.Report(
+                $"{colocated.Count} of {desired.Shards.Length} shards have members that share a host, "
+                + "and fail with it");
         }
     }
 

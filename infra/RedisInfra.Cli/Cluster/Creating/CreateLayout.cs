@@ -7,38 +7,42 @@ namespace RedisInfra.Cli.Cluster.Creating;
 
 /// <summary>
 /// Assigns masters and replicas: the members of a shard on different hosts where possible, otherwise in the order of
-/// the nodes.
+/// the addresses.
 /// </summary>
 internal static class CreateLayout
 {
-    /// <summary>The shards; null when findings have the reason.</summary>
+    /// <summary>The cluster; null if it is impossible. The reason is then added to the findings.</summary>
     public static DesiredCluster? Create(ImmutableArray<ServerAddress> nodes, int replicas, Findings findings)
     {
         var size = replicas + 1;
-        if (nodes.Length < DesiredCluster.MinShards * size || nodes.Length % size != 0
-            || nodes.Length > DesiredCluster.MaxMembers)
+        var minServers = DesiredCluster.MinShards * size;
+        var isInRange = nodes.Length >= minServers && nodes.Length <= DesiredCluster.MaxMembers;
+        if (!isInRange || nodes.Length % size != 0)
         {
-            var least = DesiredCluster.MinShards * size;
             findings.Invalid(
                 "--nodes",
                 $"{nodes.Length} servers can't form a cluster with shards of {size}. A cluster needs 3 or more shards "
                     + $"of the same size, and has at most {DesiredCluster.MaxMembers} members.",
-                $"Name {least}, {least + size}, {least + (2 * size)} … servers, or change --replicas.");
+                $"Name {minServers}, {minServers + size}, {minServers + (2 * size)} … servers, or change --replicas.");
             return null;
         }
 
         var shards = Spread(nodes, nodes.Length / size, replicas);
-        return DesiredCluster.Create($"{nodes[0]}", shards.SelectMany((shard, s) => shard.Select(
-            (node, i) => new Member($"{node}", s, i, node.Host, node.Port) { Location = node.Host })));
+        var members = shards.SelectMany((servers, shard) => servers.Select((server, index) =>
+            new Member($"{server}", shard, index, server.Host, server.Port) { Location = server.Host }));
+        return DesiredCluster.Create($"{nodes[0]}", members);
     }
 
     private static List<List<ServerAddress>> Spread(ImmutableArray<ServerAddress> nodes, int masters, int replicas)
     {
-        // Takes one node of each host in turn, so that masters are spread over as many hosts as possible.
-        var turns = nodes.Select((node, i) => (node, i, turn: nodes.Take(i).Count(other => other.Host == node.Host)))
-            .OrderBy(entry => entry.turn).ThenBy(entry => entry.i).Select(entry => entry.node).ToList();
-        var shards = turns.Take(masters).Select(master => new List<ServerAddress> { master }).ToList();
-        var left = nodes.Except(turns.Take(masters)).ToList();
+        // Takes one server of each host in turn, so that masters are spread over as many hosts as possible.
+        var chosenMasters = nodes.Index()
+            .OrderBy(server => nodes.Take(server.Index).Count(earlier => earlier.Host == server.Item.Host))
+            .Select(server => server.Item)
+            .Take(masters)
+            .ToList();
+        var shards = chosenMasters.Select(master => new List<ServerAddress> { master }).ToList();
+        var left = nodes.Except(chosenMasters).ToList();
         for (var i = 0; i < replicas; i++)
         {
             foreach (var shard in shards)
@@ -50,7 +54,7 @@ internal static class CreateLayout
             }
         }
 
-        while (SwapOne(shards))
+        while (TrySwapReplicas(shards))
         {
             // Each swap reduces the number of members that share a host with their own shard.
         }
@@ -61,30 +65,41 @@ internal static class CreateLayout
     /// <summary>
     /// Exchanges two replicas of different shards if fewer members then share a host with their own shard.
     /// </summary>
-    private static bool SwapOne(List<List<ServerAddress>> shards)
+    private static bool TrySwapReplicas(List<List<ServerAddress>> shards)
     {
-        foreach (var one in shards.Where(shard => Doubled(shard) > 0))
+        foreach (var crowded in shards.Where(shard => CountColocated(shard) > 0))
         {
-            foreach (var other in shards.Where(shard => shard != one))
+            foreach (var other in shards.Where(shard => shard != crowded))
             {
-                for (var i = 1; i < one.Count; i++)
-                {
-                    for (var j = 1; j < other.Count; j++)
-                    {
-                        var before = Doubled(one) + Doubled(other);
-                        (one[i], other[j]) = (other[j], one[i]);
-                        if (Doubled(one) + Doubled(other) < before)
-                            return true;
-
-                        (one[i], other[j]) = (other[j], one[i]);
-                    }
-                }
+                if (TrySwapReplicas(crowded, other))
+                    return true;
             }
         }
 
         return false;
     }
 
-    private static int Doubled(List<ServerAddress> shard) =>
+    private static bool TrySwapReplicas(List<ServerAddress> first, List<ServerAddress> second)
+    {
+        var before = CountColocated(first) + CountColocated(second);
+        for (var i = 1; i < first.Count; i++)
+        {
+            for (var j = 1; j < second.Count; j++)
+            {
+                Swap(i, j);
+                if (CountColocated(first) + CountColocated(second) < before)
+                    return true;
+
+                Swap(i, j);
+            }
+        }
+
+        return false;
+
+        void Swap(int i, int j) => (first[i], second[j]) = (second[j], first[i]);
+    }
+
+    /// <summary>The number of members that are on the host of an earlier member of the shard.</summary>
+    private static int CountColocated(List<ServerAddress> shard) =>
         shard.Count - shard.Select(node => node.Host).Distinct(StringComparer.OrdinalIgnoreCase).Count();
 }

@@ -12,25 +12,25 @@ internal static class DrainCommand
     public static Command Create(IAnsiConsole console, Func<string, string?> variable)
     {
         var target = new TargetOptions(variable);
-        var leaving = new AddressList("--leaving", "Nodes that leave, by address or first digits of the id. A master "
-            + "leaves together with its replicas.");
+        var leaving = new AddressList("--leaving", "The members to remove, by address or by the first digits of the "
+            + "id. A master is removed together with its replicas.");
         var keep = new Option<bool>("--keep")
         {
-            Description = "Only empty the shards of these nodes: their masters and replicas stay in the cluster.",
+            Description = "Only move the slots away from the shards of these members, and keep them in the cluster.",
         };
         var flags = new MoveFlags();
-        var command = new Command("drain", "Move all slots away from nodes that leave, make the others forget them, "
+        var command = new Command("drain", "Move all slots away from members, make the others forget them, "
             + "and reset them. After an interruption, run it again to continue.")
         {
             leaving.Option, keep,
         };
         target.AddTo(command);
         flags.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
-            var settings = flags.Read(parsed, where.Timeout, findings);
+            var cluster = target.Read(parsed, findings);
+            var settings = flags.Read(parsed, cluster.Timeout, findings);
             var names = leaving.Texts(parsed);
             if (names.IsEmpty)
             {
@@ -38,9 +38,11 @@ internal static class DrainCommand
             }
 
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, settings.IsJson, null, (output, stop) =>
-                parsed.GetValue(keep) ? EmptyAsync(where, names, settings, output, stop)
-                    : LeaveAsync(where, names, settings, output, stop), token);
+            return CommandRun.RunAsync(console, parsed, settings.IsJson, timeout: null, RunAsync, cancellationToken);
+
+            Task<int> RunAsync(CommandOutput output, CancellationToken cancellationToken) => parsed.GetValue(keep)
+                ? EmptyAsync(cluster, names, settings, output, cancellationToken)
+                : LeaveAsync(cluster, names, settings, output, cancellationToken);
         });
         return command;
     }

@@ -9,7 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Cluster.Moving;
 
 /// <summary>
-/// Lets nodes leave: shows the plan, asks for a confirmation, carries the plan out, and shows the result.
+/// Removes members: shows the plan, asks for a confirmation, carries the plan out, and shows the result.
 /// </summary>
 internal static class DrainSession
 {
@@ -31,7 +31,7 @@ internal static class DrainSession
             return ExitCodes.Done;
         }
 
-        if (!settings.Yes && !await output.ConfirmAsync("Let these nodes leave?", cancellationToken))
+        if (!settings.Yes && !await output.ConfirmAsync("Remove these members?", cancellationToken))
         {
             output.Report("nothing was changed");
             return ExitCodes.Failed;
@@ -48,12 +48,15 @@ internal static class DrainSession
     }
 
     /// <inheritdoc cref="SettledPlan"/>
-    /// <exception cref="DiagnosticException">Refused.</exception>
+    /// <exception cref="DiagnosticException">The drain is refused.</exception>
     private static Task<DrainPlan> PlanAsync(
         ClusterDrainer drainer, CommandOutput output, CancellationToken cancellationToken) =>
-        SettledPlan.MakeAsync(
-            drainer.PlanAsync,
-            plan => plan.Refusals.IsEmpty ? (plan.Removal as RemovalResult.NotReady)?.Reason
-                : throw new DiagnosticException(plan.Refusals),
-            output, cancellationToken);
+        SettledPlan.MakeAsync(drainer.PlanAsync, ReasonToWait, output, cancellationToken);
+
+    private static string? ReasonToWait(DrainPlan plan)
+    {
+        if (!plan.Refusals.IsEmpty)
+            throw new DiagnosticException(plan.Refusals);
+        return (plan.Removal as RemovalResult.NotReady)?.Reason;
+    }
 }

@@ -54,22 +54,25 @@ internal static class MoveSession
             return choice == MethodChoice.Windows ? MigrationMethod.Windows : null;
 
         var methods = session.Cluster.Observed.Live.Select(view => view.Method).Distinct().ToList();
-        return methods is [MigrationMethod.RedisImport or MigrationMethod.ValkeyMigrateSlots]
-            ? methods[0]
-            : throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
-                "--method", "The members don't all support the same atomic method.",
-                cause: "Redis has one from 8.4 on, and Valkey has another from 9 on.",
-                remedy: "Use auto, or upgrade the members."));
+        if (methods is [MigrationMethod.RedisImport or MigrationMethod.ValkeyMigrateSlots])
+            return methods[0];
+
+        throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
+            "--method", "The members don't all support the same atomic method.",
+            cause: "Redis has one from 8.4 on, and Valkey has another from 9 on.",
+            remedy: "Use auto, or upgrade the members."));
     }
 
     /// <inheritdoc cref="SettledPlan"/>
-    /// <exception cref="DiagnosticException">Refused.</exception>
+    /// <exception cref="DiagnosticException">The move is refused.</exception>
     public static Task<RebalanceResult> PlanAsync(
         Rebalancer rebalancer, CommandOutput output, CancellationToken cancellationToken) =>
-        SettledPlan.MakeAsync(rebalancer.PlanAsync, plan => plan switch
-        {
-            RebalanceResult.Refused refused => throw new DiagnosticException(refused.Diagnostics),
-            RebalanceResult.NotReady wait => wait.Reason,
-            _ => null,
-        }, output, cancellationToken);
+        SettledPlan.MakeAsync(rebalancer.PlanAsync, ReasonToWait, output, cancellationToken);
+
+    private static string? ReasonToWait(RebalanceResult plan) => plan switch
+    {
+        RebalanceResult.Refused refused => throw new DiagnosticException(refused.Diagnostics),
+        RebalanceResult.NotReady notReady => notReady.Reason,
+        _ => null,
+    };
 }

@@ -68,8 +68,7 @@ internal sealed class PauseSwitch : IAsyncDisposable
                     Toggle();
             }
 
-            await Task.Delay(s_keyPoll, _end.Token).ContinueWith(
-                _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+            await Task.Delay(s_keyPoll, _end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

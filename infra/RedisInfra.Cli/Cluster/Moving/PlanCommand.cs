@@ -18,30 +18,30 @@ internal static class PlanCommand
         var target = new TargetOptions(variable);
         var weights = new WeightOption();
         var leaving = new AddressList(
-            "--leaving", "Shards to empty: a node of each, by address or first digits of the id.");
+            "--leaving", "The shards to drain: a member of each, by address or by the first digits of the id.");
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
-        var markdown = new Option<bool>("--markdown") { Description = "Markdown, for a pull request." };
+        var markdown = new Option<bool>("--markdown") { Description = "Write Markdown, for a pull request." };
         var command = new Command(
             "plan", "Show which slots would move where, with how many keys and bytes. Changes nothing.")
         {
             weights.Option, leaving.Option, json, markdown,
         };
         target.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
-            var parts = weights.Read(parsed, findings);
+            var cluster = target.Read(parsed, findings);
+            var shares = weights.Read(parsed, findings);
             if (parsed.GetValue(json) && parsed.GetValue(markdown))
             {
                 findings.Mismatch("--markdown", "--json is set, too.", "Remove one of the two options.");
             }
 
             findings.ThrowIfAny();
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), where.Timeout,
-                (output, stop) => PlanAsync(
-                    where, parts, leaving.Texts(parsed), parsed.GetValue(markdown), output, stop),
-                token);
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+                (output, cancellationToken) => PlanAsync(
+                    cluster, shares, leaving.Texts(parsed), parsed.GetValue(markdown), output, cancellationToken),
+                cancellationToken);
         });
         return command;
     }

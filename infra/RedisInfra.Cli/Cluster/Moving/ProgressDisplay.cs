@@ -9,7 +9,7 @@ namespace RedisInfra.Cli.Cluster.Moving;
 /// </summary>
 internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
 {
-    private static readonly TimeSpan s_betweenLines = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_lineInterval = TimeSpan.FromSeconds(2);
     private readonly Lock _lock = new();
     private long _lastLine;
     private MoveProgress? _last;
@@ -21,15 +21,15 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
         if (!output.IsLive)
         {
             await using var pause = new PauseSwitch(control, hasKeyboard: false, output.Report);
-            return await work(options with { Control = control, Progress = Line, Report = output.Report });
+            return await work(options with { Control = control, Progress = WriteLine, Report = output.Report });
         }
 
         return await output.Console.Progress()
             .AutoClear(true)
             .Columns(new ProgressBarColumn { Width = 30 }, new PercentageColumn(), new TaskDescriptionColumn())
-            .StartAsync(async shown =>
+            .StartAsync(async display =>
             {
-                var task = shown.AddTask("looking");
+                var task = display.AddTask("reading the cluster");
                 await using var pause = new PauseSwitch(
                     control, !Console.IsInputRedirected, line => task.Description = Markup.Escape(line));
                 return await work(options with
@@ -49,13 +49,15 @@ internal sealed class ProgressDisplay(CommandOutput output, TimeProvider time)
             + (progress.IsPaused ? "" : "  [grey](p pauses)[/]");
     }
 
-    private void Line(MoveProgress progress)
+    private void WriteLine(MoveProgress progress)
     {
         lock (_lock)
         {
+            var isFirst = _last is null;
             var isLast = progress.SlotsDone == progress.SlotsTotal && _last?.SlotsDone != progress.SlotsDone;
-            var isDue = time.GetElapsedTime(_lastLine) >= s_betweenLines || progress.IsPaused != _last?.IsPaused;
-            if (_last is null || isLast || (isDue && progress != _last))
+            var isDue = time.GetElapsedTime(_lastLine) >= s_lineInterval || progress.IsPaused != _last?.IsPaused;
+            var hasNews = isDue && progress != _last;
+            if (isFirst || isLast || hasNews)
             {
                 _lastLine = time.GetTimestamp();
                 output.Report(ProgressText.Format(progress));

@@ -8,12 +8,19 @@ internal static class ProgressText
 {
     public static string Format(MoveProgress progress)
     {
-        var keys = progress.KeysTotal == 0 && progress.KeysDone == 0
-            ? ""
-            : $", {Amounts.Count(progress.KeysDone)} of "
-                + $"{Amounts.Count(Math.Max(progress.KeysDone, progress.KeysTotal))} keys, "
-                + $"{Amounts.Bytes(progress.BytesDone)}, {Amounts.Count((long)progress.KeysPerSecond)} keys/s";
-        var end = progress.IsPaused ? ", paused" : progress.Left is { } left ? $", {Amounts.Time(left)} left" : "";
-        return $"{Amounts.Count(progress.SlotsDone)} of {Amounts.Count(progress.SlotsTotal)} slots{keys}{end}";
+        List<string> parts = [$"{Amounts.Count(progress.SlotsDone)} of {Amounts.Count(progress.SlotsTotal)} slots"];
+        if (progress.KeysTotal != 0 || progress.KeysDone != 0)
+        {
+            var totalKeys = Math.Max(progress.KeysDone, progress.KeysTotal);
+            parts.Add($"{Amounts.Count(progress.KeysDone)} of {Amounts.Count(totalKeys)} keys");
+            parts.Add(Amounts.Bytes(progress.BytesDone));
+            parts.Add($"{Amounts.Count((long)progress.KeysPerSecond)} keys/s");
+        }
+
+        if (progress.IsPaused)
+            parts.Add("paused");
+        else if (progress.Left is { } left)
+            parts.Add($"{Amounts.Time(left)} left");
+        return string.Join(", ", parts);
     }
 }

@@ -14,22 +14,23 @@ internal static class RebalanceCommand
         var target = new TargetOptions(variable);
         var weights = new WeightOption();
         var flags = new MoveFlags();
-        var command = new Command("rebalance", "Move slots until every master owns its part. Clients are served "
+        var command = new Command("rebalance", "Move slots until every master owns its share. Clients are served "
             + "meanwhile. After an interruption, run it again to continue. The key p (or SIGUSR1) pauses it.")
         {
             weights.Option,
         };
         target.AddTo(command);
         flags.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
-            var parts = weights.Read(parsed, findings);
-            var settings = flags.Read(parsed, where.Timeout, findings);
+            var cluster = target.Read(parsed, findings);
+            var shares = weights.Read(parsed, findings);
+            var settings = flags.Read(parsed, cluster.Timeout, findings);
             findings.ThrowIfAny();
             return CommandRun.RunAsync(console, parsed, settings.IsJson, null,
-                (output, stop) => RunAsync(where, parts, settings, output, stop), token);
+                (output, cancellationToken) => RunAsync(cluster, shares, settings, output, cancellationToken),
+                cancellationToken);
         });
         return command;
     }

@@ -18,21 +18,22 @@ internal static class RepairCommand
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be done first; change nothing." };
         var yes = new Option<bool>("--yes", "-y") { Description = "Don't ask for a confirmation." };
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
-        var command = new Command("repair", "Repair what can't cost a key: introduce nodes that lost each other, "
-            + "finish or close slots that an interrupted move left open, give masters replicas. Other problems are "
-            + "reported with the reason; then the exit code is 1.")
+        var command = new Command("repair", "Make the repairs that can't lose a key: reconnect members with CLUSTER "
+            + "MEET, finish or close slots that an interrupted migration left open, and give masters replicas. Other "
+            + "problems are reported with the reason, and then the exit code is 1.")
         {
             dryRun, yes, json,
         };
         target.AddTo(command);
-        command.SetAction((parsed, token) =>
+        command.SetAction((parsed, cancellationToken) =>
         {
             var findings = new Findings();
-            var where = target.Read(parsed, findings);
+            var cluster = target.Read(parsed, findings);
             findings.ThrowIfAny();
             var settings = (parsed.GetValue(dryRun), parsed.GetValue(yes));
-            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), where.Timeout,
-                (output, stop) => RepairAsync(where, settings, output, stop), token);
+            return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
+                (output, cancellationToken) => RepairAsync(cluster, settings, output, cancellationToken),
+                cancellationToken);
         });
         return command;
     }
@@ -43,7 +44,7 @@ internal static class RepairCommand
     {
         await using var session = await ClusterSession.OpenAsync(target, cancellationToken);
         var repairer = new ClusterRepairer(
-            session.Nodes, token => ClusterSession.FindAsync(target, token), new RepairOptions
+            session.Nodes, cancellationToken => ClusterSession.FindAsync(target, cancellationToken), new RepairOptions
             {
                 Moves = new() { Report = output.Report },
                 StepDone = step => output.Report($"done: {RepairFormatter.Step(step)}"),
@@ -61,10 +62,12 @@ internal static class RepairCommand
         if (isIdle || settings.IsDryRun)
         {
             output.Write(new { Plan = Document(plan), Outcome = (object?)null });
-            return plan.IsSound || (settings.IsDryRun && !plan.Steps.IsEmpty) ? ExitCodes.Done : ExitCodes.Failed;
+            var wouldRepair = settings.IsDryRun && !plan.Steps.IsEmpty;
+            return plan.IsSound || wouldRepair ? ExitCodes.Done : ExitCodes.Failed;
         }
 
-        if (!plan.Steps.IsEmpty && !settings.Yes && !await output.ConfirmAsync("Repair this?", cancellationToken))
+        var needsConfirmation = !plan.Steps.IsEmpty && !settings.Yes;
+        if (needsConfirmation && !await output.ConfirmAsync("Repair this?", cancellationToken))
         {
             output.Report("nothing was changed");
             return ExitCodes.Failed;
@@ -83,7 +86,7 @@ internal static class RepairCommand
         foreach (var line in RepairFormatter.Left(outcome.Left))
             output.Report(line);
 
-        var errors = outcome.Left.Count(found => found.Severity == Severity.Error);
+        var errors = outcome.Left.Count(problem => problem.Severity == Severity.Error);
         output.Report($"{outcome.Done.Length} step(s) done, " + (errors == 0 ? "the cluster is ok" : $"{errors} left"));
     }
 

@@ -8,7 +8,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.View;
 
-/// <summary>Shows how nodes leave, to people and to programs.</summary>
+/// <summary>Shows how members leave, to people and to programs.</summary>
 internal static class DrainView
 {
     public static void Show(CommandOutput output, DrainPlan plan, RemovalRequest request)
@@ -24,7 +24,8 @@ internal static class DrainView
     {
         var totals = outcome.Totals;
         var amount = PlanFormatter.Amount(totals.Slots, totals.Keys, totals.Bytes);
-        output.Report($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {DrainFormatter.Summary(outcome.Done)}");
+        var steps = DrainFormatter.Summary(outcome.Done);
+        output.Report($"left in {Amounts.Time(outcome.Elapsed)}: {amount} moved, {steps}");
         foreach (var member in outcome.Unreached)
         {
             output.Report($"{member.Name} doesn't answer. Don't start it in this network again as it is, because its "
