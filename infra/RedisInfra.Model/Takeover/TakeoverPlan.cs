@@ -8,4 +8,8 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Warnings">What isn't copied, and what clients must change, each as a clause.</param>
 /// <param name="Refusals">All reasons why it can't be done.</param>
 public sealed record TakeoverPlan(
-    string Summary, IReadOnlyList<string> Facts, IReadOnlyList<string> Warnings, IReadOnlyList<Diagnostic> Refusals);
+    string Summary, IReadOnlyList<string> Facts, IReadOnlyList<string> Warnings, IReadOnlyList<Diagnostic> Refusals)
+{
+    /// <summary>In a rehearsal, the reasons why the switch would be refused. They don't stop the rehearsal.</summary>
+    public IReadOnlyList<Diagnostic> SwitchRefusals { get; init; } = [];
+}

@@ -53,13 +53,14 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             [.. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. clients.Notes];
         List<Diagnostic> refusals = [.. SourceRefusals(ownFence), .. KeyRefusals()];
 
-        // A rehearsal never switches.
-        if (request.Rehearse)
-            warnings.AddRange(switchRefusals.Select(refusal => $"the switch would be refused: {refusal}"));
-        else
+        // A rehearsal never switches, so it only reports what would prevent the switch.
+        if (!request.Rehearse)
             refusals.AddRange(switchRefusals);
 
-        return new(Summarize(), [.. Facts()], warnings, refusals);
+        return new(Summarize(), [.. Facts()], warnings, refusals)
+        {
+            SwitchRefusals = request.Rehearse ? switchRefusals : [],
+        };
     }
 
     /// <summary>The refusal of a source that has <see cref="Installation.Problems"/>.</summary>

@@ -62,6 +62,14 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
         await log.InfoAsync(urn, string.Join('\n', plan.Facts));
         foreach (var warning in plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
+        if (plan.SwitchRefusals.Count > 0)
+        {
+            var reasons = Amounts.Count(plan.SwitchRefusals.Count, "reason");
+            await log.WarnAsync(urn, EffectKind.Data, $"the switch would be refused, for {reasons}");
+        }
+
+        foreach (var refusal in plan.SwitchRefusals)
+            await log.WarnAsync(urn, EffectKind.Data, $"{refusal with { Severity = Severity.Warning }}");
         if (plan.Refusals.Count > 0)
             throw new DiagnosticException(plan.Refusals);
     }

@@ -63,7 +63,9 @@ public class TakeoverPlannerTests
 
         Assert.Contains("queue (200.0 MiB)", Assert.Single(Plan(s_request, survey).Refusals).Cause);
         Assert.Empty(rehearsal.Refusals);
-        Assert.Contains("RI8008", Assert.Single(rehearsal.Warnings));
+        Assert.Empty(rehearsal.Warnings);
+        Assert.Equal("RI8008", Assert.Single(rehearsal.SwitchRefusals).Code);
+        Assert.Empty(Plan(s_request, survey).SwitchRefusals);
         Assert.Empty(Plan(s_request with { MaxPause = TimeSpan.FromSeconds(15) }, survey).Refusals);
     }
 
