@@ -90,5 +90,5 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         ServerErrors.PlanOutdated.At(inputs.Where, $"The master is {found}, and the plan was shown for {shown}.");
 
     private static string Names(SentinelInputs old, SentinelInputs inputs) =>
-        Amounts.List(inputs.Spec.Leaving(old.Spec).Select(one => one.Name), 8);
+        Amounts.List(inputs.Spec.Leaving(old.Spec).Select(one => one.Name));
 }

@@ -117,9 +117,9 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         var leaving = inputs.Spec.Leaving(old.Spec).Select(one => one.Name).ToList();
         var parts = new List<string>();
         if (joining.Count > 0)
-            parts.Add($"{Amounts.List(joining, 8)} join");
+            parts.Add($"{Amounts.List(joining)} join");
         if (leaving.Count > 0)
-            parts.Add($"when {Amounts.List(leaving, 8)} have left, the Sentinels forget them");
+            parts.Add($"when {Amounts.List(leaving)} have left, the Sentinels forget them");
 
         return $"{inputs.Spec.Where}: {string.Join("; ", parts.Append("then the set is verified"))}";
     }

@@ -69,7 +69,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
                     SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
                         urn, EffectKind.Data, $"{unknown}; now: "
                         + Amounts.List(waiting.Reasons.Select(found => $"{found.Where}: "
-                            + $"{found.Text.TrimEnd('.')}"), 3)),
+                            + $"{found.Text.TrimEnd('.')}"))),
                     SentinelSetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
                     _ => Task.CompletedTask,
                 });
