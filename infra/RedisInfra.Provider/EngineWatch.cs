@@ -47,7 +47,7 @@ internal sealed class EngineWatch : IAsyncDisposable
         var misses = 0;
         while (!_stopping.IsCancellationRequested)
         {
-            misses = await IsThereAsync(engine) ? 0 : misses + 1;
+            misses = await IsListeningAsync(engine) ? 0 : misses + 1;
             if (misses >= MissesUntilGone)
             {
                 await gone.CancelAsync();
@@ -57,7 +57,7 @@ internal sealed class EngineWatch : IAsyncDisposable
         }
     }
 
-    private async Task<bool> IsThereAsync(IPEndPoint engine)
+    private async Task<bool> IsListeningAsync(IPEndPoint engine)
     {
         try
         {

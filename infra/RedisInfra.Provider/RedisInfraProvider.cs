@@ -32,7 +32,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     /// <param name="engine">Receives the messages.</param>
     /// <param name="environment">The provider's environment.</param>
     /// <param name="readFacts">Asks the cluster for a preflight; through the Kubernetes API when null.</param>
-    /// <param name="openVolumes">Opens the cluster's claims; the Kubernetes API when null.</param>
+    /// <param name="openVolumes">Opens the cluster's PVCs; the Kubernetes API when null.</param>
     public RedisInfraProvider(
         IEngine engine, ProviderEnvironment environment, ReadFacts? readFacts = null, OpenVolumes? openVolumes = null)
     {
@@ -67,7 +67,8 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
                 new RingTopologyStrategy(environment, log), new ZookeeperTopologyStrategy(environment, log)),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
-            new VolumesResource(environment, log, (at, token) => openVolumes(pins.Pinned(at), token)),
+            new VolumesResource(
+                environment, log, (settings, deadline) => openVolumes(pins.Pinned(settings), deadline)),
         ];
         _drift = new DriftCheck(environment, log);
         _guard = new IdentityGuard(environment, log, pins, readFacts);
@@ -120,10 +121,12 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     }
 
     public override Task<ReadResponse> Read(ReadRequest request, CancellationToken cancellationToken) =>
-        _guard.ReadAsync(request, () => ResourceFor(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
+        _guard.ReadAsync(
+            request, () => ResourceFor(request.Type).ReadAsync(request, cancellationToken), cancellationToken);
 
     public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
-        _guard.DeleteAsync(request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+        _guard.DeleteAsync(
+            request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
     private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)
@@ -133,7 +136,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         if (diff.Changes is false)
         {
             diff.Changes = await _drift.RunAsync(
-                request.Urn, token => resource.WatchAsync(request, token), cancellationToken);
+                request.Urn, cancellationToken => resource.WatchAsync(request, cancellationToken), cancellationToken);
         }
 
         return diff;

@@ -11,12 +11,12 @@ namespace RedisInfra.Provider.Backups;
 
 /// <summary>
 /// redisinfra:index:BackupCheck: comes before restarts and moves. A change is compared with the CronJob, which
-/// describes the last update that has succeeded. So taking back an update that has failed needs no backup.
+/// describes the last update that has succeeded. So rolling back an update that has failed needs no backup.
 /// </summary>
 internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.BackupCheck, BackupCheckSpec, DeclaredBackups>(inputs => new(inputs))
 {
-    /// <summary>Users and settings of running servers have changed before, because a backup needs some.</summary>
+    /// <summary>Users and settings of running servers have changed before, because a backup needs them.</summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
@@ -24,14 +24,18 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     protected override Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Preview,
-            async token =>
+            async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
-                // This update may create them.
-                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, change.Inputs.Spec.Needs, token))
+                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
+                // Missing objects are only a warning, because this update may create them.
+                var needs = change.Inputs.Spec.Needs;
+                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, needs, cancellationToken))
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
-                if (await PlanAsync(objects, change, token) is var (_, why))
-                    await log.InfoAsync(change.Urn, EffectKind.Backup, $"a backup is taken first, because {why}");
+                if (await PlanAsync(objects, change, cancellationToken) is { } needed)
+                {
+                    await log.InfoAsync(
+                        change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
+                }
             },
             why => change.IsNew ? Task.CompletedTask
                 : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
@@ -39,26 +43,26 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var (inputs, token) = (change.Inputs, either.Token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        cancellationToken = linked.Token;
+        var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         if (change.Old is null || !inputs.HasTargetOf(change.Old))
         {
-            if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, token) is [_, ..] missing)
+            if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
                 throw new DiagnosticException(missing);
             await RunAsync(
                 inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Correct the cause, and run up again.");
         }
 
         if (change.Old?.Settings.Place is { } old && old != inputs.Settings.Place)
-            await ReleaseClaimAsync(objects, inputs.Job, token);
-        if (await PlanAsync(objects, change, token) is var (job, why))
+            await ReleasePvcAsync(objects, inputs.Job, cancellationToken);
+        if (await PlanAsync(objects, change, cancellationToken) is { } backup)
         {
-            var result = await RunAsync(
-                job, BackupLayout.RunCommand,
-                $"{Untouched}. A backup is needed because {why}. Run up again, or set backups.beforeChanges to false "
-                + "to go on without one.");
+            var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
+                + "backups.beforeChanges to false to go on without one.";
+            var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
             await log.InfoAsync(change.Urn, result);
         }
 
@@ -66,7 +70,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             try
             {
-                return await objects.RunAsync(job, command, report, token);
+                return await objects.RunAsync(job, command, report, cancellationToken);
             }
             catch (DiagnosticException failure)
             {
@@ -77,13 +81,14 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     /// <summary>The Job that must run first, and the reason; null if none must.</summary>
     private static async Task<(BackupJob Job, string Why)?> PlanAsync(
-        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken token)
+        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
-        var (inputs, declared) = (change.Inputs, change.Inputs.Job);
+        var inputs = change.Inputs;
+        var declared = inputs.Job;
         if (!inputs.Spec.BeforeChanges)
             return null;
         var cronJob = await objects.GetAsync(
-            new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), token);
+            new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), cancellationToken);
         var deployed = cronJob is null ? null : BackupJob.From(cronJob);
         if (deployed?.ReadSettings() is { } running)
         {
@@ -94,19 +99,20 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             return (job, string.Join(" and ", risks));
         }
 
-        return change.IsNew && await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, token) is [_, ..]
-            ? (declared, "the servers already run, and have none yet") : null;
+        var hasServersWithoutBackup = change.IsNew
+            && await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken) is [_, ..];
+        return hasServersWithoutBackup ? (declared, "the servers already run, and have none yet") : null;
     }
 
-    /// <summary>Kubernetes doesn't delete the claim of an old target while a pod names it, even one that has ended.
-    /// </summary>
-    private static async Task ReleaseClaimAsync(IKubernetesObjects objects, BackupJob job, CancellationToken token)
+    /// <summary>Kubernetes keeps the PVC of an old target while a pod names it, even a pod that has ended.</summary>
+    private static async Task ReleasePvcAsync(
+        IKubernetesObjects objects, BackupJob job, CancellationToken cancellationToken)
     {
         var selector = string.Join(',', job.Labels.Select(label => $"{label.Key}={label.Value}"));
-        foreach (var pod in await objects.ListAsync("v1", "Pod", selector, token))
+        foreach (var pod in await objects.ListAsync("v1", "Pod", selector, cancellationToken))
         {
             if (KubernetesPods.Read(pod).IsOver)
-                await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), token);
+                await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
         }
     }
 }

@@ -19,7 +19,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     : Resource<Components.DataImportCheck, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
     /// <summary>A node may have to pull three images.</summary>
-    private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_previewTimeout = TimeSpan.FromMinutes(3);
 
     public string Kind => RestoreSpec.Kind;
 
@@ -30,32 +30,36 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     protected override Task PreviewAsync(Change<RestoreInputs> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
-            s_previewWithin,
-            async token =>
+            s_previewTimeout,
+            async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, token);
-                var old = await change.Inputs.RecordAsync(objects, token);
-                await ReportAsync(change.Urn, await PlanAsync(objects, change, old, token));
+                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
+                var old = await change.Inputs.ReadRecordAsync(objects, cancellationToken);
+                await ReportAsync(change.Urn, await PlanAsync(objects, change, old, cancellationToken));
             },
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
     protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var (inputs, token) = (change.Inputs, either.Token);
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
-        var record = await PlanAsync(objects, change, await inputs.RecordAsync(objects, token), token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        cancellationToken = linked.Token;
+        var inputs = change.Inputs;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var oldRecord = await inputs.ReadRecordAsync(objects, cancellationToken);
+        var record = await PlanAsync(objects, change, oldRecord, cancellationToken);
+        var haveSettingsChanged = change.Old is { } old
+            && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
         if (!record.HasBegun)
         {
             // The success of another restore's Job must never count for this one.
-            await objects.DeleteAsync(inputs.JobPlace, token);
-            await inputs.WriteAsync(objects, record, token);
+            await objects.DeleteAsync(inputs.JobRef, cancellationToken);
+            await inputs.WriteAsync(objects, record, cancellationToken);
         }
-        else if (change.Old is { } old && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings)
-            && await objects.GetAsync(inputs.JobPlace, token) is { } job && !BackupJob.HasSucceeded(job))
+        else if (haveSettingsChanged
+            && await objects.GetAsync(inputs.JobRef, cancellationToken) is { } job && !BackupJob.HasSucceeded(job))
         {
-            // It must not write while its servers change.
-            await objects.DeleteAsync(inputs.JobPlace, token);
+            // The Job must not write while its servers change.
+            await objects.DeleteAsync(inputs.JobRef, cancellationToken);
         }
 
         await ReportAsync(change.Urn, record);
@@ -66,54 +70,54 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             inputs.Kubernetes,
             async objects =>
             {
-                var record = await inputs.RecordAsync(objects, cancellationToken);
-                var job = await objects.GetAsync(inputs.JobPlace, cancellationToken);
+                var record = await inputs.ReadRecordAsync(objects, cancellationToken);
+                var job = await objects.GetAsync(inputs.JobRef, cancellationToken);
                 var hasSucceeded = job is not null && BackupJob.HasSucceeded(job);
                 // The Job must not begin to write after the servers were asked.
-                await objects.DeleteAsync(inputs.JobPlace, cancellationToken);
+                await objects.DeleteAsync(inputs.JobRef, cancellationToken);
                 if (record is { HasBegun: true, IsFinished: false } && !hasSucceeded)
                     await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
-                await objects.DeleteAsync(inputs.RecordPlace, cancellationToken);
+                await objects.DeleteAsync(inputs.RecordRef, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
 
-    /// <summary>The record only says that a Job was started. Whether the Job wrote keys is noted in the servers.
-    /// </summary>
+    /// <summary>The record only says that a Job was started. A marker in the servers says that it wrote keys.</summary>
     private async Task WarnOfMissingKeysAsync(
-        Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken token)
+        Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken cancellationToken)
     {
-        var (reports, unreachable) = await AskServersAsync(inputs, token);
+        var (reports, unreachable) = await QueryServersAsync(inputs, cancellationToken);
         var partlyRestored = reports.Where(server => server.Report.Restore != "").Select(server => server.Pod).ToList();
         var haveAllAnswered = reports.Count > 0 && unreachable.Count == 0;
         if (RestorePlanner.Removed(inputs.Id, record.Plan, partlyRestored, haveAllAnswered) is { } warning)
             await log.WarnAsync(urn, warning.ToString());
     }
 
-    /// <summary>The record that the declared restore should have. One that has begun isn't questioned again.</summary>
+    /// <summary>The record that the declared restore should have. Once begun, a restore isn't checked again.</summary>
     private async Task<RestoreRecord> PlanAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var same = old?.Request == inputs.Request ? old : null;
         if (same is { HasBegun: true })
             return same;
-        await RefuseKeysAsync(change, old, token);
-        // The target can't be reached without them. A preview only warns, because the update may create them.
-        if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, token) is [_, ..] missing)
+        await RefuseKeysAsync(change, old, cancellationToken);
+        // The target can't be reached without these objects. A preview only warns, because up may create them.
+        if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
             throw new UnreachableException(missing);
 
         // A preview comes before the ServiceAccount and the agent's Secret.
         var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
         job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
-        if (await objects.GetAsync(inputs.RecordPlace with { Kind = "ServiceAccount" }, token) is null)
+        if (await objects.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
             job = job.WithoutAccount();
         try
         {
             Action<string> report = text => log.Progress(change.Urn, text);
-            var plan = await objects.RunAsync(job, BackupLayout.PlanCommand, report, token);
-            return new(
-                inputs.Request,
-                BackupJson.Read<RestorePlan>(plan) ?? throw new IOException($"its Job printed no plan: {plan}"));
+            var output = await objects.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken);
+            var plan = BackupJson.Read<RestorePlan>(output)
+                ?? throw new IOException($"its Job printed no plan: {output}");
+            return new(inputs.Request, plan);
         }
         catch (DiagnosticException failure)
         {
@@ -123,34 +127,39 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     }
 
     /// <summary>A server that doesn't answer stops nothing here: the Job asks all again before it writes.</summary>
-    private async Task RefuseKeysAsync(Change<RestoreInputs> change, RestoreRecord? old, CancellationToken token)
+    private async Task RefuseKeysAsync(
+        Change<RestoreInputs> change, RestoreRecord? old, CancellationToken cancellationToken)
     {
-        var (reports, unreachable) = await AskServersAsync(change.Inputs, token);
-        var full = (
-            from server in reports
-            let keys = InfoText.Parse(server.Report.Info).KeyCount
-            where keys > 0
-            select $"{server.Pod} has {Amounts.Count(keys, "key")}").ToList();
-        if (full.Count > 0)
+        var (reports, unreachable) = await QueryServersAsync(change.Inputs, cancellationToken);
+        List<string> serversWithKeys = [];
+        foreach (var (pod, report) in reports)
         {
-            var from = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
-            throw new DiagnosticException(RestorePlanner.ExistingKeys(change.Inputs.Id, Amounts.List(full) + from));
+            var keys = InfoText.Parse(report.Info).KeyCount;
+            if (keys > 0)
+                serversWithKeys.Add($"{pod} has {Amounts.Count(keys, "key")}");
+        }
+
+        if (serversWithKeys.Count > 0)
+        {
+            var origin = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
+            throw new DiagnosticException(
+                RestorePlanner.ExistingKeys(change.Inputs.Id, Amounts.List(serversWithKeys) + origin));
         }
 
         await log.UncheckedAsync(change.Urn, Unchecked.Create("the keys", unreachable));
     }
 
-    private async Task<ServerAnswers> AskServersAsync(RestoreInputs inputs, CancellationToken token)
+    private async Task<ServerAnswers> QueryServersAsync(RestoreInputs inputs, CancellationToken cancellationToken)
     {
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, token);
+        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var answers = new ServerAnswers([], []);
-        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, token)).Where(pod => !pod.IsOver))
+        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)).Where(pod => !pod.IsOver))
         {
             var report = await environment.AskAsync(
                 Timeouts.Read,
-                async limit =>
+                async deadline =>
                 {
-                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), limit);
+                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), deadline);
                     return reply.Server ?? throw new IOException(reply.Message);
                 },
                 why =>
@@ -158,7 +167,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                     answers.Unreachable.Add((pod.Name, why));
                     return Task.CompletedTask;
                 },
-                token);
+                cancellationToken);
             if (report is not null)
                 answers.Reports.Add((pod.Name, report));
         }
@@ -170,8 +179,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         if (record.IsFinished)
             return;
-        await log.InfoAsync(urn, EffectKind.Data, record.HasBegun ? $"the restore of {record.Plan.Summary} continues"
-            : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}");
+        var summary = record.HasBegun
+            ? $"the restore of {record.Plan.Summary} continues"
+            : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}";
+        await log.InfoAsync(urn, EffectKind.Data, summary);
         foreach (var warning in record.Plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
     }

@@ -25,35 +25,36 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public BackupSettings Settings => Spec.Settings;
 
-    /// <summary>What makes it this restore. No other setting makes it run again.</summary>
+    /// <summary>Identifies the restore. A change of any other setting doesn't run the restore again.</summary>
     public string Request =>
         $"{Settings.Restore!.Backup ?? string.Join(", ", Settings.Restore.Files.Order(StringComparer.Ordinal))} in "
         + Settings.Place;
 
-    public ObjectText JobPlace => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
+    public ObjectText JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
-    public ObjectText RecordPlace => new("v1", "Secret", Job.Namespace, Job.Name, "");
+    public ObjectText RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
     /// <summary>The Job for the backup of a plan, instead of the latest one.</summary>
     public BackupJob JobFor(RestorePlan plan) =>
         Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id } });
 
-    /// <summary>The record, which may be that of another request; null if there is none.</summary>
-    public async Task<RestoreRecord?> RecordAsync(IKubernetesObjects objects, CancellationToken token) =>
-        BackupJson.Read<RestoreRecord>((await objects.GetAsync(RecordPlace, token)).SecretText(Entry) ?? "");
+    /// <summary>The record, which may belong to another request; null if there is none.</summary>
+    public async Task<RestoreRecord?> ReadRecordAsync(
+        IKubernetesObjects objects, CancellationToken cancellationToken) =>
+        BackupJson.Read<RestoreRecord>((await objects.GetAsync(RecordRef, cancellationToken)).SecretText(Entry) ?? "");
 
-    public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken token)
+    public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken cancellationToken)
     {
         var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, BackupJson.Write(record)));
-        return objects.ApplyAsync(RecordPlace.With(Job.Labels.DeepClone(), "data", data), token);
+        return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
     }
 
     /// <summary>Both steps have work until the restore is finished.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
-        ProviderEnvironment environment, [EnumeratorCancellation] CancellationToken token)
+        ProviderEnvironment environment, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(Kubernetes, token);
-        var record = await RecordAsync(objects, token);
+        await using var objects = await environment.OpenObjects(Kubernetes, cancellationToken);
+        var record = await ReadRecordAsync(objects, cancellationToken);
         yield return record is { IsFinished: true } && record.Request == Request ? Drift.None : Drift.Work;
     }
 }

@@ -6,8 +6,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// The DataImport of a restore: runs the Job that copies the keys. It outlives an update that is killed, and the
-/// next one waits for it. The check deletes what is left, because a failed restore isn't in the state.
+/// The DataImport of a restore: runs the Job that copies the keys. The Job outlives an update that is killed, and the
+/// next update waits for it. The check deletes what is left, because a failed restore isn't in the state.
 /// </summary>
 internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImport, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
@@ -21,29 +21,32 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
 
     protected override async Task RunAsync(Change<RestoreInputs> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        var (inputs, token) = (change.Inputs, either.Token);
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
-        if (await inputs.RecordAsync(objects, token) is not { } record || record.Request != inputs.Request)
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        cancellationToken = linked.Token;
+        var inputs = change.Inputs;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var record = await inputs.ReadRecordAsync(objects, cancellationToken);
+        if (record is null || record.Request != inputs.Request)
         {
             throw new DiagnosticException(BackupErrors.RestoreStopped.At(
-                inputs.RecordPlace.Words, $"The record of the restore has no plan for {inputs.Request}.",
+                inputs.RecordRef.Words, $"The record of the restore has no plan for {inputs.Request}.",
                 remedy: "Run up again for the whole deployment, without --target."));
         }
 
         if (!record.IsFinished)
         {
-            await inputs.WriteAsync(objects, record with { HasBegun = true }, token);
-            var result = await CopyAsync(objects, change, record, token);
-            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, token);
+            await inputs.WriteAsync(objects, record with { HasBegun = true }, cancellationToken);
+            var result = await CopyAsync(objects, change, record, cancellationToken);
+            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, cancellationToken);
             await log.InfoAsync(change.Urn, result);
         }
 
-        await objects.DeleteAsync(inputs.JobPlace, token);
+        await objects.DeleteAsync(inputs.JobRef, cancellationToken);
     }
 
     private async Task<string> CopyAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record, CancellationToken token)
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record,
+        CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var plan = record.Plan;
@@ -54,13 +57,13 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         {
             return await objects.RunAsync(
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
-                text => log.Progress(change.Urn, text), token);
+                text => log.Progress(change.Urn, text), cancellationToken);
         }
         catch (DiagnosticException failure)
             when (failure.Diagnostics.Any(finding => finding.Is(BackupErrors.ServersHaveKeys)))
         {
             // The Job has refused before its first write, so there is nothing that the next update could continue.
-            await inputs.WriteAsync(objects, record with { HasBegun = false }, token);
+            await inputs.WriteAsync(objects, record with { HasBegun = false }, cancellationToken);
             throw;
         }
         catch (DiagnosticException failure)

@@ -26,11 +26,11 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, EngineLog log)
     : DrainStrategy<ClusterSpec>(new ClaimKeeper(environment, log))
 {
-    private const string Moving = "the slots and keys that move";
+    private const string MovingData = "the slots and keys that move";
 
-    /// <summary>A node may need half of the usual node timeout to learn of another's new role.</summary>
-    private static readonly TimeSpan s_settleWithin = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
+    /// <summary>A member may need half of the usual node timeout to learn of another's new role.</summary>
+    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     protected override bool IsIdentifiedByName => true;
 
@@ -88,10 +88,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     private Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Preview,
-            async token =>
+            async cancellationToken =>
             {
-                await using var session = await TopologySession.OpenAsync(environment, inputs, Timeouts.Preview, token);
-                var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, token);
+                await using var session = await TopologySession.OpenAsync(
+                    environment, inputs, Timeouts.Preview, cancellationToken);
+                var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
                 return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
             },
             _ => Task.CompletedTask, cancellationToken);
@@ -107,17 +108,17 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var before = change.Old with { Access = change.Inputs.Access };
         if (!await HasOpenSlotsAsync(before, cancellationToken))
             return;
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Make, either.Token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Make, linked.Token);
         try
         {
             var options = MoveLine.Options(log, change);
-            var after = await StoppedMove.FinishAsync(session.Connections, before.Spec.Desired, options, either.Token);
+            var after = await StoppedMove.FinishAsync(session.Connections, before.Spec.Desired, options, linked.Token);
             if (after is not null)
                 ExpectInTopology(change.Urn, before, after);
         }
         catch (Exception exception)
-            when (exception is MoveStoppedException or DiagnosticException && !either.IsCancellationRequested)
+            when (exception is MoveStoppedException or DiagnosticException && !linked.IsCancellationRequested)
         {
             await log.WarnAsync(change.Urn, exception.Message);
         }
@@ -136,7 +137,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         if (change.Old?.Spec.Desired is not { } before)
             return null;
         var changes = MemberChanges.Between(before.Members, change.Inputs.Spec.Desired.Members);
-        return !changes.Any ? null : changes.Request(before.Name, before.Members) with
+        if (!changes.Any)
+            return null;
+        return changes.Request(before.Name, before.Members) with
         {
             Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Spec.Pods)],
         };
@@ -147,9 +150,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var session = await TopologySession.OpenAsync(
-            environment, before, change.Inputs, Timeouts.Make, either.Token);
+            environment, before, change.Inputs, Timeouts.Make, linked.Token);
         var options = new DrainOptions
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
@@ -157,7 +160,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };
-        var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(either.Token);
+        var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(linked.Token);
         ExpectInTopology(urn, before, outcome.Observed);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
@@ -169,11 +172,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
-            async token =>
+            async cancellationToken =>
             {
                 await using var session = await TopologySession.OpenAsync(
-                    environment, before, change.Inputs, Timeouts.Preview, token);
-                var plan = await PlanAsync(session, request, token);
+                    environment, before, change.Inputs, Timeouts.Preview, cancellationToken);
+                var plan = await PlanAsync(session, request, cancellationToken);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
                 var lines = DrainFormatter.Lines(plan, request);
@@ -184,22 +187,22 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                 else
                     await log.WarnAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 if (plan.Moves is RebalanceResult.NotReady waiting)
-                    await log.UncheckedAsync(change.Urn, new Unchecked(Moving, waiting.Reason));
+                    await log.UncheckedAsync(change.Urn, new Unchecked(MovingData, waiting.Reason));
             },
             async why =>
             {
                 await log.InfoAsync(
                     change.Urn, EffectKind.Data, $"{DrainFormatter.Who(request)}; unknown until deployed");
-                await log.UncheckedAsync(change.Urn, new Unchecked(Moving, why));
+                await log.UncheckedAsync(change.Urn, new Unchecked(MovingData, why));
             },
             cancellationToken);
 
-    /// <summary>Right after a failover some nodes don't know of it yet, so this looks several times.</summary>
+    /// <summary>Right after a failover some members don't know of it yet, so this plans several times.</summary>
     private async Task<DrainPlan> PlanAsync(
         TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {
         var drainer = new ClusterDrainer(session.Connections, request);
-        var wait = new Wait("the nodes to agree", s_settleWithin, s_lookAgain, environment.Time);
+        var wait = new Wait("the members to agree", s_settleTimeout, s_pollInterval, environment.Time);
         while (true)
         {
             var plan = await drainer.PlanAsync(cancellationToken);
@@ -210,32 +213,31 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     }
 
     /// <summary>
-    /// Refuses a new drain when the cluster has nodes that aren't declared. It knows no earlier members, so it can't
-    /// tell whether these nodes should leave.
+    /// Refuses a new drain when the cluster has undeclared members. A new drain knows no earlier members, so it can't
+    /// tell whether these members should leave.
     /// </summary>
     private Task RefuseUndeclaredAsync(
         Change<ClusterInputs> change, bool preview, CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Preview,
-            async token =>
+            async cancellationToken =>
             {
                 var desired = change.Inputs.Spec.Desired;
                 await using var session = await TopologySession.OpenAsync(
-                    environment, change.Inputs, Timeouts.Preview, token);
-                var observed = await session.Connections.ObserveAsync(desired, token);
-                if (Undeclared(desired, observed) is not { } found)
+                    environment, change.Inputs, Timeouts.Preview, cancellationToken);
+                var observed = await session.Connections.ObserveAsync(desired, cancellationToken);
+                if (FindUndeclared(desired, observed) is not { } refusal)
                     return;
                 if (!preview)
-                    throw new DiagnosticException(found);
-                await log.WarnAsync(change.Urn, found.ToString());
+                    throw new DiagnosticException(refusal);
+                await log.WarnAsync(change.Urn, refusal.ToString());
             },
             _ => Task.CompletedTask, cancellationToken);
 
-    private static Diagnostic? Undeclared(DesiredCluster desired, ObservedCluster observed)
+    private static Diagnostic? FindUndeclared(DesiredCluster desired, ObservedCluster observed)
     {
         var others = observed.Live.SelectMany(view => view.Peers)
-            .Where(record => record is { IsFailing: false, IsConnected: true } && observed.ById(record.Id) is null
-                && observed.Unreachable.All(silent => !Is(record, silent.Member)))
+            .Where(record => record is { IsFailing: false, IsConnected: true } && !IsDeclared(record, observed))
             .DistinctBy(record => record.Id).ToList();
         if (others.Count == 0)
             return null;
@@ -247,7 +249,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             remedy: "Declare all members of the cluster and run up. Remove members after that.");
     }
 
-    private static bool Is(NodeRecord record, Member member) =>
+    /// <summary>The id of an unreachable member isn't known, so that member is recognized by its address.</summary>
+    private static bool IsDeclared(NodeRecord record, ObservedCluster observed) =>
+        observed.ById(record.Id) is not null || observed.Unreachable.Any(view => HasAddressOf(record, view.Member));
+
+    private static bool HasAddressOf(NodeRecord record, Member member) =>
         record.Hostname == member.Host || (record.Ip == member.Host && record.Port == member.Port);
 
     private static string Summary(DrainOutcome outcome, RemovalRequest request)

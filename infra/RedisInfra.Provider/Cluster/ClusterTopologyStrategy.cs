@@ -25,8 +25,10 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, EngineLog log)
     : TopologyStrategy<Components.Topology, ClusterSpec>
 {
+    private const int MaxReportedErrors = 10;
+
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     protected override bool IsIdentifiedByName => true;
 
@@ -40,7 +42,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         while (true)
         {
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
-            yield return observed.Unreachable.Any() ? Drift.Unknown(TopologySession.Unseen(observed.Unreachable))
+            yield return observed.Unreachable.Any()
+                ? Drift.Unknown(TopologySession.UncheckedMembers(observed.Unreachable))
                 : DriftOf(observed, inputs.Spec.Desired, WasAdopted(request.OldOutputs) is true);
         }
     }
@@ -51,15 +54,15 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             FormationResult.Steps => Drift.Work,
             FormationResult.Refused refused => Drift.Stuck(refused.Diagnostics),
             FormationResult.NotReady => Drift.Unsettled,
-            // Slots were moved by hand, or by a change that was set back half way. An adopted cluster keeps them,
+            // Slots were moved by hand, or by a change that was rolled back half way. An adopted cluster keeps them,
             // unless a declared shard has none.
-            FormationResult.Adopt found when !isAdopted || HasEmptyMaster(observed) =>
-                new Drift(found.Differences.Any(IsOfSlots) || HasEmptyMaster(observed),
-                    [.. found.Differences.Where(one => !IsOfSlots(one))]),
+            FormationResult.Adopt existing when !isAdopted || HasEmptyMaster(observed) => new Drift(
+                existing.Differences.Any(IsUnevenSlots) || HasEmptyMaster(observed),
+                [.. existing.Differences.Where(difference => !IsUnevenSlots(difference))]),
             _ => Drift.None,
         };
 
-    private static bool IsOfSlots(Diagnostic difference) => difference.Is(ClusterErrors.UnevenSlots);
+    private static bool IsUnevenSlots(Diagnostic difference) => difference.Is(ClusterErrors.UnevenSlots);
 
     private static bool HasEmptyMaster(ObservedCluster observed) =>
         observed.Live.Any(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
@@ -79,15 +82,15 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await MakeAsync(change, either.Token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await ReconcileAsync(change, linked.Token);
         await new ClaimKeeper(environment, log).RemoveLeftAsync(
             change.Urn, change.Inputs.Kubernetes, change.Old?.Spec.Pods, change.Inputs.Spec.Pods, cancellationToken);
     }
 
     /// <summary>
-    /// Reads the live state; without an id when the cluster doesn't exist any more. One that can't be reached may still
-    /// exist.
+    /// Reads the live state; without an id when the cluster doesn't exist any more. An unreachable cluster may
+    /// still exist.
     /// </summary>
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
@@ -99,21 +102,21 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
         if (plan is FormationResult.Steps { IsResumed: false } || await session.ArePodsGoneAsync(cancellationToken))
             return new ReadResponse { Id = "" };
-        var silent = observed.Unreachable.ToList();
-        if (silent.Count > 0)
+        var unreachable = observed.Unreachable.ToList();
+        if (unreachable.Count > 0)
         {
-            var who = string.Join("; ", silent.Select(view =>
+            var who = string.Join("; ", unreachable.Select(view =>
                 $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
             throw new UnreachableException(ProviderErrors.CannotRefresh.At(
                 inputs.Where, $"The state of these members can't be read: {who}."));
         }
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
-        foreach (var error in errors.Take(10))
+        foreach (var error in errors.Take(MaxReportedErrors))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
         foreach (var difference in (plan as FormationResult.Adopt)?.Differences ?? [])
             await log.InfoAsync(request.Urn, difference.ToString());
         var outputs = OutputsOf(bag, inputs);
-        TopologyOutputs.See(
+        TopologyOutputs.AddObserved(
             outputs, observed, errors.Count == 0 ? "ok" : "degraded", WasAdopted(request.Outputs) ?? true);
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };
     }
@@ -121,9 +124,10 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     private static bool? WasAdopted(PropertyBag outputs) =>
         outputs.Find("adopted") is { } value && value.TryGetBool(out var adopted) ? adopted : null;
 
-    private async Task MakeAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
+    private async Task ReconcileAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Make, cancellationToken);
         var dead = await FindDeadAsync(urn, session, inputs.Spec.Desired, cancellationToken);
@@ -134,23 +138,28 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
-        await RefuseOtherThanShownAsync(urn, session, inputs, cancellationToken);
+        await RefuseOutdatedPlanAsync(urn, session, inputs, cancellationToken);
         await StoppedMove.FinishAsync(session.Connections, desired, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.
-        var moved = change.IsNew && outcome.IsAdopted && !HasEmptyMaster(outcome.Observed) ? null
-            : await new Rebalancer(
-                session.Connections, new RebalanceRequest(desired), MoveLine.Options(log, change)).RunAsync(
-                    cancellationToken);
+        var keepsSlots = change.IsNew && outcome.IsAdopted && !HasEmptyMaster(outcome.Observed);
+        RebalanceOutcome? moved = null;
+        if (!keepsSlots)
+        {
+            var options = MoveLine.Options(log, change);
+            var rebalancer = new Rebalancer(session.Connections, new RebalanceRequest(desired), options);
+            moved = await rebalancer.RunAsync(cancellationToken);
+        }
+
         var report = await new ClusterVerifier(session.Connections, desired).VerifyAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Format(moved));
-        // Uneven slots were found before they moved. Dead replicas would be reported as nodes that aren't declared.
+        // Uneven slots were found before they moved. Dead replicas would be reported as undeclared members.
         var differences = dead.Count > 0 ? [DeadReplicas.Warning(desired.Name, dead)]
-            : outcome.Differences.Where(found => moved is null || !IsOfSlots(found));
+            : outcome.Differences.Where(difference => moved is null || !IsUnevenSlots(difference));
         foreach (var difference in differences)
             await log.WarnAsync(urn, difference.ToString());
-        TopologyOutputs.See(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded",
-            change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) ?? false);
+        var isAdopted = change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) is true;
+        TopologyOutputs.AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
     }
 
     /// <summary>Waits until replicas that don't answer are back, or the cluster has marked them as failed.</summary>
@@ -158,7 +167,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         Urn urn, TopologySession session, DesiredCluster desired, CancellationToken cancellationToken)
     {
         var limit = 2 * TimeSpan.FromMilliseconds(desired.NodeTimeoutMs ?? FormationDefaults.NodeTimeoutMs);
-        var wait = new Wait("each replica to answer or to be marked as failed", limit, s_lookAgain, environment.Time);
+        var wait = new Wait(
+            "each replica to answer or to be marked as failed", limit, s_pollInterval, environment.Time);
         do
         {
             if (DeadReplicas.Find(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
@@ -170,28 +180,27 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         return [];
     }
 
-    private async Task RefuseOtherThanShownAsync(
+    private async Task RefuseOutdatedPlanAsync(
         Urn urn, TopologySession session, ClusterInputs inputs, CancellationToken cancellationToken)
     {
         var expected = environment.Plans.Take(PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), inputs.Id);
         if (expected is null)
             return;
-        var found = ClusterFingerprint.OfShards(
+        var actual = ClusterFingerprint.OfShards(
             await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken));
-        if (found == expected)
+        if (actual == expected)
             return;
         throw new DiagnosticException(ServerErrors.PlanOutdated.At(
             inputs.Where,
-            $"The shards own other slots than when the plan was shown ({found}, not {expected})."));
+            $"The shards own other slots than when the plan was shown ({actual}, not {expected})."));
     }
 
     private static string Summary(FormationOutcome outcome, VerificationReport report)
     {
         var masters = report.Observed.Live.Count(view => view.Self.IsMaster);
         var replicas = report.Observed.Live.Count() - masters;
-        var what = outcome.Done.Length == 0 ? "found"
-            : outcome.IsResumed ? $"completed in {outcome.Elapsed.TotalSeconds:0.00} s"
-            : $"formed in {outcome.Elapsed.TotalSeconds:0.00} s";
+        var verb = outcome.IsResumed ? "completed" : "formed";
+        var what = outcome.Done.Length == 0 ? "found" : $"{verb} in {outcome.Elapsed.TotalSeconds:0.00} s";
         return $"{masters} masters and {replicas} replicas {what}; all agree on 16384 slots; "
             + $"a client wrote and read on {report.ShardsWritten} shards";
     }

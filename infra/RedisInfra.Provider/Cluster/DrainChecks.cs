@@ -12,11 +12,11 @@ internal static class DrainChecks
     /// <summary>The reasons to refuse the change from the old record to the declared one.</summary>
     public static IEnumerable<CheckFailure> FindRefusals(ClusterSpec old, ClusterSpec declared)
     {
-        var stood = old.Members;
+        var existing = old.Members;
         var desired = declared.Members;
-        var changes = MemberChanges.Between(stood, desired);
+        var changes = MemberChanges.Between(existing, desired);
         var wanted = desired.ToDictionary(member => member.Name, StringComparer.Ordinal);
-        var moved = stood.Where(member => wanted.TryGetValue(member.Name, out var to)
+        var moved = existing.Where(member => wanted.TryGetValue(member.Name, out var to)
             && to.Shard != member.Shard).ToList();
         if (moved.Count > 0 && !declared.KeepsShards)
         {
@@ -27,8 +27,12 @@ internal static class DrainChecks
             yield return new CheckFailure(SpecJson.InputName, refusal.ToString());
             yield break;
         }
-        var staying = desired.Where(member => stood.Any(was => was.Name == member.Name)
-            && !changes.Leaving.Contains(member.Name)).Select(member => member.Shard).Distinct().Count();
+
+        var existingNames = existing.Select(member => member.Name).ToHashSet();
+        var staying = desired
+            .Where(member => existingNames.Contains(member.Name) && !changes.Leaving.Contains(member.Name))
+            .DistinctBy(member => member.Shard)
+            .Count();
         if (staying < DesiredCluster.MinShards)
         {
             var refusal = ServerErrors.TooManyRemovedAtOnce.At(

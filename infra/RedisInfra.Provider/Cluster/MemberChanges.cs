@@ -3,7 +3,7 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Provider.Cluster;
 
-/// <summary>The changes to existing members. Pure.</summary>
+/// <summary>The changes to existing members.</summary>
 /// <param name="Leaving">The names of the members that leave. They include those whose new shard doesn't exist yet or
 /// whose old one is removed: these come back as new members.</param>
 /// <param name="Changing">The new shards of the members that stay but change their shard.</param>
@@ -14,16 +14,25 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
 
     public static MemberChanges Between(IEnumerable<Member> before, IEnumerable<Member> desired)
     {
-        var stood = before.ToList();
-        var wanted = desired.ToDictionary(member => member.Name, StringComparer.Ordinal);
-        var old = stood.Select(member => member.Shard).ToHashSet();
-        var staying = wanted.Values.Select(member => member.Shard).ToHashSet();
-        var changing = stood.Where(member => wanted.TryGetValue(member.Name, out var to) && to.Shard != member.Shard
-                && staying.Contains(member.Shard) && old.Contains(to.Shard))
-            .ToDictionary(member => member.Name, member => wanted[member.Name].Shard, StringComparer.Ordinal);
-        var leaving = stood.Where(member => !changing.ContainsKey(member.Name)
-                && wanted.GetValueOrDefault(member.Name)?.Shard != member.Shard)
-            .Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
+        var existing = before.ToList();
+        var declaredShards = desired.ToDictionary(member => member.Name, member => member.Shard);
+        var lastingShards = existing.Select(member => member.Shard).Intersect(declaredShards.Values).ToHashSet();
+        var leaving = new HashSet<string>();
+        var changing = new Dictionary<string, int>();
+        foreach (var member in existing)
+        {
+            var isDeclared = declaredShards.TryGetValue(member.Name, out var shard);
+            if (isDeclared && shard == member.Shard)
+                continue;
+
+            // A member can only change directly between two shards that exist before and after the update.
+            var canChange = isDeclared && lastingShards.Contains(member.Shard) && lastingShards.Contains(shard);
+            if (canChange)
+                changing.Add(member.Name, shard);
+            else
+                leaving.Add(member.Name);
+        }
+
         return new MemberChanges(leaving, changing);
     }
 

@@ -12,10 +12,8 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class PlanFiles(string? folder, EngineLog log)
 {
     /// <summary>Writes a plan. A preview doesn't fail when the folder can't be written.</summary>
-    /// <param name="urn">The resource.</param>
     /// <param name="id">The cluster: its namespace and name.</param>
     /// <param name="kind">"drain" or "topology".</param>
-    /// <param name="plan">The moves.</param>
     /// <param name="lines">Text that comes before the moves.</param>
     public async Task WriteAsync(Urn urn, string id, string kind, RebalanceResult plan, string lines)
     {

@@ -28,7 +28,7 @@ internal static class TopologyOutputs
     }
 
     /// <summary>Adds the outputs that describe the observed cluster.</summary>
-    public static void See(
+    public static void AddObserved(
         Dictionary<string, PropertyValue> outputs, ObservedCluster observed, string state, bool adopted)
     {
         outputs["state"] = new PropertyValue(state);

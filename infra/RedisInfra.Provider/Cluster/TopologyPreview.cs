@@ -17,23 +17,20 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>Observes the cluster and reports.</summary>
-    /// <param name="urn">The resource.</param>
-    /// <param name="inputs">The declared inputs.</param>
     /// <param name="old">The inputs that were declared before; null for a new cluster. Members that are missing now
     /// are drained first.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
         var unknown = old is not null ? "unknown until deployed"
             : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Spec.Desired)}";
         return environment.TryAsync(
             old is not null ? Timeouts.Plan : Timeouts.Preview,
-            token => LookAsync(urn, inputs, old, unknown, token),
+            cancellationToken => ObserveAndReportAsync(urn, inputs, old, unknown, cancellationToken),
             why => old is null ? log.InfoAsync(urn, unknown) : log.UncheckedAsync(urn, new Unchecked("its state", why)),
             cancellationToken);
     }
 
-    private async Task LookAsync(
+    private async Task ObserveAndReportAsync(
         Urn urn, ClusterInputs inputs, ClusterInputs? old, string unknown, CancellationToken cancellationToken)
     {
         IReadOnlyCollection<Member> before = [.. old?.Spec.Desired.Members ?? []];
@@ -42,7 +39,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var declared = inputs.Spec.Desired.Members.ToList();
         if (MemberChanges.Between(before, declared).Moves(declared) is { Length: > 0 } moves)
         {
-            // The slots' owners depend on which replica takes over. The drain's plan shows what happens first.
+            // The slots' owners depend on which replica is promoted. The drain's plan shows what happens first.
             await log.InfoAsync(
                 urn, EffectKind.Data, $"{moves} in other shards; which members join is unknown until deployed");
             return;
@@ -53,30 +50,29 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             inputs.Spec.Desired.Members.Concat(leaving), cancellationToken);
         var hasSlots = before.Count > 0 && observed.ClaimedSlots.Count > 0;
         // What the drain leaves behind can't be foreseen without the members that stay.
-        var isSilent = observed.Unreachable.Any(view => names.Contains(view.Member.Name)
-            && before.Any(one => one.Name == view.Member.Name));
-        if (!leaving.IsEmpty && (isSilent || !hasSlots))
+        var unreachable = observed.Unreachable.Where(view => Contains(before, view.Member)).ToList();
+        var isStayingUnreachable = unreachable.Any(view => names.Contains(view.Member.Name));
+        var canForesee = hasSlots && !isStayingUnreachable;
+        if (!leaving.IsEmpty && !canForesee)
             await log.InfoAsync(urn, EffectKind.Data, unknown);
         else if (hasSlots)
-            await ScaleAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
+            await ReportScalingAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
         else
-            await FormAsync(urn, inputs, observed, unknown);
-        await log.UncheckedAsync(
-            urn,
-            TopologySession.Unseen(observed.Unreachable.Where(view => before.Any(one => one.Name == view.Member.Name))));
+            await ReportFormationAsync(urn, inputs, observed, unknown);
+        await log.UncheckedAsync(urn, TopologySession.UncheckedMembers(unreachable));
     }
 
-    private async Task FormAsync(Urn urn, ClusterInputs inputs, ObservedCluster observed, string unknown)
+    private async Task ReportFormationAsync(Urn urn, ClusterInputs inputs, ObservedCluster observed, string unknown)
     {
         var plan = FormationPlan.Plan(observed, inputs.Spec.Desired);
-        var words = plan is FormationResult.NotReady ? unknown : FormationFormatter.Plan(plan, inputs.Spec.Desired);
+        var summary = plan is FormationResult.NotReady ? unknown : FormationFormatter.Plan(plan, inputs.Spec.Desired);
         if (plan is FormationResult.Refused)
-            await log.WarnAsync(urn, EffectKind.Data, words);
+            await log.WarnAsync(urn, EffectKind.Data, summary);
         else
-            await log.InfoAsync(urn, EffectKind.Data, words);
+            await log.InfoAsync(urn, EffectKind.Data, summary);
     }
 
-    private async Task ScaleAsync(
+    private async Task ReportScalingAsync(
         Urn urn, TopologySession session, ClusterInputs inputs, IReadOnlyCollection<Member> before,
         ImmutableArray<Member> leaving, ObservedCluster observed, CancellationToken cancellationToken)
     {
@@ -109,12 +105,15 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         ObservedCluster observed, DesiredCluster desired, IReadOnlyCollection<Member> before)
     {
         var joining = desired.Members.Where(member => !ForecastMembers.HasJoined(observed, member)).ToList();
-        var lost = joining.Where(member => observed.ViewOf(member) is { KeyCount: 0 }
-            && before.Any(one => one.Name == member.Name)).ToList();
-        var silent = joining.Where(member => observed.ViewOf(member) is null && before.Any(one => one.Name == member.Name));
-        var others = string.Join(", ", joining.Except(lost).Except(silent).Select(member => member.Name));
-        var steps = lost.Select(member => $"{member.Name} is empty and joins {Place(observed, member)}").ToList();
-        steps.AddRange(silent.Select(member => $"{member.Name} doesn't answer"));
+        var declaredBefore = joining.Where(member => Contains(before, member)).ToList();
+        var emptied = declaredBefore.Where(member => observed.ViewOf(member) is { KeyCount: 0 }).ToList();
+        var unreachable = declaredBefore.Where(member => observed.ViewOf(member) is null).ToList();
+        var others = string.Join(", ", joining.Except(emptied).Except(unreachable).Select(member => member.Name));
+        List<string> steps =
+        [
+            .. emptied.Select(member => $"{member.Name} is empty and joins {FormatDestination(observed, member)}"),
+            .. unreachable.Select(member => $"{member.Name} doesn't answer"),
+        ];
         if (others.Length > 0)
             steps.Add($"{others} join");
         if (observed.Live.Any(view => observed.Live.Any(view.HasLost)))
@@ -122,7 +121,12 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         return string.Join("; ", steps);
     }
 
-    private static string Place(ObservedCluster observed, Member member) =>
-        observed.Live.FirstOrDefault(view => view.Member.Shard == member.Shard && !view.Self.Slots.IsEmpty) is { } owner
-            ? $"as a replica of {owner.Member.Name}" : $"shard {member.Shard}";
+    private static bool Contains(IEnumerable<Member> members, Member member) =>
+        members.Any(other => other.Name == member.Name);
+
+    private static string FormatDestination(ObservedCluster observed, Member member)
+    {
+        var owner = observed.Live.FirstOrDefault(view => view.Member.Shard == member.Shard && !view.Self.Slots.IsEmpty);
+        return owner is null ? $"shard {member.Shard}" : $"as a replica of {owner.Member.Name}";
+    }
 }

@@ -10,17 +10,21 @@ internal sealed class TopologySession : IAsyncDisposable
     private readonly ClusterInputs _inputs;
     private readonly IKubernetesPods? _pods;
 
-    private TopologySession(ClusterInputs inputs, IKubernetesPods? pods, ClusterConnections connections) =>
-        (_inputs, _pods, Connections) = (inputs, pods, connections);
+    private TopologySession(ClusterInputs inputs, IKubernetesPods? pods, ClusterConnections connections)
+    {
+        _inputs = inputs;
+        _pods = pods;
+        Connections = connections;
+    }
 
     public ClusterConnections Connections { get; }
 
     public static async Task<TopologySession> OpenAsync(
         ProviderEnvironment environment, ClusterInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (reach, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
+        var (connector, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
-        return new TopologySession(inputs, pods, new ClusterConnections(reach, access, environment.Time));
+        return new TopologySession(inputs, pods, new ClusterConnections(connector, access, environment.Time));
     }
 
     /// <summary>
@@ -47,9 +51,8 @@ internal sealed class TopologySession : IAsyncDisposable
     }
 
     /// <summary>The members that didn't answer.</summary>
-    public static IEnumerable<Unchecked> Unseen(IEnumerable<NodeView.Unreachable> silent) => Unchecked.Create(
-        "the state",
-        silent.Select(view => (view.Member.Name, view.Detail)));
+    public static IEnumerable<Unchecked> UncheckedMembers(IEnumerable<NodeView.Unreachable> unreachable) =>
+        Unchecked.Create("the state", unreachable.Select(view => (view.Member.Name, view.Detail)));
 
     /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
     public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)

@@ -47,8 +47,8 @@ internal static class ComponentFactory
         Component component, ConstructRequest request, ComponentInputs inputs)
     {
         var subject = $"{component.Type.Name} \"{request.Name}\"";
-        var found = new Violations(subject);
-        var keys = new ObjectReader(found, Root, inputs.Json);
+        var violations = new Violations(subject);
+        var keys = new ObjectReader(violations, Root, inputs.Json);
         var reader = new DeploymentReader(keys, SiteSettings.None) { ReadInput = inputs.Read };
         var args = (ComponentArgs)component.Topology.Args();
         reader.Fill(args);
@@ -57,9 +57,9 @@ internal static class ComponentFactory
         keys.Finish();
         reader.Report(await component.Topology.Check(request.Name, args).AllAsync());
         if (!keys.Has(ClusterKey) && await HasKubernetesProviderAsync(request.Options))
-            found.Add(reader.InFile(ArgumentErrors.ProviderWithoutCluster.At(subject)));
+            violations.Add(reader.InFile(ArgumentErrors.ProviderWithoutCluster.At(subject)));
 
-        var errors = inputs.Review(subject, found);
+        var errors = inputs.Review(subject, violations);
         return errors.Count == 0 ? args : throw new DiagnosticException(errors.ConvertAll(WithoutRoot));
     }
 

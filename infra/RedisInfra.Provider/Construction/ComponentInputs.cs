@@ -39,11 +39,13 @@ internal sealed class ComponentInputs
             return read();
         var values = paths.ConvertAll(inner => _marked[inner]);
         paths.ForEach(inner => _marked.Remove(inner));
-        object? known = null;
-        if (!values.Exists(value => value.IsComputed) && (known = read()) is null)
+        var isUnknown = values.Exists(value => value.IsComputed);
+        var known = isUnknown ? null : read();
+        if (!isUnknown && known is null)
             return null;
-        return typeof(ComponentInputs).GetMethod(wrapper, BindingFlags.NonPublic | BindingFlags.Static)!
-            .MakeGenericMethod(type.GenericTypeArguments).Invoke(null, [OutputValues.Like(values), known]);
+
+        var wrap = typeof(ComponentInputs).GetMethod(wrapper, BindingFlags.NonPublic | BindingFlags.Static)!;
+        return wrap.MakeGenericMethod(type.GenericTypeArguments).Invoke(null, [OutputValues.Like(values), known]);
     }
 
     /// <summary>The resources that plain arguments came from. The component waits for them.</summary>
@@ -52,10 +54,10 @@ internal sealed class ComponentInputs
 
     /// <summary>Adds errors for plain arguments that are unknown or secret, and hides secrets.</summary>
     /// <param name="subject">The component in messages.</param>
-    /// <param name="found">The reader's errors. Each has a path as its argument.</param>
-    public List<Diagnostic> Review(string subject, IEnumerable<Diagnostic> found)
+    /// <param name="violations">The reader's errors. Each has a path as its argument.</param>
+    public List<Diagnostic> Review(string subject, IEnumerable<Diagnostic> violations)
     {
-        var errors = found.ToList();
+        var errors = violations.ToList();
         foreach (var (path, value) in _marked.OrderBy(entry => entry.Key, StringComparer.Ordinal))
         {
             if (errors.Exists(error => error.Is(StackFileErrors.UnknownKey) && IsIn(path, error.Argument!)))
@@ -88,24 +90,31 @@ internal sealed class ComponentInputs
     private static bool IsIn(string inner, string outer) =>
         inner.StartsWith(outer, StringComparison.Ordinal) && inner.AsSpan(outer.Length) is [] or ['.' or '[', ..];
 
-    private static string? WrapperOf(Type type) => !type.IsGenericType ? null : type.GetGenericTypeDefinition() switch
+    /// <summary>The name of the method below that wraps a value of this type; null for a plain type.</summary>
+    private static string? WrapperOf(Type type)
     {
-        var kind when kind == typeof(Input<>) => nameof(One),
-        var kind when kind == typeof(InputList<>) => nameof(List),
-        var kind when kind == typeof(InputMap<>) => nameof(Map),
-        _ => null,
-    };
+        var definition = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
+        if (definition == typeof(Input<>))
+            return nameof(WrapValue);
+        if (definition == typeof(InputList<>))
+            return nameof(WrapList);
+        return definition == typeof(InputMap<>) ? nameof(WrapMap) : null;
+    }
 
-    private static Input<T> One<T>(Output<string> like, Input<T> known) => like.Apply(_ => known.ToOutput());
+    // Apply passes on that the template is unknown or secret, and its dependencies.
+    private static Input<T> WrapValue<T>(Output<string> template, Input<T> known) =>
+        template.Apply(_ => known.ToOutput());
 
-    private static InputList<T> List<T>(Output<string> like, InputList<T> known) => like.Apply(_ => known.ToOutput());
+    private static InputList<T> WrapList<T>(Output<string> template, InputList<T> known) =>
+        template.Apply(_ => known.ToOutput());
 
-    private static InputMap<T> Map<T>(Output<string> like, InputMap<T> known) => like.Apply(_ => known.ToOutput());
+    private static InputMap<T> WrapMap<T>(Output<string> template, InputMap<T> known) =>
+        template.Apply(_ => known.ToOutput());
 
     private string Hide(string text) => _secrets.OrderByDescending(secret => secret.Length)
         .Aggregate(text, (shown, secret) => shown.Replace(secret, "[secret]", StringComparison.Ordinal));
 
-    /// <summary>A value is secret if the one around it is, and has the dependencies of that one too.</summary>
+    /// <summary>A value is secret if its outer value is, and also has the outer value's dependencies.</summary>
     private JsonNode? ToJson(string path, PropertyValue value, PropertyValue outer)
     {
         value = value.WithSecret(value.IsSecret || outer.IsSecret)
@@ -113,19 +122,28 @@ internal sealed class ComponentInputs
         if (value.TryGetMap(out var map))
         {
             // Programs send null for what they don't set, and the engine adds keys such as __defaults.
-            return new JsonObject(
-                from entry in map.OrderBy(entry => entry.Key, StringComparer.Ordinal)
-                where !entry.Value.IsNull && !entry.Key.StartsWith("__", StringComparison.Ordinal)
-                select KeyValuePair.Create(entry.Key, ToJson($"{path}.{entry.Key}", entry.Value, value)));
+            var json = new JsonObject();
+            foreach (var (key, inner) in map.OrderBy(entry => entry.Key, StringComparer.Ordinal))
+            {
+                if (!inner.IsNull && !key.StartsWith("__", StringComparison.Ordinal))
+                    json[key] = ToJson($"{path}.{key}", inner, value);
+            }
+
+            return json;
         }
 
         if (value.TryGetArray(out var items))
             return new JsonArray([.. items.Select((item, index) => ToJson($"{path}[{index}]", item, value))]);
         if (value.IsComputed || value.IsSecret || !value.Dependencies.IsEmpty)
             _marked[path] = value;
+        if (value.TryGetNumber(out var number))
+            return number;
+        if (value.TryGetBool(out var flag))
+            return flag;
         if (!value.TryGetString(out var text))
-            return value.TryGetNumber(out var number) ? number : value.TryGetBool(out var flag) ? flag : null;
-        // Hiding a shorter text would also change ordinary words.
+            return null;
+
+        // Hiding a shorter string would also change ordinary words.
         if (value.IsSecret && text.Length > 3)
             _secrets.Add(text);
         return text;

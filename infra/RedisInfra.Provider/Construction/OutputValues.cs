@@ -13,7 +13,7 @@ internal static class OutputValues
 
     public static Task<PropertyValue> WriteAsync(object? output) => s_serializer.Serialize(output);
 
-    /// <summary>An empty text that is unknown or secret if one of the values is, and has their dependencies.</summary>
+    /// <summary>An empty string that is unknown or secret if any value is, and has their dependencies.</summary>
     public static Output<string> Like(IReadOnlyCollection<PropertyValue> values)
     {
         var joined = (values.Any(value => value.IsComputed) ? PropertyValue.Computed : new PropertyValue(""))

@@ -72,11 +72,9 @@ internal sealed class PackageSchema
             var output = TypeOf(property.PropertyType, isPlain: false);
             output["description"] = _docs.Read(property, "summary");
             outputs.Properties[name] = output;
-            if (new NullabilityInfoContext().Create(property).GenericTypeArguments[0].ReadState
-                is NullabilityState.NotNull)
-            {
+            var valueType = new NullabilityInfoContext().Create(property).GenericTypeArguments[0];
+            if (valueType.ReadState is NullabilityState.NotNull)
                 outputs.Required.Add((JsonNode)name);
-            }
         }
 
         return new()
@@ -95,7 +93,8 @@ internal sealed class PackageSchema
     {
         foreach (var argument in Keys.ArgumentsOf(type).OrderBy(argument => Keys.NameOf(argument).Contains('.')))
         {
-            var (key, input) = (Keys.NameOf(argument), InputOf(argument));
+            var key = Keys.NameOf(argument);
+            var input = InputOf(argument);
             if (key.StartsWith('/'))
                 _inputs.Properties[key[1..]] = input;
             else if (key.Split('.') is [var outer, var inner])
@@ -129,7 +128,8 @@ internal sealed class PackageSchema
 
     private JsonObject InputOf(PropertyInfo argument)
     {
-        var (type, isPlain) = (argument.PropertyType, !ComponentInputs.IsInput(argument.PropertyType));
+        var type = argument.PropertyType;
+        var isPlain = !ComponentInputs.IsInput(type);
         var input = argument.Name == nameof(TwemproxyPoolArgs.Pools)
             ? MapOf(TypeOf(type.GenericTypeArguments[0], isPlain))
             : TypeOf(type, isPlain);
@@ -155,7 +155,7 @@ internal sealed class PackageSchema
         {
             _ when s_scalars.TryGetValue(type, out var scalar) => Scalar(scalar),
             { IsGenericType: true } => GenericTypeOf(type.GetGenericTypeDefinition(), type.GenericTypeArguments[^1]),
-            // Kubernetes' own types: a reference to them would make this schema need that of the Kubernetes provider.
+            // Kubernetes' own types: a reference to them would make this schema need the Kubernetes provider's schema.
             _ when type.Assembly != typeof(ComponentArgs).Assembly => new() { ["$ref"] = "pulumi.json#/Any" },
             _ => Declare(NameOf(type), type.IsEnum ? ChoiceOf(type) : GroupOf(type), isPlain),
         };
@@ -163,10 +163,14 @@ internal sealed class PackageSchema
             described["plain"] = true;
         return described;
 
-        JsonObject GenericTypeOf(Type kind, Type item) =>
-            s_lists.Contains(kind) ? new() { ["type"] = "array", ["items"] = TypeOf(item, isPlain) }
-            : kind == typeof(InputMap<>) || type.GenericTypeArguments.Length == 2 ? MapOf(TypeOf(item, isPlain))
-            : TypeOf(item, isPlain);
+        JsonObject GenericTypeOf(Type kind, Type item)
+        {
+            var itemType = TypeOf(item, isPlain);
+            if (s_lists.Contains(kind))
+                return new() { ["type"] = "array", ["items"] = itemType };
+            var isMap = kind == typeof(InputMap<>) || type.GenericTypeArguments.Length == 2;
+            return isMap ? MapOf(itemType) : itemType;
+        }
     }
 
     private JsonObject ChoiceOf(Type type) => new()

@@ -18,15 +18,15 @@ internal static class MonitoringManifests
         public ImmutableArray<ObjectText> Objects => [.. inputs.Spec.Objects.Select(ObjectText.FromManifest)];
 
         /// <summary>The declared kinds, one object each.</summary>
-        public IEnumerable<ObjectText> Kinds => inputs.Objects.DistinctBy(value => value.ServedAs);
+        public IEnumerable<ObjectText> Kinds => inputs.Objects.DistinctBy(manifest => manifest.ServedAs);
 
         /// <summary>The objects that were created, as far as the served kinds are known.</summary>
-        public IEnumerable<ObjectText> Made
+        public IEnumerable<ObjectText> Created
         {
             get
             {
                 var served = inputs.Find<HashSet<string>>(ServedName) ?? [];
-                return inputs.Objects.Where(value => served.Contains(value.ServedAs));
+                return inputs.Objects.Where(manifest => served.Contains(manifest.ServedAs));
             }
         }
     }

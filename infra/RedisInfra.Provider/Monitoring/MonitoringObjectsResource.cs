@@ -18,7 +18,7 @@ namespace RedisInfra.Provider.Monitoring;
 internal sealed class MonitoringObjectsResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.MonitoringObjects, MonitoringObjectsSpec>
 {
-    private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(15);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<MonitoringObjectsSpec>? inputs, List<CheckFailure> failures,
@@ -27,7 +27,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var bag = request.NewInputs.Remove(MonitoringManifests.ServedName);
         if (inputs is null)
             return bag;
-        if (await AskAsync(request.Urn, inputs, !request.OldInputs.IsEmpty, cancellationToken) is not { } served)
+        var exists = !request.OldInputs.IsEmpty;
+        if (await QueryServedAsync(request.Urn, inputs, exists, cancellationToken) is not { } served)
         {
             return request.OldInputs.Find(MonitoringManifests.ServedName) is { } before
                 ? bag.SetItem(MonitoringManifests.ServedName, before) : bag;
@@ -51,25 +52,25 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     protected override async Task RunAsync(
         Change<Inputs<MonitoringObjectsSpec>> change, CancellationToken cancellationToken)
     {
-        var made = await MakeAsync(change.Urn, change.Inputs, MadeIn(change.OldOutputs), cancellationToken);
-        change.Outputs[MonitoringManifests.ServedName] = PropertyValues.Texts(made);
+        var created = await ApplyAsync(change.Urn, change.Inputs, CreatedIn(change.OldOutputs), cancellationToken);
+        change.Outputs[MonitoringManifests.ServedName] = PropertyValues.Texts(created);
     }
 
     /// <summary>Leaves missing objects out of the inputs, so that the next update creates them again.</summary>
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var unchanged = await base.ReadAsync(request, cancellationToken);
-        if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.Made.Any())
+        if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.Created.Any())
             return unchanged;
         var gone = new List<ObjectText>();
         await using (var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken))
         {
-            foreach (var value in inputs.Made)
+            foreach (var declared in inputs.Created)
             {
-                if (!await objects.IsServedAsync(value.ApiVersion, value.Kind, cancellationToken)
-                    || await objects.GetAsync(value, cancellationToken) is null)
+                if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken)
+                    || await objects.GetAsync(declared, cancellationToken) is null)
                 {
-                    gone.Add(value);
+                    gone.Add(declared);
                 }
             }
         }
@@ -92,21 +93,21 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// <summary>Objects of a kind that isn't served any more were deleted together with the kind.</summary>
     public override async Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken)
     {
-        if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.Made.Any())
+        if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.Created.Any())
             return;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        foreach (var value in inputs.Made.Reverse())
-            await RemoveAsync(objects, inputs, value, cancellationToken);
+        foreach (var declared in inputs.Created.Reverse())
+            await RemoveAsync(objects, inputs, declared, cancellationToken);
     }
 
-    private Task<ImmutableArray<string>?> AskAsync(
+    private Task<ImmutableArray<string>?> QueryServedAsync(
         Urn urn, Inputs<MonitoringObjectsSpec> inputs, bool exists, CancellationToken cancellationToken) =>
         environment.AskAsync<ImmutableArray<string>?>(
-            s_askTimeout,
-            async token =>
+            s_queryTimeout,
+            async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
-                return await ServedAsync(objects, inputs, token);
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+                return await ServedAsync(objects, inputs, cancellationToken);
             },
             why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
                 : log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(
@@ -139,7 +140,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             remedy: "Install the Prometheus operator with its CustomResourceDefinitions, or remove that setting.");
     }
 
-    private async Task<ImmutableArray<string>> MakeAsync(
+    private async Task<ImmutableArray<string>> ApplyAsync(
         Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<ObjectText> old,
         CancellationToken cancellationToken)
     {
@@ -147,49 +148,51 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         var served = await ServedAsync(objects, inputs, cancellationToken);
         if (inputs.Spec.IsRequired && Missing(inputs, served) is { } missing)
             throw new DiagnosticException(missing);
-        var made = inputs.Objects.Where(value => served.Contains(value.ServedAs)).ToList();
-        foreach (var value in made)
+        var created = inputs.Objects.Where(declared => served.Contains(declared.ServedAs)).ToList();
+        foreach (var declared in created)
         {
-            if (!old.Any(value.IsSame))
-                await RefuseOtherAsync(urn, objects, inputs, value, cancellationToken);
+            if (!old.Any(declared.IsSame))
+                await RefuseForeignAsync(urn, objects, inputs, declared, cancellationToken);
             await ActAsync(
-                inputs, value, "created", () => objects.ApplyAsync(value.Marked(urn.ToString()), cancellationToken));
+                inputs, declared, "created",
+                () => objects.ApplyAsync(declared.Marked(urn.ToString()), cancellationToken));
         }
 
-        foreach (var value in old.Where(value => !made.Any(value.IsSame)))
-            await RemoveAsync(objects, inputs, value, cancellationToken);
+        foreach (var declared in old.Where(declared => !created.Any(declared.IsSame)))
+            await RemoveAsync(objects, inputs, declared, cancellationToken);
         return served;
     }
 
     /// <summary>
-    /// Refuses to take over an object that something else created. Our own may exist already when a run was killed.
+    /// Refuses to adopt an object that something else created. Our object may exist already when a run was killed.
     /// </summary>
-    private static async Task RefuseOtherAsync(
-        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText value,
+    private static async Task RefuseForeignAsync(
+        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText declared,
         CancellationToken cancellationToken)
     {
-        if (await objects.GetAsync(value, cancellationToken) is not { } found)
+        if (await objects.GetAsync(declared, cancellationToken) is not { } found)
             return;
         var owner = ObjectText.OwnerOf(found);
         if (owner == urn.ToString())
             return;
         throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-            inputs.Where, $"{value.Words} already exists, and belongs to {owner ?? "something else"}.",
+            inputs.Where, $"{declared.Words} already exists, and belongs to {owner ?? "something else"}.",
             remedy: "Give the component another name or namespace, or ask the owner of that object to remove it."));
     }
 
     private static async Task RemoveAsync(
-        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText value,
+        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText declared,
         CancellationToken cancellationToken)
     {
-        if (!await objects.IsServedAsync(value.ApiVersion, value.Kind, cancellationToken))
+        if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
             return;
-        await ActAsync(inputs, value, "deleted", () => objects.DeleteAsync(value, cancellationToken));
+        await ActAsync(inputs, declared, "deleted", () => objects.DeleteAsync(declared, cancellationToken));
     }
 
-    private static Task ActAsync(Inputs<MonitoringObjectsSpec> inputs, ObjectText value, string verb, Func<Task> act) =>
+    private static Task ActAsync(
+        Inputs<MonitoringObjectsSpec> inputs, ObjectText declared, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
-            inputs.Where, $"{value.Words} couldn't be {verb}: {why}."));
+            inputs.Where, $"{declared.Words} couldn't be {verb}: {why}."));
 
-    private ImmutableArray<ObjectText> MadeIn(PropertyBag outputs) => [.. Read(InputsIn(outputs))?.Made ?? []];
+    private ImmutableArray<ObjectText> CreatedIn(PropertyBag outputs) => [.. Read(InputsIn(outputs))?.Created ?? []];
 }

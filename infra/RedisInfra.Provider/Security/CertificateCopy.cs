@@ -6,7 +6,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Security;
 
-/// <summary>The outputs of a GeneratedCertificate as one text, for the generated values of its deployment.</summary>
+/// <summary>The outputs of a GeneratedCertificate as one string, for the generated values of its deployment.</summary>
 internal static class CertificateCopy
 {
     public const string Key = "certificate";
@@ -19,9 +19,18 @@ internal static class CertificateCopy
     private static readonly string[] s_outputs =
         [Revision, .. ObjectSchema.For<Components.GeneratedCertificate>().Outputs];
 
-    public static string Serialize(GeneratedCertificateSpec spec, PropertyBag outputs) => JsonSerializer.Serialize(
-        s_outputs.Where(name => outputs.Text(name) is not null).ToDictionary(name => name, name => outputs.Text(name))
-            .Append(new(Declared, TextOf(spec))).ToDictionary());
+    public static string Serialize(GeneratedCertificateSpec spec, PropertyBag outputs)
+    {
+        var copy = new Dictionary<string, string>();
+        foreach (var name in s_outputs)
+        {
+            if (outputs.Text(name) is { } value)
+                copy.Add(name, value);
+        }
+
+        copy.Add(Declared, TextOf(spec));
+        return JsonSerializer.Serialize(copy);
+    }
 
     public static PropertyBag Read(string copy) => JsonSerializer.Deserialize<Dictionary<string, string>>(copy)!
         .ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value));

@@ -6,34 +6,32 @@ namespace RedisInfra.Provider.Security;
 /// <summary>A certificate and its private key, both as PEM.</summary>
 internal sealed record KeyPair(string Certificate, string PrivateKey);
 
-/// <summary>Creates certificate authorities, and certificates that they sign.</summary>
+/// <summary>Creates CAs, and certificates that they sign.</summary>
 internal static class CertificateMaker
 {
     /// <summary>Clocks of nodes may be a little behind.</summary>
-    private static readonly TimeSpan s_early = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_clockSkew = TimeSpan.FromHours(1);
 
     private const string ServerUse = "1.3.6.1.5.5.7.3.1";
     private const string ClientUse = "1.3.6.1.5.5.7.3.2";
 
-    public static KeyPair Authority(string name, DateTimeOffset now, TimeSpan validity)
+    public static KeyPair CreateCa(string name, DateTimeOffset now, TimeSpan validity)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = Request(name, key);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, true, 0, true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(
             X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, true));
-        using var made = request.CreateSelfSigned(now - s_early, now + validity);
-        return new KeyPair(made.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
+        using var certificate = request.CreateSelfSigned(now - s_clockSkew, now + validity);
+        return new KeyPair(certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
     }
 
-    /// <param name="authority">The authority that signs it.</param>
     /// <param name="names">The DNS names of the servers; the first is also the subject.</param>
-    /// <param name="now">The present time.</param>
-    /// <param name="validity">The time until it expires; at most that of the authority.</param>
-    public static KeyPair Server(
-        KeyPair authority, IReadOnlyList<string> names, DateTimeOffset now, TimeSpan validity)
+    /// <param name="validity">The time until the certificate expires. It never outlives the CA.</param>
+    public static KeyPair CreateServer(
+        KeyPair ca, IReadOnlyList<string> names, DateTimeOffset now, TimeSpan validity)
     {
-        using var issuer = X509Certificate2.CreateFromPem(authority.Certificate, authority.PrivateKey);
+        using var issuer = X509Certificate2.CreateFromPem(ca.Certificate, ca.PrivateKey);
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = Request(names[0], key);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, true));
@@ -54,8 +52,8 @@ internal static class CertificateMaker
 
         request.CertificateExtensions.Add(subjects.Build());
         var end = now + validity < issuer.NotAfter ? now + validity : issuer.NotAfter;
-        using var made = request.Create(issuer, now - s_early, end, RandomNumberGenerator.GetBytes(16));
-        return new KeyPair(made.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
+        using var certificate = request.Create(issuer, now - s_clockSkew, end, RandomNumberGenerator.GetBytes(16));
+        return new KeyPair(certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
     }
 
     private static CertificateRequest Request(string name, ECDsa key)

@@ -18,68 +18,76 @@ internal sealed class CredentialRotation(
 
     /// <summary>The time limit for one call.</summary>
     private static readonly TimeSpan s_callTimeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>A server that is just starting may have read the old files, so it gets this time to answer.</summary>
-    private static readonly TimeSpan s_startsWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_startTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Pods that didn't answer in time. They aren't waited for again.</summary>
-    private readonly HashSet<string> _silent = [];
+    private readonly HashSet<string> _unreachable = [];
 
     /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
-    /// <param name="now">The current content of the Secret.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <returns>A refusal, or the silence of a ready server if none answers; otherwise null.</returns>
-    public async Task<PodAnswer?> CheckAsync(CredentialsContent now, CancellationToken cancellationToken)
+    /// <param name="current">The current content of the Secret.</param>
+    /// <returns>A refusal, or the failure of a ready server if no server answers; otherwise null.</returns>
+    public async Task<PodAnswer?> CheckAsync(CredentialsContent current, CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);
         foreach (var (file, lines) in inputs.Content.Users)
         {
-            var rules = AclLines.NewRules(now.Users.GetValueOrDefault(file, ""), lines);
-            var container = file.StartsWith("sentinel", StringComparison.Ordinal)
-                ? ServerContainers.Sentinel : ServerContainers.Redis;
-            var servers = running.Where(pod => rules != "" && pod.Container == container);
-            if (await RefusalAsync(servers, new AgentCall.CheckUsers(rules), cancellationToken) is { } refusal)
+            var rules = AclLines.NewRules(current.Users.GetValueOrDefault(file, ""), lines);
+            if (rules == "")
+                continue;
+            var isForSentinels = file.StartsWith("sentinel", StringComparison.Ordinal);
+            var container = isForSentinels ? ServerContainers.Sentinel : ServerContainers.Redis;
+            var servers = running.Where(pod => pod.Container == container);
+            if (await FindRefusalAsync(servers, new AgentCall.CheckUsers(rules), cancellationToken) is { } refusal)
             {
-                return refusal.IsRefused
-                    ? refusal with { Reply = refusal.Reply with { Message = $"user {refusal.Why}" } } : refusal;
+                if (!refusal.IsRefused)
+                    return refusal;
+                return refusal with { Reply = refusal.Reply with { Message = $"user {refusal.Why}" } };
             }
         }
 
         foreach (var (file, lines) in inputs.Content.Files.Where(file => CredentialsContent.IsSettings(file.Key)))
         {
-            var old = now.Files.GetValueOrDefault(file, "").Split('\n');
+            var old = current.Files.GetValueOrDefault(file, "").Split('\n');
             var changed = string.Join('\n', lines.Split('\n').Except(old));
-            var servers = running.Where(pod => changed != "" && pod.Container == ServerContainers.Redis);
-            if (await RefusalAsync(servers, new AgentCall.CheckSettings(changed), cancellationToken) is { } refusal)
+            if (changed == "")
+                continue;
+            var servers = running.Where(pod => pod.Container == ServerContainers.Redis);
+            if (await FindRefusalAsync(servers, new AgentCall.CheckSettings(changed), cancellationToken) is { } refusal)
                 return refusal;
         }
 
         return null;
     }
 
-    private async Task<PodAnswer?> RefusalAsync(
+    private async Task<PodAnswer?> FindRefusalAsync(
         IEnumerable<PodState> servers, AgentCall check, CancellationToken cancellationToken)
     {
-        PodAnswer? silence = null;
+        PodAnswer? unanswered = null;
         foreach (var pod in servers)
         {
             var answer = await CallAsync(pod, check, cancellationToken);
-            if (answer.IsDone || answer.IsRefused)
-                return answer.IsDone ? null : answer;
+            if (answer.IsDone)
+                return null;
+            if (answer.IsRefused)
+                return answer;
             if (answer.IsReady)
-                silence = answer;
+                unanswered = answer;
         }
 
-        return silence;
+        return unanswered;
     }
 
     /// <summary>Asks running servers once which users and settings were changed by hand.</summary>
-    public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken) =>
-        await Concurrently.SelectAsync(
-            (await RunningAsync(cancellationToken))
-                .Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or ""),
-            pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
+    public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken)
+    {
+        var running = await RunningAsync(cancellationToken);
+        var servers = running.Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or "");
+        return await Concurrently.SelectAsync(
+            servers, pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
+    }
 
     /// <summary>Waits until each pod uses a revision of the Secret, or has no server that could use another.</summary>
     /// <param name="revision">The revision of the Secret's content.</param>
@@ -87,39 +95,40 @@ internal sealed class CredentialRotation(
     /// Whether the Secret had this content before. Pods that aren't ready then get little time, because the update of
     /// their workload comes next, and may be the rollback that repairs them.
     /// </param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The answers of pods that don't use it.</returns>
     public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(
         string revision, bool isUnchanged, CancellationToken cancellationToken)
     {
         var failed = new List<PodAnswer>();
-        var left = await RunningAsync(cancellationToken);
-        var wait = new Wait($"the pods to use the revision {revision}", s_podTimeout, s_askAgain, environment.Time);
-        while (left.Count > 0)
+        var pending = await RunningAsync(cancellationToken);
+        var wait = new Wait($"the pods to use the revision {revision}", s_podTimeout, s_pollInterval, environment.Time);
+        while (pending.Count > 0)
         {
-            var hadTimeToStart = wait.Elapsed > s_startsWithin;
+            var hadTimeToStart = wait.Elapsed > s_startTimeout;
             var answers = await Concurrently.SelectAsync(
-                left, pod => CallAsync(pod, new AgentCall.Reload(revision), cancellationToken));
-            var open = answers.Where(answer => !answer.IsDone && !(answer.HasNoServer && hadTimeToStart)).ToList();
-            if (open.Count == 0)
+                pending, pod => CallAsync(pod, new AgentCall.Reload(revision), cancellationToken));
+            bool IsSettled(PodAnswer answer) => answer.IsDone || (answer.HasNoServer && hadTimeToStart);
+            var unconfirmed = answers.Where(answer => !IsSettled(answer)).ToList();
+            if (unconfirmed.Count == 0)
                 break;
             var running = (await RunningAsync(cancellationToken)).ToDictionary(pod => pod.Name);
-            var isLate = wait.IsExpired;
-            left = [];
-            foreach (var answer in open.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
+            var hasTimedOut = wait.IsExpired;
+            pending = [];
+            foreach (var answer in unconfirmed.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
             {
                 var isBroken = isUnchanged && hadTimeToStart && !answer.IsReady;
-                if (answer.IsRefused || isLate || isBroken || running[answer.Pod].Container == "")
+                var mayStillConfirm = !answer.IsRefused && !isBroken && running[answer.Pod].Container != "";
+                if (hasTimedOut || !mayStillConfirm)
                     failed.Add(answer);
                 else
-                    left.Add(running[answer.Pod]);
+                    pending.Add(running[answer.Pod]);
             }
 
-            if (left.Count > 0)
+            if (pending.Count > 0)
                 await wait.TryPauseAsync(cancellationToken); // After the deadline, the next round reports the pods.
         }
 
-        _silent.UnionWith(failed.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
+        _unreachable.UnionWith(failed.Where(answer => !answer.IsRefused).Select(answer => answer.Pod));
         return failed;
     }
 
@@ -128,21 +137,26 @@ internal sealed class CredentialRotation(
         var reason = ServerContainers.Missing;
         var reply = pod.Container == "" ? null : await environment.AskAsync(
             s_callTimeout,
-            async token =>
+            async cancellationToken =>
             {
                 if (call is AgentCall.Reload)
-                    await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", token);
-                return await pods.CallAsync(pod.Agent, call, token);
+                    await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", cancellationToken);
+                return await pods.CallAsync(pod.Agent, call, cancellationToken);
             },
-            why => Task.FromResult(reason = why), cancellationToken);
+            why =>
+            {
+                reason = why;
+                return Task.CompletedTask;
+            },
+            cancellationToken);
         return new PodAnswer(pod.Name, pod.IsReady, reply ?? new AgentReply(AgentOutcome.Unavailable, reason));
     }
 
     /// <summary>The running pods that mount the Secret.</summary>
-    private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken) =>
-    [
-        .. from pod in await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)
-           where pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name) && !_silent.Contains(pod.Name)
-           select pod,
-    ];
+    private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken)
+    {
+        var selected = await pods.PodsAsync(inputs.Spec.Pods, cancellationToken);
+        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name));
+        return [.. mounting.Where(pod => !_unreachable.Contains(pod.Name))];
+    }
 }

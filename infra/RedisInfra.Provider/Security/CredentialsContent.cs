@@ -20,7 +20,7 @@ internal sealed record CredentialsContent(
     private const int RevisionLength = 16;
 
     /// <summary>The passwords that twemproxy accepts, and with which it logs in to the shards.</summary>
-    private const string Shared = "password";
+    private const string ProxyPassword = "password";
 
     /// <summary>
     /// The files that say what servers accept, like the users, and how those of two contents are joined. All other
@@ -31,7 +31,7 @@ internal sealed record CredentialsContent(
         ["ports"] = (old, desired) => Joined(' ', old, desired),
         ["proxy-ports"] = (old, desired) => Joined(' ', old, desired),
         ["ca.crt"] = (old, desired) => desired.Contains(old, StringComparison.Ordinal) ? desired : $"{desired}\n{old}",
-        [Shared] = (old, desired) => Joined('\n', old, desired),
+        [ProxyPassword] = (old, desired) => Joined('\n', old, desired),
     };
 
     /// <summary>Whether a file has settings. Pods don't depend on each other's, so they change at once.</summary>
@@ -49,15 +49,23 @@ internal sealed record CredentialsContent(
     /// </summary>
     public bool ClosesConnections(CredentialsContent desired)
     {
-        static bool HasFront(CredentialsContent one) =>
-            one.Files.GetValueOrDefault("proxy-ports", "").Contains("haproxy", StringComparison.Ordinal);
-        return HasFront(this) != HasFront(desired)
-            || (!HasFront(desired) && Files.GetValueOrDefault(Shared) != desired.Files.GetValueOrDefault(Shared));
+        if (HasHaproxy != desired.HasHaproxy)
+            return true;
+        var changesPassword = Files.GetValueOrDefault(ProxyPassword) != desired.Files.GetValueOrDefault(ProxyPassword);
+        return !HasHaproxy && changesPassword;
     }
 
     /// <summary>The digest of the content. It contains random passwords, so it reveals nothing.</summary>
-    public string Revision => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(
-        Users.Concat(Files).Select(file => $"{file.Key}\0{file.Value}\0")))))[..RevisionLength];
+    public string Revision
+    {
+        get
+        {
+            var content = string.Concat(Users.Concat(Files).Select(file => $"{file.Key}\0{file.Value}\0"));
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(content)))[..RevisionLength];
+        }
+    }
+
+    private bool HasHaproxy => Files.GetValueOrDefault("proxy-ports", "").Contains("haproxy", StringComparison.Ordinal);
 
     /// <summary>
     /// The contents that lead from this one to <paramref name="desired"/> while clients and pods use the servers: first
@@ -67,23 +75,31 @@ internal sealed record CredentialsContent(
     /// </summary>
     public IEnumerable<CredentialsContent> To(CredentialsContent desired)
     {
-        var both = desired.Users.ToImmutableSortedDictionary(
+        var usersOfBoth = desired.Users.ToImmutableSortedDictionary(
             file => file.Key, file => AclLines.Both(Users.GetValueOrDefault(file.Key, ""), file.Value),
             StringComparer.Ordinal);
-        var accepted = desired.Files.SetItems(
-            from file in desired.Files
-            where s_accepted.ContainsKey(file.Key)
-            select KeyValuePair.Create(
-                file.Key, s_accepted[file.Key](Files.GetValueOrDefault(file.Key, ""), file.Value)));
-        var used = accepted.SetItems(
-            from file in Files
-            where desired.Files.ContainsKey(file.Key) && (file.Key == Shared || !s_accepted.ContainsKey(file.Key))
-            where !IsSettings(file.Key)
-            // The first certificate can't wait: servers need it to open the port that others use in the next step.
-            where file is not { Key: "tls.crt" or "tls.key", Value: "" }
-            select file);
-        return new CredentialsContent[] { new(both, used), new(both, accepted), desired }.DistinctBy(step =>
-            step.Revision);
+
+        var withNewLogins = desired.Files;
+        foreach (var (name, content) in desired.Files)
+        {
+            if (s_accepted.TryGetValue(name, out var join))
+                withNewLogins = withNewLogins.SetItem(name, join(Files.GetValueOrDefault(name, ""), content));
+        }
+
+        var oldLogins = Files.Where(file => desired.Files.ContainsKey(file.Key) && StaysInFirstStep(file));
+        var withOldLogins = withNewLogins.SetItems(oldLogins);
+        CredentialsContent[] steps = [new(usersOfBoth, withOldLogins), new(usersOfBoth, withNewLogins), desired];
+        return steps.DistinctBy(step => step.Revision);
+    }
+
+    /// <summary>Whether pods log in with a file, so that it may only change when all servers accept both.</summary>
+    private static bool StaysInFirstStep(KeyValuePair<string, string> file)
+    {
+        // The first certificate can't wait: servers need it to open the port that others use in the next step.
+        var isFirstCertificate = file is { Key: "tls.crt" or "tls.key", Value: "" };
+        if (isFirstCertificate || IsSettings(file.Key))
+            return false;
+        return file.Key == ProxyPassword || !s_accepted.ContainsKey(file.Key);
     }
 
     /// <summary>The data of the Secret. The revision is a whole line, because the shell's read expects one.</summary>

@@ -32,14 +32,14 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
         // A broken pod must not stop the refresh that finds what it lacks.
-        if (ServerDrift.Unseen(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } unseen)
-            throw new DiagnosticException(unseen.At(request.Urn) with { Severity = Severity.Error });
+        if (ServerDrift.UncheckedPods(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } notChecked)
+            throw new DiagnosticException(notChecked.At(request.Urn) with { Severity = Severity.Error });
         return await base.ReadAsync(request, cancellationToken);
     }
 
     /// <summary>
     /// Finds changes by hand, and a change that failed half way: the engine doesn't know of it when the stack file is
-    /// set back.
+    /// rolled back.
     /// </summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<CredentialsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -47,9 +47,14 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var found = await objects.GetAsync(inputs.Secret, cancellationToken);
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        yield return found is not null && inputs.Content.IsIn(found)
-            ? ServerDrift.From(await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken))
-            : Drift.Work;
+        if (found is null || !inputs.Content.IsIn(found))
+        {
+            yield return Drift.Work;
+            yield break;
+        }
+
+        var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        yield return ServerDrift.From(answers);
     }
 
     protected override async Task PreviewAsync(
@@ -57,8 +62,9 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     {
         if (change.Old is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
             return;
-        await log.InfoAsync(change.Urn, Progress + (old.Content.ClosesConnections(change.Inputs.Content)
-            ? ": clients of twemproxy are disconnected once" : ": nothing restarts"));
+        var closesConnections = old.Content.ClosesConnections(change.Inputs.Content);
+        var effect = closesConnections ? "clients of twemproxy are disconnected once" : "nothing restarts";
+        await log.InfoAsync(change.Urn, $"{Progress}: {effect}");
     }
 
     protected override Task RunAsync(
@@ -69,27 +75,27 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
             var credentials = new CredentialRotation(environment, pods, inputs);
-            var now = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
+            var current = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
                 ? CredentialsContent.Read(found, inputs.Content.Users.Keys)
                 : null;
-            if (change.Old is null && now?.IsOfSameDeployment(inputs.Content) is false)
+            if (change.Old is null && current?.IsOfSameDeployment(inputs.Content) is false)
             {
                 throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
                     inputs.Where, "The Secret already exists, with the passwords of other servers.",
                     remedy: "Run up with the state that created it, or choose another name or namespace."));
             }
 
-            if (now is not null)
-                await CheckAsync(inputs, credentials, now, cancellationToken);
-            List<CredentialsContent> steps = [.. now?.To(inputs.Content) ?? [inputs.Content]];
+            if (current is not null)
+                await CheckAsync(inputs, credentials, current, cancellationToken);
+            List<CredentialsContent> steps = [.. current?.To(inputs.Content) ?? [inputs.Content]];
             var revision = inputs.Content.Revision;
-            var isUnchanged = now?.Revision == revision && change.Old?.Content.Revision == revision;
+            var isUnchanged = current?.Revision == revision && change.Old?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
             {
                 await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
                 log.Progress(change.Urn, Progress);
                 var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
-                await JudgeAsync(change, failed, index + 1, steps.Count);
+                await RequireConfirmationAsync(change, failed, index + 1, steps.Count);
             }
         });
 
@@ -101,14 +107,14 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         });
 
     /// <summary>
-    /// Has a running server check users and settings before anything is written: with one that Redis refuses, no server
-    /// would start any more.
+    /// Has a running server check users and settings before anything is written: with a rule that Redis refuses, no
+    /// server would start any more.
     /// </summary>
     private static async Task CheckAsync(
-        Inputs<CredentialsSpec> inputs, CredentialRotation credentials, CredentialsContent now,
+        Inputs<CredentialsSpec> inputs, CredentialRotation credentials, CredentialsContent current,
         CancellationToken cancellationToken)
     {
-        if (await credentials.CheckAsync(now, cancellationToken) is not { } answer)
+        if (await credentials.CheckAsync(current, cancellationToken) is not { } answer)
             return;
         if (answer.IsRefused)
         {
@@ -127,12 +133,12 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     /// Stops at a step that pods haven't confirmed. If the declared content is that of the last successful update,
     /// broken pods don't stop it: this resource comes before the workloads, whose update may repair them.
     /// </summary>
-    private async Task JudgeAsync(
+    private async Task RequireConfirmationAsync(
         Change<Inputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
     {
-        var isKept = change.Old?.Content.Revision == change.Inputs.Content.Revision;
+        var isDeclaredAsBefore = change.Old?.Content.Revision == change.Inputs.Content.Revision;
         // The first step of the way back still has what the pod refused.
-        var mayRefuse = isKept && step == 1 && steps > 1;
+        var mayRefuse = isDeclaredAsBefore && step == 1 && steps > 1;
         if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
         {
             throw new DiagnosticException(SecurityErrors.ChangeRejected.At(
@@ -141,21 +147,21 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 + $"{refusal.Why.TrimEnd('.')}."));
         }
 
-        var silent = failed.Where(answer => !answer.IsRefused).ToList();
-        if (silent.All(answer => isKept && !answer.IsReady))
+        var unreachable = failed.Where(answer => !answer.IsRefused).ToList();
+        if (unreachable.All(answer => isDeclaredAsBefore && !answer.IsReady))
         {
-            await log.UncheckedAsync(change.Urn, ServerDrift.Unseen(silent));
+            await log.UncheckedAsync(change.Urn, ServerDrift.UncheckedPods(unreachable));
             return;
         }
 
-        var who = Amounts.List(silent.Select(answer => answer.Pod));
+        var who = Amounts.List(unreachable.Select(answer => answer.Pod));
         var left = step < steps ? "Servers still accept the old passwords"
             : $"{who} may still use the old passwords, rules and settings";
         throw new DiagnosticException(SecurityErrors.ChangeNotConfirmed.At(
             change.Inputs.Where,
-            $"{who} didn't confirm the users, certificates and settings ({silent[0].Why}). Step {step} of {steps} is "
-            + $"written, and the other pods use it. {left}.",
-            remedy: isKept ? "Find out why. Running up again continues." : null));
+            $"{who} didn't confirm the users, certificates and settings ({unreachable[0].Why}). Step {step} of "
+            + $"{steps} is written, and the other pods use it. {left}.",
+            remedy: isDeclaredAsBefore ? "Find out why. Running up again continues." : null));
     }
 
     private static async Task ActAsync(Inputs<CredentialsSpec> inputs, string verb, Func<Task> act)

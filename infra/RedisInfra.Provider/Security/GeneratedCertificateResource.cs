@@ -13,20 +13,22 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Security;
 
 /// <summary>
-/// redisinfra:index:GeneratedCertificate: a certificate for servers, signed by an authority of its own. Both are in the
+/// redisinfra:index:GeneratedCertificate: a certificate for servers, signed by a CA of its own. Both are in the
 /// state, and the deployment has a copy. An update renews the certificate when less than a third of its time is left.
-/// Applications trust the authority, so only another revision replaces it.
+/// Applications trust the CA, so only another revision replaces it.
 /// </summary>
 internal sealed class GeneratedCertificateResource(
     ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
     : Resource<Components.GeneratedCertificate, GeneratedCertificateSpec>
 {
-    private const int PartLeft = 3;
+    /// <summary>A certificate is renewed when its lifetime divided by this number is left.</summary>
+    private const int RenewalDivisor = 3;
 
-    /// <summary>An authority is valid for this time, and for at least three certificates.</summary>
-    private const int AuthorityDays = 30 * 365, CertificatesOfAuthority = 3;
+    /// <summary>A CA is valid for this time, and for at least <see cref="MinCertificatesPerCa"/> in a row.</summary>
+    private const int CaDays = 30 * 365;
+    private const int MinCertificatesPerCa = 3;
 
-    /// <summary>The end of an authority is announced at least this long before.</summary>
+    /// <summary>The end of a CA is announced at least this long before.</summary>
     private const int NoticeDays = 365;
 
     public override DiffResponse Diff(DiffRequest request)
@@ -44,20 +46,25 @@ internal sealed class GeneratedCertificateResource(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var inputs = Require(request.NewInputs);
-        var lacksCopy = inputs.KubernetesOrNull is not null
-            && await FindCopyAsync(inputs, cancellationToken) != CertificateCopy.Serialize(inputs.Spec, request.OldOutputs);
-        foreach (var finding in Ending(inputs.Spec, request.OldOutputs))
+        var lacksCopy = false;
+        if (inputs.KubernetesOrNull is not null)
+        {
+            var copy = await FindCopyAsync(inputs, cancellationToken);
+            lacksCopy = copy != CertificateCopy.Serialize(inputs.Spec, request.OldOutputs);
+        }
+
+        foreach (var finding in CheckCaExpiry(inputs.Spec, request.OldOutputs))
             await log.WarnAsync(request.Urn, $"{finding with { Severity = Severity.Warning }}");
         yield return lacksCopy ? Drift.Work : Drift.None;
     }
 
-    /// <summary>Reports an authority that stays, and ends too early.</summary>
+    /// <summary>Reports a CA that stays, and ends too early.</summary>
     protected override async Task PreviewAsync(
         Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
-        if (!KeepsAuthority(change))
+        if (!KeepsCa(change))
             return;
-        foreach (var finding in Ending(change.Inputs.Spec, change.OldOutputs))
+        foreach (var finding in CheckCaExpiry(change.Inputs.Spec, change.OldOutputs))
         {
             if (finding.Severity == Severity.Error)
                 throw new DiagnosticException(finding);
@@ -71,15 +78,16 @@ internal sealed class GeneratedCertificateResource(
         if (change.IsNew && await FindCopyAsync(change.Inputs, cancellationToken) is { } copy)
             change = change with { OldOutputs = CertificateCopy.Read(copy) };
         await PreviewAsync(change, cancellationToken);
-        var (inputs, old, now) = (change.Inputs, change.OldOutputs, environment.Time.GetUtcNow());
-        var authority = KeepsAuthority(change)
+        var inputs = change.Inputs;
+        var old = change.OldOutputs;
+        var now = environment.Time.GetUtcNow();
+        var caValidity = TimeSpan.FromDays(Math.Max(CaDays, MinCertificatesPerCa * inputs.Spec.ValidityDays));
+        var ca = KeepsCa(change)
             ? new KeyPair(Text(old, "caCertificate"), Text(old, "caPrivateKey"))
-            : CertificateMaker.Authority(
-                $"{inputs.Spec.Name} CA", now,
-                TimeSpan.FromDays(Math.Max(AuthorityDays, CertificatesOfAuthority * inputs.Spec.ValidityDays)));
-        var server = KeepsAuthority(change) && CertificateCopy.Fits(inputs.Spec, old)
+            : CertificateMaker.CreateCa($"{inputs.Spec.Name} CA", now, caValidity);
+        var server = KeepsCa(change) && CertificateCopy.Fits(inputs.Spec, old)
             ? new KeyPair(Text(old, "certificate"), Text(old, "privateKey"))
-            : CertificateMaker.Server(authority, inputs.Spec.Names, now, TimeSpan.FromDays(inputs.Spec.ValidityDays));
+            : CertificateMaker.CreateServer(ca, inputs.Spec.Names, now, TimeSpan.FromDays(inputs.Spec.ValidityDays));
         if (inputs.Spec.Revision is { } revision)
         {
             var isSecret = PropertyValues.HasSecret(inputs.Bag[SpecJson.InputName]);
@@ -87,8 +95,8 @@ internal sealed class GeneratedCertificateResource(
         }
         change.Outputs["certificate"] = new PropertyValue(server.Certificate);
         change.Outputs["privateKey"] = new PropertyValue(server.PrivateKey).WithSecret(true);
-        change.Outputs["caCertificate"] = new PropertyValue(authority.Certificate);
-        change.Outputs["caPrivateKey"] = new PropertyValue(authority.PrivateKey).WithSecret(true);
+        change.Outputs["caCertificate"] = new PropertyValue(ca.Certificate);
+        change.Outputs["caPrivateKey"] = new PropertyValue(ca.PrivateKey).WithSecret(true);
         if (inputs.KubernetesOrNull is { } settings)
         {
             var text = CertificateCopy.Serialize(inputs.Spec, change.Outputs.ToImmutableDictionary());
@@ -106,10 +114,10 @@ internal sealed class GeneratedCertificateResource(
         inputs.KubernetesOrNull is { } settings
             ? await copies.FindAsync(settings, CertificateCopy.Key, cancellationToken) : null;
 
-    private static bool KeepsAuthority(Change<Inputs<GeneratedCertificateSpec>> change) => !change.IsNew
+    private static bool KeepsCa(Change<Inputs<GeneratedCertificateSpec>> change) => !change.IsNew
         && change.OldOutputs.Text(CertificateCopy.Revision) == change.Inputs.Spec.Revision;
 
-    private IEnumerable<Diagnostic> Ending(GeneratedCertificateSpec inputs, PropertyBag outputs)
+    private IEnumerable<Diagnostic> CheckCaExpiry(GeneratedCertificateSpec inputs, PropertyBag outputs)
     {
         var end = Lifetime(outputs, "caCertificate").End;
         var now = environment.Time.GetUtcNow();
@@ -126,11 +134,15 @@ internal sealed class GeneratedCertificateResource(
         }
     }
 
-    /// <summary>A certificate that ends with its authority gains nothing from a renewal.</summary>
+    /// <summary>A certificate that ends with its CA gains nothing from a renewal.</summary>
     private bool IsDue(PropertyBag outputs)
     {
-        var ((start, end), now) = (Lifetime(outputs, "certificate"), environment.Time.GetUtcNow());
-        return end <= now || (end - now < (end - start) / PartLeft && end < Lifetime(outputs, "caCertificate").End);
+        var (start, end) = Lifetime(outputs, "certificate");
+        var now = environment.Time.GetUtcNow();
+        if (end <= now)
+            return true;
+        var endsSoon = end - now < (end - start) / RenewalDivisor;
+        return endsSoon && end < Lifetime(outputs, "caCertificate").End;
     }
 
     private static (DateTimeOffset Start, DateTimeOffset End) Lifetime(PropertyBag outputs, string name)

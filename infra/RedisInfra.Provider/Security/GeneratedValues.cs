@@ -17,7 +17,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     public const string Role = "generated";
 
     /// <summary>Resources change the Secret one after another, because each writes all of it.</summary>
-    private static readonly SemaphoreSlim s_turn = new(1);
+    private static readonly SemaphoreSlim s_writeLock = new(1);
 
     /// <summary>What this run has written. A replaced resource is deleted after its successor was created.</summary>
     private readonly HashSet<(ObjectText Secret, string Key)> _written = [];
@@ -27,7 +27,13 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     {
         string? found = null;
         await UseAsync(
-            settings, "read", (_, values) => Task.FromResult(found = values.GetValueOrDefault(key)), cancellationToken);
+            settings, "read",
+            (_, values) =>
+            {
+                found = values.GetValueOrDefault(key);
+                return Task.CompletedTask;
+            },
+            cancellationToken);
         return found;
     }
 
@@ -55,7 +61,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     private async Task ChangeAsync(
         KubernetesSettings settings, Action<Dictionary<string, string>> change, CancellationToken cancellationToken)
     {
-        await s_turn.WaitAsync(cancellationToken);
+        await s_writeLock.WaitAsync(cancellationToken);
         try
         {
             await UseAsync(
@@ -71,7 +77,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
         }
         finally
         {
-            s_turn.Release();
+            s_writeLock.Release();
         }
     }
 

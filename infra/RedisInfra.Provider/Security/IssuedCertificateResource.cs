@@ -20,9 +20,9 @@ namespace RedisInfra.Provider.Security;
 internal sealed class IssuedCertificateResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.IssuedCertificate, IssuedCertificateSpec>
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_issueTimeout = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(15);
 
     /// <summary>Refuses a cluster without cert-manager. A cluster that doesn't answer is asked again later.</summary>
     protected override async Task<PropertyBag> CheckAsync(
@@ -30,11 +30,11 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         CancellationToken cancellationToken)
     {
         var isServed = inputs is null || await environment.AskAsync(
-            s_askTimeout,
-            async token =>
+            s_queryTimeout,
+            async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, token);
-                return await IsServedAsync(objects, inputs, token);
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+                return await IsServedAsync(objects, inputs, cancellationToken);
             },
             _ => Task.FromResult(true), cancellationToken);
         if (!isServed)
@@ -47,10 +47,10 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         Inputs<IssuedCertificateSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var isThere = await IsServedAsync(objects, inputs, cancellationToken)
+        var exists = await IsServedAsync(objects, inputs, cancellationToken)
             && await objects.GetAsync(inputs.Certificate, cancellationToken) is not null
             && await objects.GetAsync(inputs.Secret, cancellationToken) is not null;
-        yield return isThere ? Drift.None : Drift.Work;
+        yield return exists ? Drift.None : Drift.Work;
     }
 
     protected override Task RunAsync(
@@ -81,14 +81,15 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         Change<Inputs<IssuedCertificateSpec>> change, IKubernetesObjects objects, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var limit = change.TimeoutOr(s_limit);
-        var wait = new Wait($"the certificate {inputs.Certificate.Name}", limit, s_askAgain, environment.Time);
+        var limit = change.TimeoutOr(s_issueTimeout);
+        var wait = new Wait($"the certificate {inputs.Certificate.Name}", limit, s_pollInterval, environment.Time);
         while (true)
         {
             var files = CertificateFact.Read(
                 inputs.Secret.Name, await objects.GetAsync(inputs.Secret, cancellationToken));
-            if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not var (why, _))
+            if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not { } problem)
                 return files;
+            var (why, _) = problem;
             log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
             if (!await wait.TryPauseAsync(cancellationToken))
             {

@@ -3,9 +3,7 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Provider.Security;
 
 /// <summary>The reply of a pod, or the reason why there is none.</summary>
-/// <param name="Pod">The pod's name.</param>
-/// <param name="IsReady">Whether the pod is ready. One that isn't may need an update to work again.</param>
-/// <param name="Reply">Its reply.</param>
+/// <param name="IsReady">Whether the pod is ready. An unready pod may need an update to work again.</param>
 internal sealed record PodAnswer(string Pod, bool IsReady, AgentReply Reply)
 {
     public bool IsDone => Reply.Outcome == AgentOutcome.Done;
@@ -15,6 +13,6 @@ internal sealed record PodAnswer(string Pod, bool IsReady, AgentReply Reply)
     /// <summary>Whether no server runs: its container waits, for example for a master.</summary>
     public bool HasNoServer => !IsReady && Reply.Outcome == AgentOutcome.NoServer;
 
-    /// <summary>The reason why the pod didn't do it.</summary>
+    /// <summary>The reason why the pod didn't carry out the call.</summary>
     public string Why => Reply.Message == "" ? "its server doesn't answer" : Reply.Message;
 }

@@ -11,23 +11,17 @@ internal static class ServerDrift
     /// <summary>Reads the answers of pods. A difference that several pods have is reported once.</summary>
     public static Drift From(IReadOnlyList<PodAnswer> answers)
     {
-        Diagnostic[] found =
-        [
-            .. from answer in answers
-               from change in answer.Reply.Drift ?? []
-               group answer.Pod by change into pods
-               select Warning(Amounts.List(pods), pods.Key),
-        ];
-        var unseen = Unseen(answers).ToList();
-        var mustRevert = found.Any(warning => warning.Is(SecurityErrors.ManualChange));
-        return new Drift(unseen.Count > 0 || mustRevert, [.. found])
-        {
-            Unchecked = [.. unseen],
-        };
+        var podsByChange = answers
+            .SelectMany(answer => answer.Reply.Drift ?? [], (answer, change) => (answer.Pod, Change: change))
+            .GroupBy(entry => entry.Change, entry => entry.Pod);
+        var warnings = podsByChange.Select(pods => Warning(Amounts.List(pods), pods.Key)).ToList();
+        var notChecked = UncheckedPods(answers).ToList();
+        var mustRevert = warnings.Any(warning => warning.Is(SecurityErrors.ManualChange));
+        return new Drift(notChecked.Count > 0 || mustRevert, [.. warnings]) { Unchecked = [.. notChecked] };
     }
 
     /// <summary>The pods that didn't do what they were asked.</summary>
-    public static IEnumerable<Unchecked> Unseen(IEnumerable<PodAnswer> answers) => Unchecked.Create(
+    public static IEnumerable<Unchecked> UncheckedPods(IEnumerable<PodAnswer> answers) => Unchecked.Create(
         "the users and settings",
         answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
 

@@ -22,49 +22,57 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        var (inputs, old) = (change.Inputs, change.Old);
+        var inputs = change.Inputs;
+        var old = change.Old;
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return Task.CompletedTask;
-        SentinelSetPlan Plan(ObservedSet seen)
+        SentinelSetPlan Plan(ObservedSet observed)
         {
-            if (seen.Master is { } master)
+            if (observed.Master is { } master)
                 environment.Plans.Keep(PlanKey(change.Urn), old.Id, old.Spec.NameOf(master.Endpoint));
-            return SentinelDrainPlanner.Plan(seen, old.Spec, inputs.Spec);
+            return SentinelDrainPlanner.Plan(observed, old.Spec, inputs.Spec);
         }
 
         return _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
-            $"{Names(old, inputs)} leave; the steps before that are unknown until deployed", Plan, cancellationToken);
+            $"{FormatLeaving(old, inputs)} leave; the steps before that are unknown until deployed", Plan,
+            cancellationToken);
     }
 
     /// <summary>Does nothing for a new set: it has no earlier members that could leave.</summary>
-    protected override Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken) =>
-        change.Old is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty ? Task.CompletedTask
-            : DrainAsync(change, old, cancellationToken);
+    protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.Old is { } old && !change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
+            await DrainAsync(change, old, cancellationToken);
+    }
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(SentinelDrainStrategy), urn);
 
     private async Task DrainAsync(
         Change<SentinelInputs> change, SentinelInputs old, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
         var shown = environment.Plans.Take(PlanKey(urn), old.Id);
-        SentinelSetPlan Plan(ObservedSet seen)
+        SentinelSetPlan Plan(ObservedSet observed)
         {
-            if (seen.Master is { } master)
+            if (observed.Master is { } master)
             {
-                var found = old.Spec.NameOf(master.Endpoint);
-                if (shown is not null && found != shown)
-                    return new SentinelSetPlan.Refused([Other(inputs, shown, found)]);
-                shown = null; // later steps may change the master
+                var actual = old.Spec.NameOf(master.Endpoint);
+                if (shown is not null && actual != shown)
+                    return new SentinelSetPlan.Refused([PlanOutdated(inputs, shown, actual)]);
+                shown = null; // Later steps may change the master.
             }
-            return SentinelDrainPlanner.Plan(seen, old.Spec, inputs.Spec);
+            return SentinelDrainPlanner.Plan(observed, old.Spec, inputs.Spec);
         }
 
         await using var session = await OpenAsync(old, inputs, cancellationToken);
         var outcome = await _work.RunAsync(change, session, old.Spec, Plan, cancellationToken);
-        var handed = outcome.Done.Any(step => step is SentinelSetStep.Switchover) ? "the master handed over, " : "";
-        await log.InfoAsync(urn, $"{inputs.Spec.Where}: {Names(old, inputs)} can be removed: {handed}the master is "
-            + $"{inputs.Spec.NameOf(outcome.Seen.Master?.Endpoint ?? "")}");
+        var hadSwitchover = outcome.Done.Any(step => step is SentinelSetStep.Switchover);
+        var switchover = hadSwitchover ? "after a switchover, " : "";
+        var masterName = inputs.Spec.NameOf(outcome.Seen.Master?.Endpoint ?? "");
+        var leaving = FormatLeaving(old, inputs);
+        await log.InfoAsync(
+            urn, $"{inputs.Spec.Where}: {leaving} can be removed: {switchover}the master is {masterName}");
     }
 
     /// <summary>
@@ -79,16 +87,16 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             cancellationToken);
         if (old.Access == inputs.Access)
             return session;
-        var seen = await session.LookAsync(inputs.Spec, old.Spec, cancellationToken);
-        if (!seen.Servers.Any(one => one.IsDenied) && !seen.Sentinels.Any(one => one.IsDenied))
+        var observed = await session.ObserveAsync(inputs.Spec, old.Spec, cancellationToken);
+        if (!observed.Servers.Any(server => server.IsDenied) && !observed.Sentinels.Any(sentinel => sentinel.IsDenied))
             return session;
         await session.DisposeAsync();
         return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Make, cancellationToken);
     }
 
-    private static Diagnostic Other(SentinelInputs inputs, string shown, string found) =>
-        ServerErrors.PlanOutdated.At(inputs.Where, $"The master is {found}, and the plan was shown for {shown}.");
+    private static Diagnostic PlanOutdated(SentinelInputs inputs, string shown, string actual) =>
+        ServerErrors.PlanOutdated.At(inputs.Where, $"The master is {actual}, and the plan was shown for {shown}.");
 
-    private static string Names(SentinelInputs old, SentinelInputs inputs) =>
-        Amounts.List(inputs.Spec.Leaving(old.Spec).Select(one => one.Name));
+    private static string FormatLeaving(SentinelInputs old, SentinelInputs inputs) =>
+        Amounts.List(inputs.Spec.Leaving(old.Spec).Select(member => member.Name));
 }

@@ -16,12 +16,12 @@ internal static class SentinelOutputs
     }
 
     /// <summary>Adds the outputs that describe the observed set.</summary>
-    public static void See(
-        Dictionary<string, PropertyValue> outputs, DeclaredSet set, ObservedSet seen, string state)
+    public static void AddObserved(
+        Dictionary<string, PropertyValue> outputs, DeclaredSet set, ObservedSet observed, string state)
     {
         outputs["state"] = new PropertyValue(state);
-        outputs["master"] = new PropertyValue(seen.Master is { } master ? set.NameOf(master.Endpoint) : "");
-        outputs["replicas"] = new PropertyValue(seen.Master is null ? 0
-            : seen.Answering.Count(one => one.IsReplicaOf(seen.Master)));
+        outputs["master"] = new PropertyValue(observed.Master is { } master ? set.NameOf(master.Endpoint) : "");
+        outputs["replicas"] = new PropertyValue(observed.Master is null ? 0
+            : observed.Answering.Count(server => server.IsReplicaOf(observed.Master)));
     }
 }

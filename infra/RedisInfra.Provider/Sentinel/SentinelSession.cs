@@ -16,37 +16,35 @@ internal sealed class SentinelSession : IAsyncDisposable
 
     private SentinelSession(IKubernetesPods? pods, ClusterConnections servers, ClusterConnections sentinels)
     {
-        (_pods, _servers, _sentinels) = (pods, servers, sentinels);
+        _pods = pods;
+        _servers = servers;
+        _sentinels = sentinels;
         Nodes = new SentinelNodes(servers, sentinels);
     }
 
     public SentinelNodes Nodes { get; }
 
-    /// <summary>Opens the connections.</summary>
-    /// <param name="environment">The provider's environment.</param>
-    /// <param name="inputs">The addresses and credentials.</param>
     /// <param name="others">Servers and Sentinels that were declared before.</param>
     /// <param name="timeout">The limit for one connection or command.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task<SentinelSession> OpenAsync(
         ProviderEnvironment environment, SentinelInputs inputs, IEnumerable<DeclaredMember> others, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var (direct, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var names = inputs.Spec.Members.Concat(inputs.Spec.Sentinels).Concat(others)
-            .DistinctBy(one => one.Endpoint).ToDictionary(one => one.Endpoint, one => one.Name);
-        var reach = pods is null ? direct : new NamedConnector(
-            direct, names, (host, token) => PodAsync(pods, host, token));
+            .DistinctBy(member => member.Endpoint).ToDictionary(member => member.Endpoint, member => member.Name);
+        var connector = pods is null ? direct : new NamedConnector(
+            direct, names, (host, cancellationToken) => FindPodAsync(pods, host, cancellationToken));
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new SentinelSession(
-            pods, new ClusterConnections(reach, access, environment.Time),
-            new ClusterConnections(reach, access, environment.Time));
+            pods, new ClusterConnections(connector, access, environment.Time),
+            new ClusterConnections(connector, access, environment.Time));
     }
 
     /// <summary>
     /// Observes all declared servers and Sentinels, and those of <paramref name="before"/> when it isn't null.
     /// </summary>
-    public Task<ObservedSet> LookAsync(
+    public Task<ObservedSet> ObserveAsync(
         DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(
         Nodes, set.MasterName, set.Members.Concat(before?.Members ?? []).Distinct(),
         set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
@@ -57,17 +55,18 @@ internal sealed class SentinelSession : IAsyncDisposable
         if (_pods is null)
             return false;
         var ips = await _pods.PodIpsAsync(cancellationToken);
-        return !set.Members.Concat(set.Sentinels).Any(one => ips.ContainsKey(one.Name));
+        return !set.Members.Concat(set.Sentinels).Any(member => ips.ContainsKey(member.Name));
     }
 
     /// <summary>A Sentinel may name a server by its pod's IP, or by a name that was declared before.</summary>
-    private static async Task<string?> PodAsync(IKubernetesPods pods, string host, CancellationToken cancellationToken)
+    private static async Task<string?> FindPodAsync(
+        IKubernetesPods pods, string host, CancellationToken cancellationToken)
     {
         try
         {
             var ips = await pods.PodIpsAsync(cancellationToken);
-            var first = host.Split('.')[0];
-            return ips.FirstOrDefault(pod => pod.Value == host).Key ?? (ips.ContainsKey(first) ? first : null);
+            var podName = host.Split('.')[0];
+            return ips.FirstOrDefault(pod => pod.Value == host).Key ?? (ips.ContainsKey(podName) ? podName : null);
         }
         catch (Exception exception) when (KubernetesPods.IsError(exception))
         {

@@ -30,15 +30,15 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
             environment, inputs, [], Timeouts.Preview, cancellationToken);
         while (true)
         {
-            var seen = await session.LookAsync(inputs.Spec, null, cancellationToken);
-            var unseen = SentinelWork.Unseen(seen, inputs.Spec).ToList();
-            if (unseen.Count > 0)
+            var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
+            var notChecked = SentinelWork.UncheckedMembers(observed, inputs.Spec).ToList();
+            if (notChecked.Count > 0)
             {
-                yield return Drift.Unknown(unseen);
+                yield return Drift.Unknown(notChecked);
                 continue;
             }
 
-            yield return SentinelSetPlanner.Plan(seen, inputs.Spec, []) switch
+            yield return SentinelSetPlanner.Plan(observed, inputs.Spec, []) switch
             {
                 SentinelSetPlan.Steps => Drift.Work,
                 SentinelSetPlan.Refused refused => Drift.Stuck(refused.Reasons),
@@ -55,13 +55,14 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        var (inputs, old) = (change.Inputs, change.Old);
+        var inputs = change.Inputs;
+        var old = change.Old;
         var leaving = inputs.Spec.Leaving(old?.Spec);
-        var unknown = old is null ? $"unknown until deployed; when all are new, {Form(inputs.Spec)}"
-            : Changes(old, inputs);
+        var unknown = old is null ? $"unknown until deployed; when all are new, {FormatNewSet(inputs.Spec)}"
+            : FormatChanges(old, inputs);
         return _work.PreviewAsync(
-            change, leaving, null, unknown, seen =>
-                SentinelSetPlanner.Plan(seen, inputs.Spec, leaving), cancellationToken);
+            change, leaving, before: null, unknown, observed => SentinelSetPlanner.Plan(observed, inputs.Spec, leaving),
+            cancellationToken);
     }
 
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
@@ -72,9 +73,10 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
             environment, inputs, leaving, Timeouts.Make, cancellationToken))
         {
             var outcome = await _work.RunAsync(
-                change, session, null, seen => SentinelSetPlanner.Plan(seen, inputs.Spec, leaving), cancellationToken);
+                change, session, null, observed => SentinelSetPlanner.Plan(observed, inputs.Spec, leaving),
+                cancellationToken);
             await log.InfoAsync(change.Urn, Summary(inputs, outcome));
-            SentinelOutputs.See(change.Outputs, inputs.Spec, outcome.Seen, "ok");
+            SentinelOutputs.AddObserved(change.Outputs, inputs.Spec, outcome.Seen, "ok");
         }
 
         await new ClaimKeeper(environment, log).RemoveLeftAsync(
@@ -92,29 +94,30 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
             environment, inputs, [], Timeouts.Read, cancellationToken);
         if (await session.ArePodsGoneAsync(inputs.Spec, cancellationToken))
             return new ReadResponse { Id = "" };
-        var seen = await session.LookAsync(inputs.Spec, null, cancellationToken);
-        if (!seen.Answering.Any() && !seen.Watching.Any())
+        var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
+        if (!observed.Answering.Any() && !observed.Watching.Any())
         {
             throw new UnreachableException(
                 ProviderErrors.CannotRefresh.At(inputs.Where, "No server and no Sentinel answers."));
         }
-        var errors = SentinelHealth.Check(seen).Where(one => one.Severity == Severity.Error).ToList();
+        var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
-        await log.UncheckedAsync(request.Urn, SentinelWork.Unseen(seen, inputs.Spec));
+        await log.UncheckedAsync(request.Urn, SentinelWork.UncheckedMembers(observed, inputs.Spec));
         var outputs = OutputsOf(bag, inputs);
-        SentinelOutputs.See(outputs, inputs.Spec, seen, errors.Count == 0 ? "ok" : "degraded");
+        SentinelOutputs.AddObserved(outputs, inputs.Spec, observed, errors.Count == 0 ? "ok" : "degraded");
         return new ReadResponse { Id = inputs.Id, Inputs = bag, Outputs = outputs };
     }
 
-    private static string Form(DeclaredSet set) =>
+    private static string FormatNewSet(DeclaredSet set) =>
         $"{set.Members[0].Name} is the master of {Amounts.Count(set.Members.Length - 1, "replica")}, and "
         + $"{set.Sentinels.Length} Sentinels watch it with quorum {set.Quorum}";
 
-    private static string Changes(SentinelInputs old, SentinelInputs inputs)
+    private static string FormatChanges(SentinelInputs old, SentinelInputs inputs)
     {
-        var joining = old.Spec.Leaving(inputs.Spec).Select(one => one.Name).ToList(); // the old inputs don't have them
-        var leaving = inputs.Spec.Leaving(old.Spec).Select(one => one.Name).ToList();
+        // Members that join are those that would leave if the change were reversed.
+        var joining = old.Spec.Leaving(inputs.Spec).Select(member => member.Name).ToList();
+        var leaving = inputs.Spec.Leaving(old.Spec).Select(member => member.Name).ToList();
         var parts = new List<string>();
         if (joining.Count > 0)
             parts.Add($"{Amounts.List(joining)} join");

@@ -14,7 +14,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     /// The pods exist when this begins. Sentinel needs about 20 s for a failover whose first attempt fails. Agents
     /// forget a removed Sentinel when the kubelet has updated their list of Sentinels, which can take 90 s.
     /// </summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_progressTimeout = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(15);
 
@@ -23,20 +23,22 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         Change<SentinelInputs> change, SentinelSession session, DeclaredSet? before,
         Func<ObservedSet, SentinelSetPlan> plan, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
-        using var late = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
-        using var any = CancellationTokenSource.CreateLinkedTokenSource(
-            cancellationToken, environment.EngineGone, late.Token);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(
+            cancellationToken, environment.EngineGone, deadline.Token);
         var options = new SentinelSetOptions
         {
-            Timeout = s_patience,
+            Timeout = s_progressTimeout,
             Step = step => log.Progress(urn, SentinelSetStepText.Format(
                 step, endpoint => inputs.Spec.NameOf(endpoint, before?.Members.Concat(before.Sentinels)))),
             Report = line => log.Progress(urn, line),
         };
         var runner = new SentinelSetRunner(
-            session.Nodes, token => session.LookAsync(inputs.Spec, before, token), plan, options);
-        return await runner.RunAsync(any.Token);
+            session.Nodes, cancellationToken => session.ObserveAsync(inputs.Spec, before, cancellationToken), plan,
+            options);
+        return await runner.RunAsync(linked.Token);
     }
 
     /// <summary>Reports what would be done.</summary>
@@ -44,37 +46,32 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
         Change<SentinelInputs> change, IEnumerable<DeclaredMember> leaving, DeclaredSet? before, string unknown,
         Func<ObservedSet, SentinelSetPlan> plan, CancellationToken cancellationToken)
     {
-        var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        var old = change.Old;
         // The servers still have the passwords and the TLS of the last update.
-        var now = old is null ? inputs : inputs with
+        var running = old is null ? inputs : inputs with
         {
             Access = old.Access,
             Kubernetes = inputs.Kubernetes?.WithTlsOf(old.Kubernetes),
         };
         return environment.TryAsync(
             Timeouts.Plan,
-            async token =>
+            async cancellationToken =>
             {
                 await using var session = await SentinelSession.OpenAsync(
-                    environment, now, leaving, Timeouts.Preview, token);
-                var seen = await session.LookAsync(inputs.Spec, before, token);
-                await (plan(seen) switch
-                {
-                    SentinelSetPlan.Steps steps =>
-                        log.InfoAsync(urn, EffectKind.Data, string.Join('\n', steps.All.Select(
-                        step => SentinelSetStepText.Format(step, endpoint => inputs.Spec.NameOf(endpoint, leaving)))
-                        .Prepend($"{inputs.Spec.Where}: {Amounts.Count(steps.All.Count(), "step")}"))),
-                    SentinelSetPlan.Refused refused =>
-                        log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons)),
-                    SentinelSetPlan.NotReady waiting when Answers(seen) => log.InfoAsync(
-                        urn, EffectKind.Data, $"{unknown}; now: "
-                        + Amounts.List(waiting.Reasons.Select(found => $"{found.Where}: "
-                            + $"{found.Text.TrimEnd('.')}"))),
-                    SentinelSetPlan.NotReady => log.InfoAsync(urn, EffectKind.Data, unknown),
-                    _ => Task.CompletedTask,
-                });
+                    environment, running, leaving, Timeouts.Preview, cancellationToken);
+                var observed = await session.ObserveAsync(inputs.Spec, before, cancellationToken);
+                var result = plan(observed);
+                if (result is SentinelSetPlan.Steps steps)
+                    await log.InfoAsync(urn, EffectKind.Data, FormatSteps(steps, inputs.Spec, leaving));
+                else if (result is SentinelSetPlan.Refused refused)
+                    await log.WarnAsync(urn, EffectKind.Data, string.Join('\n', refused.Reasons));
+                else if (result is SentinelSetPlan.NotReady notReady)
+                    await log.InfoAsync(urn, EffectKind.Data, unknown + FormatReasons(notReady, observed));
+
                 if (old is not null)
-                    await log.UncheckedAsync(urn, Unseen(seen, old.Spec));
+                    await log.UncheckedAsync(urn, UncheckedMembers(observed, old.Spec));
             },
             async why =>
             {
@@ -86,15 +83,32 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>The servers and Sentinels of <paramref name="set"/> that didn't report their state.</summary>
-    public static IEnumerable<Unchecked> Unseen(ObservedSet seen, DeclaredSet set) => Unchecked.Create(
-        "the state",
-        from one in set.Members.Concat(set.Sentinels)
-        join found in seen.Sentinels.Select(sentinel => (sentinel.Endpoint, sentinel.Problem)).Concat(
-            seen.Servers.Select(server =>
-                (server.Endpoint, Problem: server.IsLoading ? "it is still loading its data" : server.Problem)))
-            on one.Endpoint equals found.Endpoint
-        where found.Problem is not null
-        select (one.Name, found.Problem));
+    public static IEnumerable<Unchecked> UncheckedMembers(ObservedSet observed, DeclaredSet set)
+    {
+        var ofSentinels = observed.Sentinels.Select(sentinel => (sentinel.Endpoint, sentinel.Problem));
+        var ofServers = observed.Servers.Select(
+            server => (server.Endpoint, Problem: server.IsLoading ? "it is still loading its data" : server.Problem));
+        var problems = ofSentinels.Concat(ofServers).Where(entry => entry.Problem is not null)
+            .ToLookup(entry => entry.Endpoint, entry => entry.Problem!);
+        var failures = set.Members.Concat(set.Sentinels)
+            .SelectMany(member => problems[member.Endpoint].Select(problem => (member.Name, problem)));
+        return Unchecked.Create("the state", failures);
+    }
 
-    private static bool Answers(ObservedSet seen) => seen.Answering.Any() || seen.Watching.Any();
+    private static string FormatSteps(SentinelSetPlan.Steps steps, DeclaredSet set, IEnumerable<DeclaredMember> leaving)
+    {
+        var heading = $"{set.Where}: {Amounts.Count(steps.All.Count(), "step")}";
+        var lines = steps.All.Select(
+            step => SentinelSetStepText.Format(step, endpoint => set.NameOf(endpoint, leaving)));
+        return string.Join('\n', lines.Prepend(heading));
+    }
+
+    /// <summary>Empty if nothing answers, as in a new set: the reasons would only repeat that.</summary>
+    private static string FormatReasons(SentinelSetPlan.NotReady notReady, ObservedSet observed)
+    {
+        if (!observed.Answering.Any() && !observed.Watching.Any())
+            return "";
+        var reasons = notReady.Reasons.Select(reason => $"{reason.Where}: {reason.Text.TrimEnd('.')}");
+        return $"; now: {Amounts.List(reasons)}";
+    }
 }

@@ -6,24 +6,24 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>The Services of a deployment's aliases. Its labels say that one belongs to it.</summary>
+/// <summary>The Services of a deployment's aliases. A Service belongs to the deployment if it has its labels.</summary>
 internal sealed class AliasServices(KubeClient client, KubernetesSettings kubernetes, AliasRoutes routes)
 {
-    private static readonly TimeSpan s_within = TimeSpan.FromSeconds(30), s_poll = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>What would make Helm or kubectl take a Service for its own.</summary>
-    private static readonly string[] s_marks =
+    /// <summary>The annotations that would make Helm or kubectl take a Service for its own.</summary>
+    private static readonly string[] s_ownerAnnotations =
     [
         "meta.helm.sh/release-name", "meta.helm.sh/release-namespace",
         "kubectl.kubernetes.io/last-applied-configuration",
     ];
 
-    /// <param name="isTls">Whether the clients of those that belong to others use TLS, if that is known.</param>
-    /// <param name="token">Cancels it.</param>
-    public Task<Alias[]> ReadAsync(bool? isTls, CancellationToken token) =>
+    /// <param name="isTls">Whether the clients of foreign Services use TLS, if that is known.</param>
+    public Task<Alias[]> ReadAsync(bool? isTls, CancellationToken cancellationToken) =>
         Concurrently.SelectAsync(routes.Places, async place =>
         {
-            var service = await client.GetAsync("v1", "Service", place.Namespace, place.Name, token);
+            var service = await client.GetAsync("v1", "Service", place.Namespace, place.Name, cancellationToken);
             var isForeign = service is not null && !IsOurs(service);
             return new Alias(
                 place.Namespace, place.Name, service, isForeign,
@@ -31,7 +31,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
         });
 
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>
-    public async Task ApplyAsync(Alias alias, bool isDryRun, CancellationToken token)
+    public async Task ApplyAsync(Alias alias, bool isDryRun, CancellationToken cancellationToken)
     {
         if (!alias.IsForeign && alias.Plan.IsDone)
             return;
@@ -41,51 +41,57 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             ["namespace"] = alias.Namespace,
             ["labels"] = DeploymentLabels.Common(kubernetes),
         };
-        foreach (var mark in alias.Service is null ? [] : s_marks)
-            (metadata["annotations"] ??= new JsonObject())[mark] = null;
+        foreach (var annotation in alias.Service is null ? [] : s_ownerAnnotations)
+            (metadata["annotations"] ??= new JsonObject())[annotation] = null;
         var service = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Service", ["metadata"] = metadata };
         service["spec"] = alias.Plan.Spec();
         service = DeploymentLabels.On(service, kubernetes);
         var options = new ApplyOptions { DryRun = isDryRun };
-        await (alias.Service is null ? client.ApplyAsync(service, options, token)
-            : client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, service, options, token));
+        await (alias.Service is null ? client.ApplyAsync(service, options, cancellationToken)
+            : client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, service, options, cancellationToken));
     }
 
     /// <summary>Waits until Kubernetes leads a Service to our pods, and to no others.</summary>
-    /// <exception cref="IOException">It doesn't.</exception>
-    public async Task AwaitAsync(Alias alias, IReadOnlySet<string> ours, TimeProvider time, CancellationToken token)
+    /// <exception cref="IOException">That doesn't happen in time.</exception>
+    public async Task AwaitAsync(
+        Alias alias, IReadOnlySet<string> ours, TimeProvider time, CancellationToken cancellationToken)
     {
         if (alias.Namespace != routes.Namespace)
             return;
 
-        var wait = new Wait($"{alias} to lead to the new pods", s_within, s_poll, time);
+        var wait = new Wait($"{alias} to lead to the new pods", s_timeout, s_pollInterval, time);
         while (true)
         {
-            var pods = await EndpointsAsync(alias, token);
+            var pods = await EndpointsAsync(alias, cancellationToken);
             if (pods.Count > 0 && pods.All(ours.Contains))
                 return;
-            if (!await wait.TryPauseAsync(token))
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new IOException($"the EndpointSlices of {alias} have [{string.Join(", ", pods)}]");
         }
     }
 
     /// <summary>The pods or addresses to which a Service leads now.</summary>
-    public async Task<List<string>> EndpointsAsync(Alias alias, CancellationToken token) =>
+    public async Task<List<string>> EndpointsAsync(Alias alias, CancellationToken cancellationToken) =>
     [
         .. from slice in (await client.ListAsync(
                "discovery.k8s.io/v1", "EndpointSlice", alias.Namespace,
-               new KubeSelector($"kubernetes.io/service-name={alias.Name}"), token)).Items
+               new KubeSelector($"kubernetes.io/service-name={alias.Name}"), cancellationToken)).Items
            from endpoint in slice["endpoints"] as JsonArray ?? []
            select $"{endpoint["targetRef"]?["name"] ?? endpoint["addresses"]?[0]}",
     ];
 
-    /// <summary>Deletes those that are still ours. Another deployment may have taken one over.</summary>
-    public async Task DeleteAsync(IEnumerable<(string Namespace, string Name)> places, CancellationToken token)
+    /// <summary>Deletes the Services that are still ours. A takeover may have given one to another owner.</summary>
+    public async Task DeleteAsync(
+        IEnumerable<(string Namespace, string Name)> places, CancellationToken cancellationToken)
     {
         foreach (var (place, name) in places)
         {
-            if (await client.GetAsync("v1", "Service", place, name, token) is { } service && IsOurs(service))
-                await client.DeleteAsync("v1", "Service", place, name, new() { Uid = service.Uid() }, token);
+            var service = await client.GetAsync("v1", "Service", place, name, cancellationToken);
+            if (service is not null && IsOurs(service))
+            {
+                await client.DeleteAsync(
+                    "v1", "Service", place, name, new() { Uid = service.Uid() }, cancellationToken);
+            }
         }
     }
 

@@ -57,13 +57,16 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>
         change.Old?.Spec.Places.Except(change.Inputs.Spec.Places) ?? [];
 
-    private static IEnumerable<Diagnostic> Foreign(Inputs<AliasRoutes> inputs, IEnumerable<Alias> aliases) =>
-        from alias in aliases
-        where alias.IsForeign && !inputs.Spec.IsRehearsal
-        select TakeoverErrors.ServiceNotSwitchable.At(
-            inputs.Id, $"The Service of the alias {alias} belongs to others, so it is left as it is.",
-            remedy: "Only the switch of a takeover changes such a Service. Without a takeover, remove the alias.") with
+    private static IEnumerable<Diagnostic> Foreign(Inputs<AliasRoutes> inputs, IEnumerable<Alias> aliases)
+    {
+        if (inputs.Spec.IsRehearsal)
+            yield break;
+        foreach (var alias in aliases.Where(alias => alias.IsForeign))
         {
-            Severity = Severity.Warning,
-        };
+            var finding = TakeoverErrors.ServiceNotSwitchable.At(
+                inputs.Id, $"The Service of the alias {alias} belongs to others, so it is left as it is.",
+                remedy: "Only the switch of a takeover changes such a Service. Without a takeover, remove the alias.");
+            yield return finding with { Severity = Severity.Warning };
+        }
+    }
 }

@@ -19,7 +19,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
     private const string Entry = "record";
 
     /// <summary>Running pods stay, and new ones are never scheduled.</summary>
-    private const string Held = """
+    private const string HoldPatch = """
         { "spec": {
             "updateStrategy": { "type": "OnDelete", "rollingUpdate": null },
             "template": { "spec": { "schedulingGates": [ { "name": "redisinfra.io/taken-over" } ] } } } }
@@ -38,42 +38,43 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private ObjectText Place => Own.Own("Secret", "takeover");
 
-    public Task<ServerAccess> SourceAsync(CancellationToken token) => AskAsync(async () =>
+    public Task<ServerAccess> SourceAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var directory = await client.DirectoryAsync(Request.Namespace, token);
-        return Request.Deployment is { } name ? await OfDeploymentAsync(directory, name, token) : new()
+        var directory = await client.DirectoryAsync(Request.Namespace, cancellationToken);
+        if (Request.Deployment is { } name)
+            return await OfDeploymentAsync(directory, name, cancellationToken);
+        return new ServerAccess
         {
             Directory = directory,
             Pods = Tunnels(directory),
             Login = inputs.Password is { Length: > 0 } password ? new(Request.User, password) : null,
             SentinelLogin = inputs.SentinelPassword is { Length: > 0 } other ? new(null, other) : null,
-            Tls = Request.TlsSecret is { } secret
-                ? TlsSettings.FromSecret(await client.SecretAsync(Request.Namespace, secret, token))
-                : Request.Tls ? new() : null,
+            Tls = await ReadSourceTlsAsync(cancellationToken),
         };
     });
 
-    public Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken token) => AskAsync(async () =>
-    {
-        var directory = await client.DirectoryAsync(Own.Namespace, token);
-        return (await OfDeploymentAsync(directory, Own.Deployment!, token),
-            ServerSeeds.OfDeployment(directory, Own.Deployment!));
-    });
+    public Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken cancellationToken) =>
+        CallApiAsync(async () =>
+        {
+            var directory = await client.DirectoryAsync(Own.Namespace, cancellationToken);
+            var access = await OfDeploymentAsync(directory, Own.Deployment!, cancellationToken);
+            return (access, ServerSeeds.OfDeployment(directory, Own.Deployment!));
+        });
 
-    public Task<TakeoverRecord?> ReadAsync(CancellationToken token) => AskAsync(async () =>
+    public Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var secret = await client.GetAsync("v1", Place.Kind, Place.Namespace, Place.Name, token);
+        var secret = await client.GetAsync("v1", Place.Kind, Place.Namespace, Place.Name, cancellationToken);
         _known = secret;
         return secret.SecretText(Entry) is { } text
             ? JsonSerializer.Deserialize(text, TakeoverJson.Default.TakeoverRecord) : null;
     });
 
-    public Task WriteAsync(TakeoverRecord? record, CancellationToken token) => AskAsync(async () =>
+    public Task WriteAsync(TakeoverRecord? record, CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
         if (record is null)
         {
             var known = new DeleteOptions { ResourceVersion = _known?.ResourceVersion() };
-            return await client.DeleteAsync("v1", Place.Kind, Place.Namespace, Place.Name, known, token);
+            return await client.DeleteAsync("v1", Place.Kind, Place.Namespace, Place.Name, known, cancellationToken);
         }
 
         var json = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord);
@@ -83,24 +84,24 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         secret["metadata"]!["resourceVersion"] = _known?.ResourceVersion() ?? "1";
         if (_known is not null)
             secret["metadata"]!["uid"] = _known.Uid();
-        _known = await client.ApplyAsync(secret, new() { Force = true }, token);
+        _known = await client.ApplyAsync(secret, new() { Force = true }, cancellationToken);
         return true;
     });
 
     public Task<ClientFindings> CheckClientsAsync(
-        ServerAccess access, Installation source, CancellationToken token) => AskAsync(async () =>
+        ServerAccess access, Installation source, CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var aliases = await _aliases.ReadAsync(IsTls, token);
+        var aliases = await _aliases.ReadAsync(IsTls, cancellationToken);
         var found = new ClientRules(Request, source, access.Directory, aliases).Check(
-            await KnowsPasswordsAsync(access, source, token),
+            await KnowsPasswordsAsync(access, source, cancellationToken),
             IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls)));
         List<Diagnostic> refusals = [.. found.Refusals];
         foreach (var alias in aliases.Where(alias => alias.IsForeign && found.Refusals.Count == 0))
         {
             try
             {
-                await _aliases.ApplyAsync(alias, isDryRun: true, token);
-                await _aliases.EndpointsAsync(alias, token);
+                await _aliases.ApplyAsync(alias, isDryRun: true, cancellationToken);
+                await _aliases.EndpointsAsync(alias, cancellationToken);
             }
             catch (KubeException refusal)
             {
@@ -112,37 +113,43 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         return found with { Refusals = refusals };
     });
 
-    public async Task SwitchAsync(TakeoverRecord record, CancellationToken token)
+    public async Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         var pods = client.ListAsync(
-            "v1", "Pod", Own.Namespace, new KubeSelector($"app.kubernetes.io/instance={Own.Deployment}"), token);
-        var aliases = await _aliases.ReadAsync(IsTls, token);
+            "v1", "Pod", Own.Namespace, new KubeSelector($"app.kubernetes.io/instance={Own.Deployment}"),
+            cancellationToken);
+        var aliases = await _aliases.ReadAsync(IsTls, cancellationToken);
         await Concurrently.ForEachAsync(aliases, async alias =>
         {
-            await _aliases.ApplyAsync(alias, isDryRun: false, token);
-            await _aliases.AwaitAsync(alias, (await pods).Items.Select(pod => pod.Name()).ToHashSet(), time, token);
+            await _aliases.ApplyAsync(alias, isDryRun: false, cancellationToken);
+            await _aliases.AwaitAsync(
+                alias, (await pods).Items.Select(pod => pod.Name()).ToHashSet(), time, cancellationToken);
         });
-        var hasSentinels = aliases.Any(one => ServicePort.Read(one.Service).Any(port => port.Kind == PortKind.Sentinel));
-        await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, token);
+        var hasSentinels = aliases.Any(
+            alias => ServicePort.Read(alias.Service).Any(port => port.Kind == PortKind.Sentinel));
+        await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken);
         foreach (var selector in record.Proxies)
         {
             // Their workloads replace them. A pod without one is the user's to delete.
-            var proxies = await client.ListAsync("v1", "Pod", Request.Namespace, new KubeSelector(selector), token);
+            var proxies = await client.ListAsync(
+                "v1", "Pod", Request.Namespace, new KubeSelector(selector), cancellationToken);
             await Concurrently.ForEachAsync(
                 proxies.Items.Where(pod => pod["metadata"]?["ownerReferences"] is not null),
                 pod => client.DeleteAsync(
-                    "v1", "Pod", Request.Namespace, pod.Name(), new() { GracePeriodSeconds = 1 }, token));
+                    "v1", "Pod", Request.Namespace, pod.Name(), new() { GracePeriodSeconds = 1 }, cancellationToken));
         }
     }
 
-    public Task HoldAsync(string statefulSet, CancellationToken token) => AskAsync(() => client.PatchAsync(
-        "apps/v1", "StatefulSet", Request.Namespace, statefulSet, JsonNode.Parse(Held)!.AsObject(), new(), token));
+    public Task HoldAsync(string statefulSet, CancellationToken cancellationToken) =>
+        CallApiAsync(() => client.PatchAsync(
+            "apps/v1", "StatefulSet", Request.Namespace, statefulSet, JsonNode.Parse(HoldPatch)!.AsObject(), new(),
+            cancellationToken));
 
-    private static async Task<T> AskAsync<T>(Func<Task<T>> ask)
+    private static async Task<T> CallApiAsync<T>(Func<Task<T>> call)
     {
         try
         {
-            return await ask();
+            return await call();
         }
         catch (KubeException failure)
         {
@@ -150,30 +157,53 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         }
     }
 
-    /// <summary>Nobody knows the password of clients if another user reads the source. That counts as yes.</summary>
-    private async Task<bool> KnowsPasswordsAsync(ServerAccess access, Installation source, CancellationToken token)
+    private async Task<TlsSettings?> ReadSourceTlsAsync(CancellationToken cancellationToken)
     {
-        var password = Request.Deployment is not { } name ? (Request.User is null ? access.Login?.Password : null)
-            : (await client.GetAsync("v1", "Secret", Request.Namespace, $"{name}-auth", token))?.SecretTexts()
-                .ToDictionary().GetValueOrDefault("password");
-        var sentinel = Request.Target.MasterName is null ? null
-            : source.Servers.FirstOrDefault(server => server.Watches is not null);
-        return await IsAmongAsync(inputs.OwnPasswords, source.Masters[0], password) && (sentinel is null
-            || await IsAmongAsync(inputs.OwnSentinelPasswords, sentinel, access.SentinelLogin?.Password ?? password));
+        if (Request.TlsSecret is { } secret)
+            return TlsSettings.FromSecret(await client.SecretAsync(Request.Namespace, secret, cancellationToken));
+        return Request.Tls ? new TlsSettings() : null;
+    }
 
-        async Task<bool> IsAmongAsync(IReadOnlyList<string> own, FoundServer server, string? old) =>
-            (await access.IsOpenAsync(server.Location, token) ? "" : old) is not { } used || own.Contains(used);
+    /// <summary>Whether the deployment accepts the passwords that clients use for the source.</summary>
+    private async Task<bool> KnowsPasswordsAsync(
+        ServerAccess access, Installation source, CancellationToken cancellationToken)
+    {
+        var password = await FindClientPasswordAsync(access, cancellationToken);
+        if (!await AcceptsAsync(inputs.OwnPasswords, source.Masters[0], password))
+            return false;
+
+        var sentinel = source.Servers.FirstOrDefault(server => server.Watches is not null);
+        if (Request.Target.MasterName is null || sentinel is null)
+            return true;
+        return await AcceptsAsync(inputs.OwnSentinelPasswords, sentinel, access.SentinelLogin?.Password ?? password);
+
+        // A password that isn't known counts as accepted.
+        async Task<bool> AcceptsAsync(IReadOnlyList<string> declared, FoundServer server, string? oldPassword)
+        {
+            var used = await access.IsOpenAsync(server.Location, cancellationToken) ? "" : oldPassword;
+            return used is null || declared.Contains(used);
+        }
+    }
+
+    /// <summary>Null if the clients' password isn't known, as when another user reads the source.</summary>
+    private async Task<string?> FindClientPasswordAsync(ServerAccess access, CancellationToken cancellationToken)
+    {
+        if (Request.Deployment is not { } name)
+            return Request.User is null ? access.Login?.Password : null;
+        var secret = await client.GetAsync("v1", "Secret", Request.Namespace, $"{name}-auth", cancellationToken);
+        return secret?.SecretTexts().ToDictionary().GetValueOrDefault("password");
     }
 
     private PodConnector Tunnels(PodDirectory directory) => new(client, directory.Namespace);
 
     /// <summary>The pods of RedisInfra mount the password of a user that may do everything.</summary>
-    private async Task<ServerAccess> OfDeploymentAsync(PodDirectory directory, string name, CancellationToken token)
+    private async Task<ServerAccess> OfDeploymentAsync(
+        PodDirectory directory, string name, CancellationToken cancellationToken)
     {
         var access = new ServerAccess { Directory = directory, Pods = Tunnels(directory) };
         if (directory.OfDeployment(name).Select(pod => directory.Pod(pod.Place)).FirstOrDefault() is not { } first)
             return access;
-        var files = await PodAgent.FilesAsync(client, first, token);
+        var files = await PodAgent.FilesAsync(client, first, cancellationToken);
         return access with
         {
             Login = new(PodLayout.AdminUser, files.GetValueOrDefault(PodLayout.Credential, "").TrimEnd('\n')),

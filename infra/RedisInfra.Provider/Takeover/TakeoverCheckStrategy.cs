@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Takeover;
 internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImportCheck, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
-    private static readonly TimeSpan s_previewWithin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_previewTimeout = TimeSpan.FromMinutes(2);
 
     public string Kind => TakeoverSpec.Kind;
 
@@ -25,19 +25,20 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
 
     protected override Task PreviewAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
-            s_previewWithin,
-            token => change.Inputs.RunAsync(
-                environment, log, change.Urn, (run, limit) => PreviewAsync(change.Urn, run, limit), token),
+            s_previewTimeout,
+            cancellationToken => change.Inputs.RunAsync(
+                environment, log, change.Urn, (run, deadline) => PreviewAsync(change.Urn, run, deadline),
+                cancellationToken),
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         change.Inputs.RunAsync(
             environment, log, change.Urn,
-            async (run, token) =>
+            async (run, cancellationToken) =>
             {
-                if (await run.RecoverAsync(token) is { } said)
-                    await log.InfoAsync(change.Urn, $"finished the interrupted switch. {said}");
-                if (await run.PlanAsync(TakeoverRun.Timeout, token) is { } plan)
+                if (await run.RecoverAsync(cancellationToken) is { } summary)
+                    await log.InfoAsync(change.Urn, $"finished the interrupted switch. {summary}");
+                if (await run.PlanAsync(TakeoverRun.Timeout, cancellationToken) is { } plan)
                     await ReportAsync(change.Urn, plan);
             },
             cancellationToken);
@@ -45,14 +46,16 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     protected override Task RemoveAsync(Urn urn, TakeoverInputs inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
-            _ => inputs.RunAsync(environment, log, urn, (run, token) => run.ForgetAsync(token), cancellationToken),
+            _ => inputs.RunAsync(
+                environment, log, urn, (run, cancellationToken) => run.ForgetAsync(cancellationToken),
+                cancellationToken),
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the takeover", why)), cancellationToken);
 
-    private async Task PreviewAsync(Urn urn, TakeoverRun run, CancellationToken token)
+    private async Task PreviewAsync(Urn urn, TakeoverRun run, CancellationToken cancellationToken)
     {
-        if (await run.PlanAsync(TimeSpan.Zero, token) is { } plan)
+        if (await run.PlanAsync(TimeSpan.Zero, cancellationToken) is { } plan)
             await ReportAsync(urn, plan);
-        else if (await run.HasWorkAsync(token))
+        else if (await run.HasWorkAsync(cancellationToken))
             await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
     }
 

@@ -27,29 +27,34 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
 
     /// <summary>The passwords of the deployment's Sentinels. By default, they are those of its servers.</summary>
     public IReadOnlyList<string> OwnSentinelPasswords =>
-        inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] own ? own : OwnPasswords;
+        inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] declared
+            ? declared
+            : OwnPasswords;
 
     /// <summary>Does a part of the takeover. It stops when the engine ends.</summary>
+    /// <param name="urn">The resource that gets the messages; null to report nothing.</param>
     public async Task RunAsync(
         ProviderEnvironment environment, EngineLog log, Urn? urn, Func<TakeoverRun, CancellationToken, Task> act,
-        CancellationToken token)
+        CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(token, environment.EngineGone);
-        await using var client = await environment.OpenClient(Kubernetes, either.Token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await using var client = await environment.OpenClient(Kubernetes, linked.Token);
         var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
         {
-            Report = urn is { } at ? ProgressPace.Throttle<string>(text => log.Progress(at, text)) : _ => { },
-            Warn = warning => urn is { } own ? log.WarnAsync(own, $"{warning}") : Task.CompletedTask,
+            Report = urn is { } shown ? ProgressPace.Throttle<string>(text => log.Progress(shown, text)) : _ => { },
+            Warn = warning => urn is { } resource ? log.WarnAsync(resource, $"{warning}") : Task.CompletedTask,
         };
-        await act(run, either.Token);
+        await act(run, linked.Token);
     }
 
     /// <summary>Both steps have work until the switch is done, so each update repeats a rehearsal.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
-        ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken token)
+        ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var hasWork = false;
-        await RunAsync(environment, log, null, async (run, limit) => hasWork = await run.HasWorkAsync(limit), token);
+        await RunAsync(
+            environment, log, null, async (run, deadline) => hasWork = await run.HasWorkAsync(deadline),
+            cancellationToken);
         yield return hasWork ? Drift.Work : Drift.None;
     }
 }

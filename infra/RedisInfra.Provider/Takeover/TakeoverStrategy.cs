@@ -15,10 +15,10 @@ internal sealed class TakeoverStrategy(ProviderEnvironment environment, EngineLo
     protected override Task RunAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         change.Inputs.RunAsync(
             environment, log, change.Urn,
-            async (run, token) =>
+            async (run, cancellationToken) =>
             {
-                if (await run.RunAsync(token) is { } said)
-                    await log.InfoAsync(change.Urn, said);
+                if (await run.RunAsync(cancellationToken) is { } summary)
+                    await log.InfoAsync(change.Urn, summary);
             },
             cancellationToken);
 }

@@ -12,15 +12,15 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     : IRingProxies
 {
     /// <summary>
-    /// Kubernetes reports a running container within this time. One that starts later asks the shards by itself.
+    /// Kubernetes reports a running container within this time. A later proxy asks the shards by itself.
     /// </summary>
-    private static readonly TimeSpan s_knownWithin = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        var all = await pods.PodsAsync(selector, cancellationToken);
-        var answers = await Task.WhenAll(all.Select(pod => StopAsync(pod, cancellationToken)));
+        var proxies = await pods.PodsAsync(selector, cancellationToken);
+        var answers = await Task.WhenAll(proxies.Select(pod => StopAsync(pod, cancellationToken)));
         var failed = answers.OfType<string>().ToList();
         if (failed.Count == 0)
             return;
@@ -33,11 +33,12 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        var all = (await pods.PodsAsync(selector, cancellationToken)).Where(pod => pod.IsRunning).ToList();
-        if (all.Count == 0)
+        var proxies = (await pods.PodsAsync(selector, cancellationToken)).Where(pod => pod.IsRunning).ToList();
+        if (proxies.Count == 0)
             return;
-        var answers = await Task.WhenAll(all.Select(pod => AskAsync(pod, isClosed: false, cancellationToken)));
-        // One is enough: the others learn of the new ring from the shards.
+        var answers = await Task.WhenAll(
+            proxies.Select(pod => FollowShardsAsync(pod, isClosed: false, cancellationToken)));
+        // One proxy is enough: the others learn of the new ring from the shards.
         if (answers.Any(answer => answer is null))
             return;
         throw new UnreachableException(TwemproxyErrors.NoProxyServes.At(
@@ -47,13 +48,14 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
     private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"{proxy.Name} to stop serving the old ring", s_knownWithin, s_lookAgain, time);
+        var wait = new Wait($"{proxy.Name} to stop serving the old ring", s_statusTimeout, s_pollInterval, time);
         while (true)
         {
-            var why = await AskAsync(proxy, isClosed: true, cancellationToken);
+            var why = await FollowShardsAsync(proxy, isClosed: true, cancellationToken);
             if (why is null)
                 return null;
-            var pod = (await pods.PodsAsync(selector, cancellationToken)).FirstOrDefault(one => one.Name == proxy.Name);
+            var proxies = await pods.PodsAsync(selector, cancellationToken);
+            var pod = proxies.FirstOrDefault(current => current.Name == proxy.Name);
             if (pod is null || pod.IsOver)
                 return null;
             if (!await wait.TryPauseAsync(cancellationToken))
@@ -61,13 +63,14 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         }
     }
 
-    private async Task<string?> AskAsync(PodState pod, bool isClosed, CancellationToken cancellationToken)
+    /// <summary>Tells a proxy to read the ring from its shards. Returns null, or the reason for a failure.</summary>
+    private async Task<string?> FollowShardsAsync(PodState pod, bool isClosed, CancellationToken cancellationToken)
     {
         try
         {
             using var deadline = new CancellationTokenSource(Timeouts.Plan, time);
-            using var any = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
-            var reply = await pods.CallAsync(pod.Agent, new AgentCall.FollowShards(pool, isClosed), any.Token);
+            using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+            var reply = await pods.CallAsync(pod.Agent, new AgentCall.FollowShards(pool, isClosed), linked.Token);
             return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name}: {reply.Message}";
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

@@ -32,10 +32,11 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
 
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
-        var (inputs, old) = (change.Inputs, change.Old);
+        var inputs = change.Inputs;
+        var old = change.Old;
         await using var session = await RingSession.OpenAsync(
             environment, inputs, old, inputs.Access, Timeouts.Make, cancellationToken);
-        if (await _work.LookAsync(session, inputs, old, cancellationToken) is not { } view)
+        if (await _work.ObserveAsync(session, inputs, old, cancellationToken) is not { } view)
             return;
         if (view.Steps.IsEmpty)
             await _work.RefuseSkippedMoveAsync(change, session, view, cancellationToken);
@@ -48,13 +49,13 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     /// <summary>Refuses to remove shards whose keys can't be moved first.</summary>
     private static void RefuseLoss(RingInputs inputs, RingView view)
     {
-        var stays = inputs.Spec.Shards.Select(server => server.Name).ToHashSet();
+        var staying = inputs.Spec.Shards.Select(server => server.Name).ToHashSet();
         var needed = view.Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).ToHashSet();
-        if (needed.IsSubsetOf(stays))
+        if (needed.IsSubsetOf(staying))
             return;
         var missing = Amounts.List(needed.Except(view.Existing).Order(StringComparer.Ordinal));
-        var leaving = Amounts.List(needed.Except(stays).Order(StringComparer.Ordinal));
+        var leaving = Amounts.List(needed.Except(staying).Order(StringComparer.Ordinal));
         throw new DiagnosticException(TwemproxyErrors.CannotDrain.At(
             inputs.Where, $"{leaving} would be removed, and {missing} can't be reached."));
     }

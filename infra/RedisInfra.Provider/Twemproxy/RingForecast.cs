@@ -11,21 +11,29 @@ internal static class RingForecast
     /// <summary>The differences in words; empty when every key stays where it is.</summary>
     public static ImmutableArray<string> Differences(RingPool old, RingPool desired)
     {
-        var found = ImmutableArray.CreateBuilder<string>();
+        var differences = ImmutableArray.CreateBuilder<string>();
         if (old.Hash != desired.Hash)
-            found.Add($"hash was {RingNames.NameOf(old.Hash)}, is {RingNames.NameOf(desired.Hash)}");
+            differences.Add($"hash was {RingNames.NameOf(old.Hash)}, is {RingNames.NameOf(desired.Hash)}");
         if (old.Distribution != desired.Distribution)
-            found.Add($"distribution was {RingNames.NameOf(old.Distribution)}, is {RingNames.NameOf(desired.Distribution)}");
+        {
+            differences.Add(
+                $"distribution was {RingNames.NameOf(old.Distribution)}, is {RingNames.NameOf(desired.Distribution)}");
+        }
+
         if (old.HashTag != desired.HashTag)
-            found.Add($"hash tag was \"{old.HashTag}\", is \"{desired.HashTag}\"");
-        var (before, after) = (Weights(old), Weights(desired));
-        Add(found, "new", desired.Servers.Where(server => !before.ContainsKey(server.Name)).Select(s => s.Name));
-        Add(found, "gone", old.Servers.Where(server => !after.ContainsKey(server.Name)).Select(s => s.Name));
-        Add(found, "of another weight", desired.Servers
-            .Where(server => before.TryGetValue(server.Name, out var weight) && weight != server.Weight)
-            .Select(s => s.Name));
+            differences.Add($"hash tag was \"{old.HashTag}\", is \"{desired.HashTag}\"");
+
+        var before = Weights(old);
+        var after = Weights(desired);
+        var oldNames = old.Servers.Select(server => server.Name);
+        var newNames = desired.Servers.Select(server => server.Name);
+        var reweighted = desired.Servers
+            .Where(server => before.TryGetValue(server.Name, out var weight) && weight != server.Weight);
+        Add(differences, "new", newNames.Where(name => !before.ContainsKey(name)));
+        Add(differences, "gone", oldNames.Where(name => !after.ContainsKey(name)));
+        Add(differences, "of another weight", reweighted.Select(server => server.Name));
         // The order of servers doesn't matter: nutcracker sorts them by their names.
-        return found.ToImmutable();
+        return differences.ToImmutable();
     }
 
     /// <summary>
@@ -36,10 +44,11 @@ internal static class RingForecast
     {
         if (!desired.IsCertain || !old.IsCertain)
             return 100;
-        var (before, after) = (new KeyRing(old), new KeyRing(desired));
+        var before = new KeyRing(old);
+        var after = new KeyRing(desired);
         var stays = RingShares.Compute(before, after)
-            .Where(share => before.Servers[share.Old].Name == after.Servers[share.Desired].Name).Sum(share =>
-                share.Part);
+            .Where(share => before.Servers[share.Old].Name == after.Servers[share.Desired].Name)
+            .Sum(share => share.Part);
         return (int)Math.Round(100 * (1 - stays), MidpointRounding.AwayFromZero);
     }
 
@@ -50,10 +59,10 @@ internal static class RingForecast
     private static Dictionary<string, int> Weights(RingPool ring) =>
         ring.Servers.DistinctBy(server => server.Name).ToDictionary(server => server.Name, server => server.Weight);
 
-    private static void Add(ImmutableArray<string>.Builder found, string what, IEnumerable<string> names)
+    private static void Add(ImmutableArray<string>.Builder differences, string what, IEnumerable<string> names)
     {
-        var all = names.ToList();
-        if (all.Count > 0)
-            found.Add($"{Amounts.List(all)} {(all.Count == 1 ? "is" : "are")} {what}");
+        var shards = names.ToList();
+        if (shards.Count > 0)
+            differences.Add($"{Amounts.List(shards)} {(shards.Count == 1 ? "is" : "are")} {what}");
     }
 }

@@ -19,7 +19,10 @@ internal sealed class RingSession : IAsyncDisposable
         IKubernetesPods pods, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
         ImmutableDictionary<string, ImmutableArray<Member>> members)
     {
-        (_pods, _masters, _connections, _members) = (pods, masters, connections, members);
+        _pods = pods;
+        _masters = masters;
+        _connections = connections;
+        _members = members;
         Serving = new RingSwitchover(connections, connections.Reach, inputs.Where, inputs.Spec.Ring);
         Proxies = new KubernetesProxies(pods, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
     }
@@ -28,27 +31,25 @@ internal sealed class RingSession : IAsyncDisposable
 
     public KubernetesProxies Proxies { get; }
 
-    /// <param name="environment">The provider's environment.</param>
-    /// <param name="inputs">The declared inputs.</param>
     /// <param name="old">The inputs that were declared before; null when there were none.</param>
     /// <param name="access">The credentials for the shards.</param>
     /// <param name="timeout">The limit for one connection or command.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task<RingSession> OpenAsync(
         ProviderEnvironment environment, RingInputs inputs, RingInputs? old, ClusterAccess access, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
-        var reach = new PodConnector(pods);
-        var how = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
+        var connector = new PodConnector(pods);
+        var accessWithTimeout = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         // Shards that leave are in the old inputs only.
         var members = (old ?? inputs).Spec.Members.SetItems(inputs.Spec.Members);
-        var masters = new ShardMasters(reach, how, members);
-        return new RingSession(pods, masters, new ClusterConnections(masters, how, environment.Time), inputs, members);
+        var masters = new ShardMasters(connector, accessWithTimeout, members);
+        return new RingSession(
+            pods, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
     }
 
     /// <summary>The servers whose pods exist.</summary>
-    public async Task<List<RingServer>> StandingAsync(
+    public async Task<List<RingServer>> ExistingAsync(
         IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
         [.. servers.DistinctBy(server => server.Name).Where(await ExistsAsync(cancellationToken))];
 
@@ -57,7 +58,8 @@ internal sealed class RingSession : IAsyncDisposable
     {
         var ips = await _pods.PodIpsAsync(cancellationToken);
         return server => _members.TryGetValue(server.Name, out var members)
-            ? members.Any(one => ips.ContainsKey(one.Name)) : ips.ContainsKey(server.Name);
+            ? members.Any(member => ips.ContainsKey(member.Name))
+            : ips.ContainsKey(server.Name);
     }
 
     public async ValueTask DisposeAsync()

@@ -25,8 +25,8 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     {
         await using var session = await RingSession.OpenAsync(
             environment, inputs, inputs, inputs.Access, Timeouts.Preview, cancellationToken);
-        if (await RingWork.UnseenAsync(session, inputs, cancellationToken) is [_, ..] unseen)
-            yield return Drift.Unknown(unseen);
+        if (await RingWork.UncheckedShardsAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
+            yield return Drift.Unknown(notChecked);
         else
             yield return await DriftOfAsync(session, inputs, cancellationToken);
     }
@@ -35,7 +35,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     {
         try
         {
-            var view = await _work.LookAsync(session, inputs, inputs, cancellationToken);
+            var view = await _work.ObserveAsync(session, inputs, inputs, cancellationToken);
             return view is { Steps.IsEmpty: false } ? Drift.Work : Drift.None;
         }
         catch (DiagnosticException refused) when (refused is not UnreachableException)
@@ -54,7 +54,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
         await using (var session = await RingSession.OpenAsync(
             environment, inputs, change.Old, inputs.Access, Timeouts.Make, cancellationToken))
         {
-            var view = await _work.LookAsync(session, inputs, change.Old, cancellationToken);
+            var view = await _work.ObserveAsync(session, inputs, change.Old, cancellationToken);
             if (view is not { CanBegin: true })
                 throw new DiagnosticException(Missing(inputs, view));
             await _work.RunAsync(change, session, view, cancellationToken);

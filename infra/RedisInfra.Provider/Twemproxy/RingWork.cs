@@ -17,19 +17,19 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     private static readonly TimeSpan s_timeout = TimeSpan.FromHours(2);
 
     /// <summary>The state that the shards report; null when no shard exists.</summary>
-    public async Task<RingView?> LookAsync(
+    public async Task<RingView?> ObserveAsync(
         RingSession session, RingInputs inputs, RingInputs? old, CancellationToken cancellationToken)
     {
-        var known = await session.StandingAsync(inputs.Spec.Shards.Concat(old?.Spec.Shards ?? []), cancellationToken);
+        var known = await session.ExistingAsync(inputs.Spec.Shards.Concat(old?.Spec.Shards ?? []), cancellationToken);
         return known.Count == 0 ? null : await session.Serving.LookAsync(
             known, old?.Spec.Ring, cancellationToken, await session.ExistsAsync(cancellationToken));
     }
 
     /// <summary>The shards that aren't asked, because they have no pod.</summary>
-    public static async Task<List<Unchecked>> UnseenAsync(
+    public static async Task<List<Unchecked>> UncheckedShardsAsync(
         RingSession session, RingInputs inputs, CancellationToken cancellationToken)
     {
-        var missing = inputs.Spec.Shards.Except(await session.StandingAsync(inputs.Spec.Shards, cancellationToken));
+        var missing = inputs.Spec.Shards.Except(await session.ExistingAsync(inputs.Spec.Shards, cancellationToken));
         return [.. Unchecked.Create("the state", missing.Select(server => (server.Name, "there is no such pod")))];
     }
 
@@ -37,10 +37,11 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     public async Task RunAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
-        using var late = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
-        using var any = CancellationTokenSource.CreateLinkedTokenSource(
-            cancellationToken, environment.EngineGone, late.Token);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(
+            cancellationToken, environment.EngineGone, deadline.Token);
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact,
@@ -48,7 +49,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name),
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
-        }, any.Token);
+        }, linked.Token);
         foreach (var outcome in done)
             await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");
     }
@@ -64,20 +65,22 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     /// <summary>Reports what would be done, unless the pool's other resource does and reports it.</summary>
     public Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
-        var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old);
-        environment.Plans.Take(PlanKey(urn), inputs.Spec.Name); // an earlier preview is outdated
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        var old = change.Old;
+        environment.Plans.Take(PlanKey(urn), inputs.Spec.Name); // An earlier preview is outdated.
         return environment.TryAsync(
             Timeouts.Plan,
-            async token =>
+            async cancellationToken =>
             {
                 await using var session = await RingSession.OpenAsync(
-                    environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, token);
+                    environment, inputs, old, (old ?? inputs).Access, Timeouts.Preview, cancellationToken);
                 if (old is not null)
-                    await log.UncheckedAsync(urn, await UnseenAsync(session, old, token));
+                    await log.UncheckedAsync(urn, await UncheckedShardsAsync(session, old, cancellationToken));
                 RingView? view = null;
                 try
                 {
-                    view = await LookAsync(session, inputs, old, token);
+                    view = await ObserveAsync(session, inputs, old, cancellationToken);
                 }
                 catch (DiagnosticException refused) when (refused is not UnreachableException)
                 {
@@ -85,17 +88,19 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
+                // The Drain makes a move that can begin now. Other moves need new shards, so the Topology makes them.
                 if (view?.CanBegin == isDrain)
-                    await TellAsync(change, session, view, token);
+                    await ReportStepsAsync(change, session, view, cancellationToken);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
             cancellationToken);
     }
 
-    private async Task TellAsync(
+    private async Task ReportStepsAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
         if (!view.Steps.IsEmpty)
             environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, view.Fingerprint);
         foreach (var step in view.Steps)
@@ -131,8 +136,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
         if (plan is RingResult.Refused refused)
             change.RefuseWhatDoesNotFit(refused.Diagnostics);
-        var how = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
-        return string.Join('\n', RingPlanText.Lines(plan)) + how;
+        var loss = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
+        return string.Join('\n', RingPlanText.Lines(plan)) + loss;
     }
 
     private static string Summary(RingInputs inputs, RingMoveOutcome outcome) => outcome.Result switch

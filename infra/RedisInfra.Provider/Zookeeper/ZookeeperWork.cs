@@ -11,21 +11,20 @@ namespace RedisInfra.Provider.Zookeeper;
 internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>The time that a step may wait for a server that starts.</summary>
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan s_stepTimeout = TimeSpan.FromMinutes(3);
 
-    /// <param name="change">The declared change.</param>
     /// <param name="password">The password that the pods were started with.</param>
     /// <param name="joins">Whether servers also get votes, instead of only losing them.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task RunAsync(
         Change<ZookeeperInputs> change, string? password, bool joins, CancellationToken cancellationToken)
     {
-        var (urn, inputs) = (change.Urn, change.Inputs);
-        using var any = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), any.Token);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
         var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Make), inputs.Where);
         var done = await resizer.RunAsync(
-            inputs.Spec.Servers, joins, s_limit, step => log.Progress(urn, step), any.Token);
+            inputs.Spec.Servers, joins, s_stepTimeout, step => log.Progress(urn, step), linked.Token);
         if (done.Count > 0)
             await log.InfoAsync(urn, $"{inputs.Where}: {string.Join(", ", done)}: done");
     }
@@ -33,20 +32,23 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     /// <summary>Reports what would be done.</summary>
     public Task PreviewAsync(Change<ZookeeperInputs> change, bool joins, CancellationToken cancellationToken)
     {
-        var (urn, inputs, old) = (change.Urn, change.Inputs, change.Old!);
+        var urn = change.Urn;
+        var inputs = change.Inputs;
+        var old = change.Old!;
         Task Unknown(string why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
 
         return environment.TryAsync(
             Timeouts.Plan,
-            async token =>
+            async cancellationToken =>
             {
-                await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), token);
+                await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
                 var access = Access(pods, old.Access.Password, Timeouts.Preview);
-                var view = await new EnsembleResizer(access, inputs.Where).LookAsync(inputs.Spec.Servers, token);
+                var view = await new EnsembleResizer(access, inputs.Where).LookAsync(
+                    inputs.Spec.Servers, cancellationToken);
                 if (view.Split is { } split)
                     await log.WarnAsync(urn, EffectKind.Data, split.ToString());
-                else if (view.Configuration is { } now)
-                    await TellAsync(urn, inputs, now, view, joins);
+                else if (view.Configuration is { } configuration)
+                    await ReportStepsAsync(urn, inputs, configuration, view, joins);
                 else
                     await Unknown("no server reports who votes");
             },
@@ -63,20 +65,20 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         while (true)
         {
             var view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
-            var silent = inputs.Spec.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
-            if (silent.Count > 0)
+            var notServing = inputs.Spec.Servers.Where(server => view.Roles[server.Id] == ZookeeperRole.None).ToList();
+            if (notServing.Count > 0)
             {
                 yield return Drift.Unknown(Unchecked.Create(
-                    "the state", silent.Select(server => (server.Pod, "no answer, or no leader"))));
+                    "the state", notServing.Select(server => (server.Pod, "no answer, or no leader"))));
             }
-            else if (view is not { Configuration: { } now, Split: null })
+            else if (view is not { Configuration: { } configuration, Split: null })
             {
                 // If that lasts, up runs, and reports it.
                 yield return Drift.Unsettled;
             }
             else
             {
-                yield return ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Spec.Servers) switch
+                yield return ZookeeperPlanner.Plan(inputs.Where, configuration, view.Roles, inputs.Spec.Servers) switch
                 {
                     ZookeeperPlan.Refused refused => Drift.Stuck(refused.Findings),
                     ZookeeperPlan.Balanced => Drift.None,
@@ -86,25 +88,27 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         }
     }
 
-    private async Task TellAsync(
-        Urn urn, ZookeeperInputs inputs, ZookeeperConfiguration now, EnsembleView view, bool joins)
+    private async Task ReportStepsAsync(
+        Urn urn, ZookeeperInputs inputs, ZookeeperConfiguration configuration, EnsembleView view, bool joins)
     {
-        if (ZookeeperPlanner.Plan(inputs.Where, now, view.Roles, inputs.Spec.Servers) is ZookeeperPlan.Refused refused)
+        var plan = ZookeeperPlanner.Plan(inputs.Where, configuration, view.Roles, inputs.Spec.Servers);
+        if (plan is ZookeeperPlan.Refused refused)
         {
             foreach (var finding in refused.Findings)
                 await log.WarnAsync(urn, EffectKind.Data, finding.ToString());
             return;
         }
 
-        var all = ZookeeperPlanner.Steps(now, inputs.Spec.Servers);
-        var mine = all.Where(step => step is ZookeeperStep.Join == joins).ToList();
-        if (mine.Count == 0)
+        var steps = ZookeeperPlanner.Steps(configuration, inputs.Spec.Servers);
+        var reported = steps.Where(step => joins == (step is ZookeeperStep.Join)).ToList();
+        if (reported.Count == 0)
             return;
-        foreach (var step in all.Where(step => step is ZookeeperStep.Leave && joins))
-            now = step.Apply(now);
-        await log.InfoAsync(
-            urn, EffectKind.Data,
-            $"{inputs.Where}: {string.Join(", then ", mine)}; votes {ZookeeperPlanner.Sizes(now, mine)}");
+
+        // The Drain has removed the votes of leaving servers before linked server joins.
+        foreach (var step in steps.Where(step => step is ZookeeperStep.Leave && joins))
+            configuration = step.Apply(configuration);
+        var votes = ZookeeperPlanner.Sizes(configuration, reported);
+        await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {string.Join(", then ", reported)}; votes {votes}");
     }
 
     private EnsembleAccess Access(IKubernetesPods pods, string? password, TimeSpan timeout) => new(

@@ -10,7 +10,7 @@ public sealed class IssuerTests : ProjectFixture
     private static readonly string[] s_deployments = ["standalone", "sentinel"];
     private static readonly TimeSpan s_validity = TimeSpan.FromDays(90);
     private readonly LabKinds _kinds = new("cert-manager.io", "Certificate");
-    private readonly KeyPair _ca = CertificateMaker.Authority("Company", TimeProvider.System.GetUtcNow(), s_validity);
+    private readonly KeyPair _ca = CertificateMaker.CreateCa("Company", TimeProvider.System.GetUtcNow(), s_validity);
 
     [LabFact]
     public async Task Up_Issuer_ServersUseItsCertificate_AndDestroyDeletesIt()
@@ -45,7 +45,7 @@ public sealed class IssuerTests : ProjectFixture
         Declare(clientCertificates: true);
         (await Project.UpAsync()).Succeeded();
 
-        var own = CertificateMaker.Server(_ca, ["application"], TimeProvider.System.GetUtcNow(), s_validity);
+        var own = CertificateMaker.CreateServer(_ca, ["application"], TimeProvider.System.GetUtcNow(), s_validity);
         await Task.WhenAll(s_deployments.Select(async name =>
         {
             await applications[name].IsRefusedAsync((await Project.OutputAsync("connectionStrings", name))!);
@@ -75,7 +75,7 @@ public sealed class IssuerTests : ProjectFixture
         var spec = certificate!["spec"]!;
         Assert.Equal("ClusterIssuer company", $"{spec["issuerRef"]!["kind"]} {spec["issuerRef"]!["name"]}");
         var hosts = spec["dnsNames"]!.AsArray().Concat(spec["ipAddresses"]!.AsArray()).Select(host => $"{host}");
-        var server = CertificateMaker.Server(_ca, [.. hosts], TimeProvider.System.GetUtcNow(), s_validity);
+        var server = CertificateMaker.CreateServer(_ca, [.. hosts], TimeProvider.System.GetUtcNow(), s_validity);
         await Project.KubectlAsync(
             "create", "secret", "generic", (string)spec["secretName"]!, $"--from-literal=tls.crt={server.Certificate}",
             $"--from-literal=tls.key={server.PrivateKey}", $"--from-literal=ca.crt={_ca.Certificate}");

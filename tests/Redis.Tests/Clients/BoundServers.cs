@@ -65,8 +65,8 @@ internal sealed class BoundServers(bool hasTls, CancellationToken cancellationTo
     private void MakeCertificates()
     {
         var (now, validity) = (TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
-        var authority = CertificateMaker.Authority("orders", now, validity);
-        var server = CertificateMaker.Server(authority, [Host], now, validity);
+        var authority = CertificateMaker.CreateCa("orders", now, validity);
+        var server = CertificateMaker.CreateServer(authority, [Host], now, validity);
         File.WriteAllText($"{_folder}/ca.pem", Binding["certificates"] = authority.Certificate);
         File.WriteAllText($"{_folder}/cert.pem", server.Certificate);
         File.WriteAllText($"{_folder}/cert.pem.key", server.PrivateKey);

@@ -68,8 +68,8 @@ public sealed partial class ProxyTests
         await using var client = await ConnectAsync(Password);
 
         var (now, month) = (TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(30));
-        var authority = CertificateMaker.Authority("CA", now, month);
-        var certificate = CertificateMaker.Server(authority, [_pod.Address], now, month);
+        var authority = CertificateMaker.CreateCa("CA", now, month);
+        var certificate = CertificateMaker.CreateServer(authority, [_pod.Address], now, month);
         _files["tls.crt"] = certificate.Certificate;
         _files["tls.key"] = certificate.PrivateKey;
         Assert.Equal(AgentOutcome.Done, await ReloadAsync(("ports", "plain tls haproxy")));

@@ -33,7 +33,7 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     public int ReadPort { get; } = FreePorts.Next();
 
     private KeyPair Authority { get; } =
-        CertificateMaker.Authority("test", TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
+        CertificateMaker.CreateCa("test", TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
 
     public CancellationToken Deadline => _deadline.Token;
 
@@ -77,10 +77,10 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
             new RespConnectionOptions
             {
                 Name = $"{port}",
-                Connect = async token =>
+                Connect = async cancellationToken =>
                 {
                     var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-                    await socket.ConnectAsync(host, port, token);
+                    await socket.ConnectAsync(host, port, cancellationToken);
                     return new NetworkStream(socket, ownsSocket: true);
                 },
                 Host = $"cache-0.{Domain}",
@@ -171,7 +171,7 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
     {
         if (!hasTls)
             return;
-        var pair = CertificateMaker.Server(
+        var pair = CertificateMaker.CreateServer(
             Authority, [$"*.{Domain}"], TimeProvider.System.GetUtcNow(), TimeSpan.FromDays(1));
         File.WriteAllText(Path.Combine(folder, ServerTls.Certificate), pair.Certificate);
         File.WriteAllText(Path.Combine(folder, ServerTls.Key), pair.PrivateKey);

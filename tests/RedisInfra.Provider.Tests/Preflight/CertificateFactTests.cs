@@ -12,7 +12,7 @@ public sealed class CertificateFactTests
     private const string Service = "cache.prod.svc.cluster.local";
     private static readonly DateTimeOffset s_now = new(2026, 12, 21, 0, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan s_year = TimeSpan.FromDays(365);
-    private static readonly KeyPair s_authority = CertificateMaker.Authority("CA", s_now, s_year);
+    private static readonly KeyPair s_authority = CertificateMaker.CreateCa("CA", s_now, s_year);
     private static readonly string[] s_hosts = [Service, "cache-0-0.cache-nodes.prod.svc.cluster.local"];
 
     [Fact]
@@ -54,14 +54,14 @@ public sealed class CertificateFactTests
     public void ProblemFor_OtherAuthority_SaysSo()
     {
         var files = Files(Pods, Service);
-        files["ca.crt"] = CertificateMaker.Authority("Other", s_now, s_year).Certificate;
+        files["ca.crt"] = CertificateMaker.CreateCa("Other", s_now, s_year).Certificate;
 
         Assert.Equal("the certificate isn't signed by ca.crt", Problem(files));
     }
 
     private static Dictionary<string, string> Files(params string[] names)
     {
-        var server = CertificateMaker.Server(s_authority, names, s_now, s_year);
+        var server = CertificateMaker.CreateServer(s_authority, names, s_now, s_year);
         return new()
         {
             ["tls.crt"] = server.Certificate,

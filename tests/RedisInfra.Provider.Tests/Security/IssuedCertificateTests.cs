@@ -100,8 +100,8 @@ public sealed class IssuedCertificateTests
     /// <summary>Writes the Secret, and returns the authority.</summary>
     private string Issue(string name)
     {
-        var authority = CertificateMaker.Authority("Company", s_now, s_month);
-        var server = CertificateMaker.Server(authority, [name, $"*.{name}"], s_now, s_month);
+        var authority = CertificateMaker.CreateCa("Company", s_now, s_month);
+        var server = CertificateMaker.CreateServer(authority, [name, $"*.{name}"], s_now, s_month);
         static string Encoded(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
         _cluster.Standing[Secret] = new JsonObject
         {
