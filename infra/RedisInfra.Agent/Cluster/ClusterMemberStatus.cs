@@ -58,7 +58,11 @@ internal sealed record ClusterMemberStatus
     public NodeReport? ToReport()
     {
         if (Info is not null && Nodes is not null)
-            return NodeReport.From(InfoText.Parse(Info), Nodes) with { Declines = Declines, HasDiskError = HasDiskError };
+        {
+            var report = NodeReport.From(InfoText.Parse(Info), Nodes);
+            return report with { Declines = Declines, HasDiskError = HasDiskError };
+        }
+
         return IsEmpty ? new(Nodes: null) { IsNew = IsNew } : null;
     }
 }

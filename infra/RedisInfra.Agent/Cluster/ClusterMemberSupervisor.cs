@@ -139,7 +139,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private async Task FindOtherCopyAsync()
     {
         var known = _clusterFiles.ReadNodes();
-        var answers = await _peers.QueryAsync([.. known.ShardPeers.Select(_clusterFiles.Names.HostOf)], s_answerTimeout);
+        var answers = await _peers.QueryAsync(
+            [.. known.ShardPeers.Select(_clusterFiles.Names.HostOf)], s_answerTimeout);
         _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
     }
 

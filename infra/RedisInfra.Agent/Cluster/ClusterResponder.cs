@@ -85,7 +85,8 @@ internal sealed class ClusterResponder(
     }
 
     private static IEnumerable<RespCommand> SetSlotCommands(string destination, string slots) =>
-        SlotSet.Parse(slots).Select(slot => RespCommand.Create("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination));
+        SlotSet.Parse(slots)
+            .Select(slot => RespCommand.Create("CLUSTER", "SETSLOT", $"{slot}", "MIGRATING", destination));
 
     /// <summary>Since Valkey 8, replicas know the open slots of their master.</summary>
     private async Task<bool> KnowsOpenSlotsAsync() => (await server.ReadNodesAsync()).Self is { HasOpenSlots: true };

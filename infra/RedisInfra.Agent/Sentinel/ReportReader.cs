@@ -25,7 +25,8 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
     {
         var replies = await send(
         [
-            RespCommand.Create("SENTINEL", "MYID"), RespCommand.Create("SENTINEL", "GET-MASTER-ADDR-BY-NAME", masterName),
+            RespCommand.Create("SENTINEL", "MYID"),
+            RespCommand.Create("SENTINEL", "GET-MASTER-ADDR-BY-NAME", masterName),
             RespCommand.Create("SENTINEL", "MASTER", masterName),
         ]);
         if (Require(replies[1]).Items is not [var master, ..])
