@@ -5,8 +5,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Tidy.Tests;
 
 /// <summary>
-/// The folders of a project don't use each other in circles. They are its namespaces, but in components/, where one
-/// namespace spares users the others.
+/// The folders of a project, which are its namespaces, don't use each other in circles. The components have a rule of
+/// their own.
 /// </summary>
 [Trait("Category", "Default")]
 public class NamespaceTests
@@ -27,7 +27,6 @@ public class NamespaceTests
     [InlineData("infra/RedisInfra.Model")]
     [InlineData("infra/RedisInfra.Admin")]
     [InlineData("infra/RedisInfra.Provider")]
-    [InlineData("components/RedisInfra.Components")]
     public void Namespaces_Always_HaveNoCycle(string project)
     {
         var uses = Uses(project).DistinctBy(use => (use.User, use.Used)).ToList();
@@ -41,6 +40,25 @@ public class NamespaceTests
         }
 
         Findings.None(uses.Select(use => $"{use.User} uses {use.Used}: {use.Where}"));
+    }
+
+    /// <summary>
+    /// The feature folders of the components need each other: the arguments of a server include those of its backups,
+    /// and a backup starts a server. But no feature may know a topology, so a topology can change without the others.
+    /// </summary>
+    [Fact]
+    public void TopologyFolders_OfComponents_AreUsedByNoOtherFolder()
+    {
+        string[] topologies = ["Cluster", "Sentinel", "Standalone", "Twemproxy", "Zookeeper"];
+        var forbidden = Uses("components/RedisInfra.Components")
+            .Where(use => topologies.Contains(Path.GetFileName(use.Used)))
+            .Where(use => !IsShardWithReplicas(use.User, use.Used));
+
+        Findings.None(forbidden.Select(use => $"{use.User} uses {use.Used}: {use.Where}"));
+
+        // A shard with replicas is a Sentinel set.
+        static bool IsShardWithReplicas(string user, string used) =>
+            Path.GetFileName(user) == "Twemproxy" && Path.GetFileName(used) == "Sentinel";
     }
 
     private static IEnumerable<(string User, string Used, string Where)> Uses(string project)

@@ -9,15 +9,16 @@ internal static class RestoreRules
     private const int LongestJob = 54;
     private const int MinMebibytes = 64;
 
+    /// <param name="prefix">The text before the argument's name: <c>Pools["alpha"].</c>, or nothing.</param>
     /// <param name="args">The arguments; null if no restore is declared.</param>
     /// <param name="name">The name of the component.</param>
     /// <param name="pool">The name of the pool; null for other topologies.</param>
     /// <param name="found">Receives the findings.</param>
-    public static void Check(RedisRestoreArgs? args, string name, string? pool, Violations found)
+    public static void Check(string prefix, RedisRestoreArgs? args, string name, string? pool, Violations found)
     {
         if (args is null)
             return;
-        var field = $"{(pool is null ? "" : RingValidation.Prefix(pool))}Restore";
+        var field = $"{prefix}Restore";
         Source(field, args, found);
         BackupRules.Jobs(field, args, found);
         BackupRules.Target($"{field}.From", args.From, found);

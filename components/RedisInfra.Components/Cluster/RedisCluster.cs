@@ -23,7 +23,7 @@ public sealed class RedisCluster : RedisComponent
     {
         var (accepted, access) = this.Accept(RedisClusterValidation.Check(name, args), args, options);
         var spec = RedisClusterSpec.From(name, args);
-        this.Warn(SecurityWarnings.OfCluster(args, RedisClusterValidation.Warn(spec)));
+        this.Warn(RedisClusterValidation.WarnOfAttacks(args, RedisClusterValidation.Warn(spec)));
 
         var scope = new ClusterScope(this, args, spec, RedisClusterLayout.From(spec), accepted, access);
         scope = scope with { First = ClusterPreflight.Create(scope, options) };

@@ -45,6 +45,20 @@ internal static class RedisClusterValidation
         return found;
     }
 
+    /// <summary>Warns about arguments that open the cluster to attacks: docs/explanation/security.md.</summary>
+    public static Violations WarnOfAttacks(RedisClusterArgs args, Violations found)
+    {
+        if (args is { NetworkPolicy: false, Tls: null })
+        {
+            found.Add(
+                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the cluster bus.",
+                "Without TLS, the cluster bus has no authentication, so any pod could delete all keys.",
+                "Set `Tls`, or set `NetworkPolicy` to true.");
+        }
+
+        return SecurityWarnings.Check(args, found);
+    }
+
     private static void CheckCounts(RedisClusterArgs args, Violations found)
     {
         found.RequireAtLeast(

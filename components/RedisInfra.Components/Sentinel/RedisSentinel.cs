@@ -26,7 +26,7 @@ public sealed class RedisSentinel : RedisComponent
     {
         var (accepted, access) = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
         var spec = RedisSentinelSpec.From(name, args);
-        this.Warn(SecurityWarnings.OfSentinelSet(args, RedisSentinelValidation.Warn(spec)));
+        this.Warn(SentinelSecurity.WarnOfAttacks(args, RedisSentinelValidation.Warn(spec)));
 
         var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.From(spec), accepted, access);
         scope = args.First is null

@@ -1,4 +1,3 @@
-using System.IO.Enumeration;
 using Pulumi;
 using RedisInfra.Model.Errors;
 
@@ -7,9 +6,6 @@ namespace RedisInfra.Components;
 /// <summary>Warnings about arguments that open a deployment to attacks: docs/explanation/security.md.</summary>
 internal static class SecurityWarnings
 {
-    /// <summary>The channel on which Sentinels find one another.</summary>
-    private const string Hello = "__sentinel__:hello";
-
     /// <summary>Directives with their safe value, and what any other value allows.</summary>
     private static readonly (string Name, string Safe, string Risk)[] s_directives =
     [
@@ -20,15 +16,14 @@ internal static class SecurityWarnings
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
-    public static Violations Check(RedisServerArgs args, Violations found)
+    public static Violations Check(RedisServerArgs args, Violations found, bool checksImage = true)
     {
         OfConfig("", args, found);
         OfIssuer(args.Tls, found);
         var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
         passwords.WarnOfUsers(nameof(args.Users), args.Users);
-        // The shards of a twemproxy pool have the pool's image, and the pool warns about it once.
-        if (args is not RedisSentinelArgs { First: not null })
+        if (checksImage)
             OfImage("Image", args.Image, found);
         return found;
     }
@@ -50,95 +45,11 @@ internal static class SecurityWarnings
             }
         });
 
-    public static Violations OfCluster(RedisServerArgs args, Violations found)
-    {
-        if (args is { NetworkPolicy: false, Tls: null })
-        {
-            found.Add(
-                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the cluster bus.",
-                "Without TLS, the cluster bus has no authentication, so any pod could delete all keys.",
-                "Set `Tls`, or set `NetworkPolicy` to true.");
-        }
-
-        return Check(args, found);
-    }
-
-    public static Violations OfSentinelSet(RedisSentinelArgs args, Violations found)
-    {
-        foreach (var user in args.Users)
-        {
-            found.Check(user.Rules, rules =>
-            {
-                if (MayPublishHello(rules))
-                    found.Add(ArgumentErrors.UserMayPublishToSentinels, $"Users[\"{user.Name}\"].Rules");
-            });
-        }
-
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
-        passwords.Warn(nameof(args.SentinelPassword), args.SentinelPassword, ifEmpty: "see the servers' addresses");
-        passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
-        OfImage("Proxy.Image", args.Proxy?.Image, found);
-        return Check(args, found);
-    }
-
-    /// <summary>Warns that other pods reach the ports that a ZooKeeper server keeps open for plain text.</summary>
-    public static Violations OfEnsemble(ZookeeperEnsembleArgs args, Violations found)
-    {
-        if (args is { NetworkPolicy: false, Tls.PlainText: false })
-        {
-            found.Add(
-                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the ports 2181, 2888 and 3888.",
-                "ZooKeeper keeps accepting plain text on these ports, without a certificate.",
-                "Set `NetworkPolicy` to true, or close these ports to other pods in another way.");
-        }
-
-        OfIssuer(args.Tls, found);
-        OfImage("Image", args.Image, found);
-        return found;
-    }
-
-    private static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.IssuerKind, kind =>
+    public static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.IssuerKind, kind =>
     {
         if (kind == "ClusterIssuer")
             found.Add(ArgumentErrors.SharedCa, "Tls.IssuerKind");
     });
-
-    /// <summary>Whether the rules of the user, or those of one of its selectors, allow it.</summary>
-    public static bool MayPublishHello(string rules)
-    {
-        // The first one is the user itself.
-        List<(bool Command, bool Channel)> sets = [default];
-        var at = 0;
-        foreach (var word in UserLines.Words(rules))
-        {
-            var rule = word;
-            if (at == 0 && rule[0] == '(')
-            {
-                sets.Add(default);
-                (at, rule) = (sets.Count - 1, rule[1..]);
-            }
-
-            var isLast = at > 0 && rule.EndsWith(')');
-            sets[at] = After(isLast ? rule[..^1] : rule, sets[at]);
-            at = isLast ? 0 : at;
-        }
-
-        return sets.Contains((true, true));
-    }
-
-    private static (bool, bool) After(string rule, (bool Command, bool Channel) may) => rule.ToLowerInvariant() switch
-    {
-        "allcommands" or "+@all" or "+@pubsub" or "+@fast" or "+publish" => (true, may.Channel),
-        "nocommands" or "-@all" or "-@pubsub" or "-@fast" or "-publish" => (false, may.Channel),
-        "allchannels" => (may.Command, true),
-        "resetchannels" => (may.Command, false),
-        ['&', ..] => (may.Command, may.Channel || MayMatchHello(rule[1..])),
-        _ => may,
-    };
-
-    /// <summary>A class such as [a-z], and all after it, counts as matching.</summary>
-    private static bool MayMatchHello(string glob) => FileSystemName.MatchesSimpleExpression(
-        glob.Split('[') is [var head, _, ..] ? $"{head}*" : glob, Hello, ignoreCase: false);
 
     private static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
 }

@@ -20,7 +20,7 @@ internal static class ServerRules
         Check("", args, managed, found);
         MonitoringRules.Check(args.Monitoring, found);
         BackupRules.Check(args.Backups, name, found, (null, args.Config));
-        RestoreRules.Check(args.Restore, name, pool: null, found);
+        RestoreRules.Check("", args.Restore, name, pool: null, found);
         TakeOverRules.Check(args, name, [args], found);
     }
 

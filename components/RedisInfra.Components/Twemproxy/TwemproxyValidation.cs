@@ -38,7 +38,7 @@ internal static class TwemproxyValidation
         MonitoringRules.Check(args.Monitoring, found);
         BackupRules.Check(args.Backups, name, found, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
         foreach (var pool in args.Pools)
-            RestoreRules.Check(pool.Restore, name, pool.Name, found);
+            RestoreRules.Check(RingValidation.Prefix(pool.Name), pool.Restore, name, pool.Name, found);
         TakeOverRules.Check(args, name, args.Pools, found);
         return found;
     }

@@ -22,7 +22,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     {
         var (accepted, access) = this.Accept(ZookeeperValidation.Check(name, args), args, options);
         var spec = ZookeeperSpec.From(name, args);
-        this.Warn(SecurityWarnings.OfEnsemble(args, ZookeeperValidation.Warn(spec)));
+        this.Warn(ZookeeperValidation.WarnOfAttacks(args, ZookeeperValidation.Warn(spec)));
 
         var scope = new ZookeeperScope(this, args, spec, accepted, access);
         scope = scope with { First = ZookeeperPreflight.Create(scope, options) };

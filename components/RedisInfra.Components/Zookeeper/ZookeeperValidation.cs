@@ -94,6 +94,22 @@ internal static class ZookeeperValidation
         return found;
     }
 
+    /// <summary>Warns about arguments that open the ensemble to attacks: docs/explanation/security.md.</summary>
+    public static Violations WarnOfAttacks(ZookeeperEnsembleArgs args, Violations found)
+    {
+        if (args is { NetworkPolicy: false, Tls.PlainText: false })
+        {
+            found.Add(
+                ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the ports 2181, 2888 and 3888.",
+                "ZooKeeper keeps accepting plain text on these ports, without a certificate.",
+                "Set `NetworkPolicy` to true, or close these ports to other pods in another way.");
+        }
+
+        SecurityWarnings.OfIssuer(args.Tls, found);
+        SecurityWarnings.OfImage("Image", args.Image, found);
+        return found;
+    }
+
     private static void CheckServerServices(ZookeeperEnsembleArgs args, Violations found)
     {
         var ports = args.ServerNodePorts;

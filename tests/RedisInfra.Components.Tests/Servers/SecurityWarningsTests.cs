@@ -15,7 +15,7 @@ public sealed class SecurityWarningsTests
     [InlineData("&* resetchannels +@all", false)]
     [InlineData("+publish (&* +subscribe)", false)]
     public void MayPublishHello_Rules_NeedTheCommandAndTheChannel(string rules, bool expected) =>
-        Assert.Equal(expected, SecurityWarnings.MayPublishHello(rules));
+        Assert.Equal(expected, SentinelSecurity.MayPublishHello(rules));
 
     [Fact]
     public async Task Warnings_Defaults_AreNone() => Assert.Empty(await CodesAsync(new()));
@@ -37,11 +37,11 @@ public sealed class SecurityWarningsTests
         const string Old = "redis:7.4.2";
         Violations[] topologies =
         [
-            SecurityWarnings.OfCluster(new RedisClusterArgs { Image = Old }, new("cluster")),
-            SecurityWarnings.OfSentinelSet(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
+            RedisClusterValidation.WarnOfAttacks(new RedisClusterArgs { Image = Old }, new("cluster")),
+            SentinelSecurity.WarnOfAttacks(new() { Image = Old, Proxy = new() { Image = Old } }, new("sentinel")),
             SecurityWarnings.Check(new RedisStandaloneArgs { Image = Old }, new("standalone")),
             TwemproxyValidation.Warn("cache", new() { Image = Old, Proxy = new() { Image = Old } }),
-            SecurityWarnings.OfEnsemble(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
+            ZookeeperValidation.WarnOfAttacks(new() { Image = "zookeeper:3.9.3" }, new("zookeeper")),
         ];
 
         var warnings = await Task.WhenAll(topologies.Select(found => found.AllAsync()));
@@ -57,9 +57,9 @@ public sealed class SecurityWarningsTests
     private static async Task<List<string>> CodesAsync(RedisClusterArgs args)
     {
         var found = new Violations("cache");
-        SecurityWarnings.OfCluster(args, found);
-        SecurityWarnings.OfSentinelSet(new() { Users = args.Users }, found);
-        SecurityWarnings.OfEnsemble(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
+        RedisClusterValidation.WarnOfAttacks(args, found);
+        SentinelSecurity.WarnOfAttacks(new() { Users = args.Users }, found);
+        ZookeeperValidation.WarnOfAttacks(new() { NetworkPolicy = args.NetworkPolicy, Tls = args.Tls }, found);
         return [.. (await found.AllAsync()).Select(warning => warning.Code).Distinct()];
     }
 }
