@@ -18,38 +18,46 @@ internal sealed class BackupJobs
     private readonly RedisBackupArgs _args;
     private readonly BackupPod _pod;
     private readonly IReadOnlyList<BackupSource> _sources;
-    private readonly Resource _check;
 
-    /// <summary>Declares the first part. The users, agent files and NetworkPolicies must have been declared.</summary>
-    public BackupJobs(
-        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, RedisBackupArgs args,
-        params IReadOnlyList<BackupSource> sources)
+    private BackupJobs(RedisScope scope, RedisBackupArgs args, IReadOnlyList<BackupSource> sources)
     {
-        (_scope, _args, _sources) = (scope, args, sources);
-        _pod = new(scope, component, agent, args, args.To, BackupLayout.Role);
-        _check = sources.Select(DeclareCheck).ToList()[^1];
+        _scope = scope;
+        _args = args;
+        _sources = sources;
+        _pod = new BackupPod(scope, args, args.To, BackupLayout.Role);
     }
 
-    /// <summary>The scope for all that is declared later: it waits for the checks, and watches the backups.</summary>
-    public T After<T>(T scope) where T : RedisScope => scope with
+    /// <summary>
+    /// Declares the checks, for which all later children wait. The users, the agent and the NetworkPolicies must have
+    /// been declared.
+    /// </summary>
+    /// <returns>The backups; null if none are declared.</returns>
+    public static BackupJobs? DeclareChecks(RedisScope scope, params IReadOnlyList<BackupSource> sources)
     {
-        First = _check,
-        OfBackups = BackupAlerts.Create(scope.Name, [.. _sources.Select(NameOf)], _args),
-    };
+        if (scope.Args.Backups is not { } args)
+            return null;
+
+        var backups = new BackupJobs(scope, args, sources);
+        var checks = sources.Select(backups.DeclareCheck).ToList();
+        scope.LaterChildrenWaitFor(checks[^1]);
+        scope.BackupMonitoring = BackupAlerts.Create(scope.Name, [.. sources.Select(backups.NameOf)], args);
+        return backups;
+    }
 
     /// <summary>The name of the CronJob that takes the backups of a component, or of one of its pools.</summary>
     public static string NameOf(string component, string? pool) =>
         pool is null ? $"{component}-{BackupLayout.Role}" : $"{component}-{pool}-{BackupLayout.Role}";
 
-    /// <summary>Declares the second part.</summary>
-    public void Schedule()
+    /// <summary>Declares the CronJobs, after all children that are declared so far.</summary>
+    public void DeclareCronJobs()
     {
         Resource[] servers = [.. _scope.Children];
         foreach (var source in _sources)
         {
             var name = NameOf(source);
-            Declare(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand), servers);
-            Declare(BackupLayout.TestOf(name), _args.TestSchedule, JobOf(source, BackupLayout.TestCommand), servers);
+            var testName = BackupLayout.TestOf(name);
+            DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand), servers);
+            DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand), servers);
         }
     }
 
@@ -61,14 +69,14 @@ internal sealed class BackupJobs
         return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
         {
             Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
-            Ring = source.Pool?.Ring ?? "",
+            Ring = source.Ring,
             Consent = pair.Item2,
         });
     }
 
-    private string NameOf(BackupSource source) => NameOf(_scope.Name, source.Pool?.Name);
+    private string NameOf(BackupSource source) => NameOf(_scope.Name, source.Pool);
 
-    /// <summary>It waits for the checks of other pools, too.</summary>
+    /// <summary>A check also waits for the checks of the pools before it.</summary>
     private BackupCheck DeclareCheck(BackupSource source)
     {
         // The PVC of an export comes with this update, so a preview must not miss it.
@@ -86,10 +94,10 @@ internal sealed class BackupJobs
             Kubernetes = _scope.Kubernetes,
             Job = JobOf(source, BackupLayout.RunCommand),
         };
-        return new($"{NameOf(source)}-check", args, _scope.Child([.. _scope.Children]));
+        return new($"{NameOf(source)}-check", args, _scope.ChildAfterAll());
     }
 
-    private void Declare(string name, string schedule, JobSpecArgs job, Resource[] dependsOn)
+    private void DeclareCronJob(string name, string schedule, JobSpecArgs job, Resource[] dependsOn)
     {
         var metadata = _scope.Meta(name, _pod.Labels);
         metadata.Annotations.Add(BackupLayout.OverdueAfter, $"{CronSchedule.OverdueSeconds(schedule)}");

@@ -10,29 +10,35 @@ namespace RedisInfra.Components;
 /// <summary>The pods of backups and restores: the agent, with rclone and a temporary server as sidecars.</summary>
 internal sealed class BackupPod
 {
-    private const string KeyEntry = "key", Run = "run", Scratch = "scratch", Target = "target";
-    private const int GraceSeconds = 5, DigestLength = 8;
+    /// <summary>The entry of the encryption Secret, and the name of its volume.</summary>
+    private const string KeyEntry = "key";
+
+    private const string RunVolume = "run";
+    private const string ScratchVolume = "scratch";
+    private const string TargetVolume = "target";
+    private const int GraceSeconds = 5;
+    private const int DigestLength = 8;
 
     private readonly RedisScope _scope;
-    private readonly ComponentArgs _component;
-    private readonly RedisAgentArgs _agent;
     private readonly RedisJobArgs _args;
 
-    /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the claim of an export.</summary>
-    public BackupPod(
-        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, RedisJobArgs args,
-        RedisBackupTarget target, string role)
+    /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the PVC of an export.</summary>
+    public BackupPod(RedisScope scope, RedisJobArgs args, RedisBackupTarget target, string role)
     {
-        (_scope, _component, _agent, _args) = (scope, component, agent, args);
-        (Name, Labels) = (scope.ChildName(role), Components.Labels.OfJobs(scope.Name, role));
+        _scope = scope;
+        _args = args;
+        Name = scope.ChildName(role);
+        Labels = Components.Labels.OfJobs(scope.Name, role);
         Remote = RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
+
         var metadata = scope.Meta(Name, Labels);
         metadata.Annotations = InputMap<string>.Merge(args.ServiceAccountAnnotations, metadata.Annotations);
         _ = new ServiceAccount(
             $"{Name}-account", new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
             scope.Child());
-        new NetworkPolicies(scope, component) { MayConnectAnywhere = Remote.Claim is null }.Declare(
-            $"{role}-policy", Name, Labels, Labels);
+
+        var policies = new NetworkPolicies(scope) { MayConnectAnywhere = Remote.Claim is null };
+        policies.Declare($"{role}-policy", Name, Labels, selector: Labels);
     }
 
     /// <summary>The name of the ServiceAccount and the NetworkPolicy.</summary>
@@ -41,11 +47,11 @@ internal sealed class BackupPod
     public Dictionary<string, string> Labels { get; }
 
     /// <summary>What must exist before a pod can start.</summary>
-    public IEnumerable<Output<JobNeed>> Needs => Remote.Claim is { } claim
-        ? Secrets.Append(claim.Apply(name => new JobNeed("PersistentVolumeClaim", name)))
+    public IEnumerable<Output<JobNeed>> Needs => Remote.Claim is { } pvc
+        ? Secrets.Append(pvc.Apply(name => new JobNeed("PersistentVolumeClaim", name)))
         : Secrets;
 
-    /// <summary>The Secrets among these.</summary>
+    /// <summary>The Secrets that must exist before a pod can start.</summary>
     public IEnumerable<Output<JobNeed>> Secrets => _args.EncryptionSecret is { } secret
         ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, KeyEntry)))
         : Remote.Needs;
@@ -53,42 +59,46 @@ internal sealed class BackupPod
     private RcloneRemote Remote { get; }
 
     /// <summary>The settings that all commands have, for a folder of the target.</summary>
-    public Output<BackupSettings> SettingsOf(BackupSource source, Input<string> folder) => Output.Tuple(
-        _scope.Namespace, source.Servers, source.Server.Image.ToOutput(), Output.Format($"{Remote.Root}/{folder}"),
-        Output.Format($"{Remote.Place}/{folder}")).Apply(values => new BackupSettings(
-            $"{values.Item1}/{_scope.Name}{source.Suffix}", source.Topology, values.Item2, values.Item3, values.Item4,
-            new(Last: 1))
-        {
-            Place = values.Item5,
-            IsEncrypted = _args.EncryptionSecret is not null,
-        });
+    public Output<BackupSettings> SettingsOf(BackupSource source, Input<string> folder)
+    {
+        var remoteFolder = Output.Format($"{Remote.Root}/{folder}");
+        var shownFolder = Output.Format($"{Remote.Location}/{folder}");
+        return Output.Tuple(_scope.Namespace, source.Servers, _scope.Args.Image.ToOutput(), remoteFolder, shownFolder)
+            .Apply(values =>
+            {
+                var (ns, servers, image, remote, location) = values;
+                var deployment = $"{ns}/{_scope.Name}{source.Suffix}";
+                return new BackupSettings(deployment, source.Topology, servers, image, remote, new(Last: 1))
+                {
+                    Place = location,
+                    IsEncrypted = _args.EncryptionSecret is not null,
+                };
+            });
+    }
 
     public JobSpecArgs JobOf(
         BackupSource source, string command, Output<BackupSettings> settings, HostAliasArgs? alias = null)
     {
-        var pod = PodBuilder.Spec(Name, GraceSeconds, _component);
+        var pod = PodBuilder.Spec(Name, GraceSeconds, _scope.Args);
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command);
         pod.InitContainers.Add(Rclone());
-        pod.Containers.Add(AgentOf(command, settings));
+        pod.Containers.Add(Agent(command, settings));
         if (alias is not null)
             pod.HostAliases = alias;
         if (command != BackupLayout.RunCommand)
         {
             // The agent finds the modules in the server's image.
             pod.ShareProcessNamespace = true;
-            var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Resources;
-            var server = Sidecar(BackupLayout.Server, source.Server.Engine.Program(), source.Server.Image, resources);
-            server.Args = source.Arguments.Apply(own => BackupLayout.ServerArguments.Concat(own).ToArray());
-            pod.InitContainers.Add(server);
+            pod.InitContainers.Add(TemporaryServer(source, command));
         }
 
         return new JobSpecArgs
         {
             ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
-            // For a pod that is evicted. The agent repeats all else by itself.
+            // For a pod that is evicted. The agent retries everything else by itself.
             BackoffLimit = 1,
-            Template = PodBuilder.Template(_component.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
+            Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
         };
     }
 
@@ -102,8 +112,8 @@ internal sealed class BackupPod
 
     private static InputList<VolumeMountArgs> Mounts() =>
     [
-        new VolumeMountArgs { Name = Run, MountPath = PodLayout.RunFolder },
-        new VolumeMountArgs { Name = Scratch, MountPath = BackupLayout.Scratch },
+        new VolumeMountArgs { Name = RunVolume, MountPath = PodLayout.RunFolder },
+        new VolumeMountArgs { Name = ScratchVolume, MountPath = BackupLayout.Scratch },
     ];
 
     /// <summary>A volume can't get another server or path, so each export has a volume with its own name.</summary>
@@ -116,29 +126,41 @@ internal sealed class BackupPod
         return _scope.ChildName(role);
     }
 
-    private ContainerArgs AgentOf(string command, Output<BackupSettings> settings)
+    private ContainerArgs Agent(string command, Output<BackupSettings> settings)
     {
         var mounts = Mounts();
         if (UserOf(command) is not null)
             mounts.Add(PodCredentials.Mount());
         if (_args.EncryptionSecret is not null)
             mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
-        var own = new RedisAgentArgs { Image = _agent.Image, Resources = _args.Resources };
-        var agent = new AgentPod(_scope, _component, own, _args.Resources) { Variables = BackupLayout.Runtime }
-            .Container(PodLayout.Agent, mounts, command);
+        var pod = new AgentPod(_scope, _args.Resources)
+        {
+            AgentResources = _args.Resources,
+            Variables = BackupLayout.Runtime,
+        };
+        var agent = pod.Container(PodLayout.Agent, mounts, command);
         agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
         return agent;
     }
 
-    /// <summary>Only this container has the credentials of the target, and it has none of the servers.</summary>
+    /// <summary>Only this container gets the target's credentials, and it gets no password of the servers.</summary>
     private ContainerArgs Rclone()
     {
         var rclone = Sidecar("rclone", "rclone", _args.Image, _args.Resources);
         rclone.Args = BackupLayout.RcloneArguments.ToArray();
         rclone.Env = Remote.Variables.Append(new() { Name = "TMPDIR", Value = BackupLayout.Scratch }).ToArray();
         if (Remote.Claim is not null)
-            rclone.VolumeMounts.Add(new VolumeMountArgs { Name = Target, MountPath = RcloneRemote.Mount });
+            rclone.VolumeMounts.Add(new VolumeMountArgs { Name = TargetVolume, MountPath = RcloneRemote.Mount });
         return rclone;
+    }
+
+    /// <summary>The server that loads the files. A plan loads none, so its server needs little memory.</summary>
+    private ContainerArgs TemporaryServer(BackupSource source, string command)
+    {
+        var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Server.Resources;
+        var server = Sidecar(BackupLayout.Server, _scope.Args.Engine.Program(), _scope.Args.Image, resources);
+        server.Args = source.LoadArguments.Apply(more => BackupLayout.ServerArguments.Concat(more).ToArray());
+        return server;
     }
 
     private ContainerArgs Sidecar(string name, string program, Input<string> image, RedisResourcesArgs resources) =>
@@ -146,7 +168,7 @@ internal sealed class BackupPod
         {
             Name = name,
             Image = image,
-            ImagePullPolicy = _component.ImagePullPolicy,
+            ImagePullPolicy = _scope.Args.ImagePullPolicy,
             Command = program,
             RestartPolicy = "Always",
             Resources = ContainerBuilder.Resources(resources),
@@ -156,27 +178,11 @@ internal sealed class BackupPod
 
     private InputList<VolumeArgs> Volumes(string command)
     {
-        InputList<VolumeArgs> volumes =
-        [
-            PodBuilder.RunVolume(), AgentFiles.Volume(_scope),
-            // A plan downloads no snapshots.
-            _args.ScratchSize is null || command == BackupLayout.PlanCommand
-                ? VolumeBuilder.Folder(Scratch, new()) : new VolumeArgs
-            {
-                Name = Scratch,
-                Ephemeral = new EphemeralVolumeSourceArgs
-                {
-                    VolumeClaimTemplate = new PersistentVolumeClaimTemplateArgs
-                    {
-                        Spec = VolumeBuilder.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
-                    },
-                },
-            },
-        ];
+        InputList<VolumeArgs> volumes = [PodBuilder.RunVolume(), AgentFiles.Volume(_scope), Scratch(command)];
         if (UserOf(command) is { } user)
             volumes.Add(_scope.Credentials.OfJobs(user));
-        if (Remote.Claim is { } claim)
-            volumes.Add(VolumeBuilder.Claimed(Target, claim));
+        if (Remote.Claim is { } pvc)
+            volumes.Add(VolumeBuilder.Claimed(TargetVolume, pvc));
         if (_args.EncryptionSecret is { } secret)
         {
             volumes.Add(new VolumeArgs
@@ -188,5 +194,22 @@ internal sealed class BackupPod
         }
 
         return volumes;
+    }
+
+    private VolumeArgs Scratch(string command)
+    {
+        // A plan downloads no snapshots.
+        if (_args.ScratchSize is null || command == BackupLayout.PlanCommand)
+            return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral());
+
+        var pvc = new PersistentVolumeClaimTemplateArgs
+        {
+            Spec = VolumeBuilder.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
+        };
+        return new VolumeArgs
+        {
+            Name = ScratchVolume,
+            Ephemeral = new EphemeralVolumeSourceArgs { VolumeClaimTemplate = pvc },
+        };
     }
 }

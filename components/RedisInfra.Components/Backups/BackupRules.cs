@@ -41,23 +41,24 @@ internal static partial class BackupRules
     }
 
     /// <summary>Adds the image and the permissions to a preflight, if backups are declared.</summary>
-    public static void AddNeeds(PreflightArgs needs, RedisBackupArgs? args)
+    public static void AddNeeds(PreflightBuilder preflight, RedisBackupArgs? args)
     {
         if (args is null)
             return;
-        needs.Rules.Add(PreflightBuilder.Made("batch", "cronjobs"));
-        AddNeeds(needs, "Backups", args, args.To);
+        preflight.MustApply("batch", "cronjobs");
+        AddJobNeeds(preflight, "Backups", args, args.To);
     }
 
     /// <summary>Adds what the Jobs of the argument <paramref name="field"/> need.</summary>
-    public static void AddNeeds(PreflightArgs needs, string field, RedisJobArgs args, RedisBackupTarget target)
+    public static void AddJobNeeds(
+        PreflightBuilder preflight, string field, RedisJobArgs args, RedisBackupTarget target)
     {
-        needs.Images.Add(PreflightBuilder.Image($"{field}.Image", args.Image));
-        needs.Rules.Add(PreflightBuilder.Awaited("batch", "jobs"));
-        needs.Rules.Add(PreflightBuilder.Rule("batch", ["jobs"], ["delete"]));
-        needs.Rules.Add(PreflightBuilder.Rule("", ["pods/log", "persistentvolumeclaims"], ["get"]));
+        preflight.AddImage($"{field}.Image", args.Image);
+        preflight.MustApplyAndAwait("batch", "jobs");
+        preflight.AddPermission("batch", ["jobs"], ["delete"]);
+        preflight.AddPermission("", ["pods/log", "persistentvolumeclaims"], ["get"]);
         if (target is RedisBackupTarget.Nfs)
-            PreflightBuilder.AddVolumes(needs);
+            preflight.AddNfsVolumes();
     }
 
     private static void CheckSyncDelay(string argument, IReadOnlyDictionary<string, string> config, Violations found)

@@ -1,24 +1,70 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Components;
 
+/// <summary>The full DNS name of a server, and the name of its shard.</summary>
+internal sealed record ShardHost(string Shard, string Host);
+
 /// <summary>Servers that share their keys, and so are in one backup: a deployment, or one of its pools.</summary>
-/// <param name="Topology">What they are.</param>
-/// <param name="Servers">All of them.</param>
+/// <param name="Topology">The topology of the deployment.</param>
+/// <param name="Server">The arguments of these servers.</param>
+/// <param name="Servers">The addresses of all these servers.</param>
 /// <param name="Pods">The label selector of their pods.</param>
-/// <param name="Server">Their engine and image.</param>
-/// <param name="Resources">Those of one of them.</param>
-/// <param name="Arguments">What a server needs to load their files, as on its command line.</param>
-/// <param name="Consent">As <see cref="BackupSettings.Consent"/>.</param>
+/// <param name="Consent">See <see cref="BackupSettings.Consent"/>.</param>
 internal sealed record BackupSource(
-    BackupTopology Topology, Output<ImmutableArray<BackupServer>> Servers, string Pods, RedisComponentArgs Server,
-    RedisResourcesArgs Resources, Output<ImmutableArray<string>> Arguments, Output<string> Consent)
+    BackupTopology Topology, IRedisServer Server, Output<ImmutableArray<BackupServer>> Servers, string Pods,
+    Output<string> Consent)
 {
-    /// <summary>The name of the pool, and what decides which of its shards has a key; null for others.</summary>
-    public (string Name, string Ring)? Pool { get; init; }
+    private const int DigestLength = 12;
+
+    /// <summary>The name of the twemproxy pool; null for other topologies.</summary>
+    public string? Pool { get; init; }
+
+    /// <summary>The settings that decide which shard of the pool has a key; empty for other topologies.</summary>
+    public string Ring { get; init; } = "";
 
     /// <summary>What follows the name of the deployment in paths: "/pool", or nothing.</summary>
-    public string Suffix => Pool is var (name, _) ? $"/{name}" : "";
+    public string Suffix => Pool is null ? "" : $"/{Pool}";
+
+    /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
+    public Output<ImmutableArray<string>> LoadArguments =>
+        Server.Config.Apply(config => DatabaseArguments(config).Concat(ModuleArguments()).ToImmutableArray());
+
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="topology">The topology of the deployment.</param>
+    /// <param name="server">The arguments of the servers.</param>
+    /// <param name="hosts">The servers.</param>
+    /// <param name="pods">The label selector of their pods; all servers of the component unless set.</param>
+    public static BackupSource Create(
+        RedisScope scope, BackupTopology topology, IRedisServer server, Output<IEnumerable<ShardHost>> hosts,
+        string? pods = null)
+    {
+        var port = scope.Credentials.Port;
+        var servers = hosts.Apply(
+            known => known.Select(host => new BackupServer(host.Shard, host.Host, port)).ToImmutableArray());
+        pods ??= Labels.Text(Labels.Selector(scope.Name));
+        return new BackupSource(topology, server, servers, pods, ConsentOf(scope, server));
+    }
+
+    /// <summary>
+    /// The digest includes the configuration: a code allows only one change, but with "always", every other
+    /// configuration may lose data.
+    /// </summary>
+    private static Output<string> ConsentOf(RedisScope scope, IRedisServer server)
+    {
+        if (string.IsNullOrEmpty(server.AllowDataLoss))
+            return Output.Create("");
+        return ServerConfig.Render(scope.Namespace, server)
+            .Apply(config => Naming.Digest(server.AllowDataLoss + config, DigestLength));
+    }
+
+    private static IEnumerable<string> DatabaseArguments(ImmutableDictionary<string, string> config) => config
+        .Where(directive => directive.Key.Equals("databases", StringComparison.OrdinalIgnoreCase))
+        .SelectMany(directive => new[] { "--databases", directive.Value });
+
+    private IEnumerable<string> ModuleArguments() =>
+        Server.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());
 }

@@ -6,8 +6,8 @@ namespace RedisInfra.Components;
 
 /// <summary>A target as rclone gets it (rclone.org, "Environment Variables").</summary>
 /// <param name="Root">The bucket or the volume, as rclone names it.</param>
-/// <param name="Place">The same in messages.</param>
-internal sealed record RcloneRemote(Output<string> Root, Output<string> Place)
+/// <param name="Location">The bucket or the volume, as messages name it.</param>
+internal sealed record RcloneRemote(Output<string> Root, Output<string> Location)
 {
     /// <summary>The folder at which a claim is mounted.</summary>
     public const string Mount = "/target";

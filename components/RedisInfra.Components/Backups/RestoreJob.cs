@@ -7,56 +7,68 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Declares the restore of a component or a pool in two parts. The check comes before the servers, and before a backup
-/// of them could become the latest one. The Job comes after them, and before all that lets clients in.
+/// of them could become the latest one. The Job comes after the servers, and before everything that lets clients in.
 /// </summary>
 internal sealed class RestoreJob
 {
-    private const int UsualDatabases = 16;
+    private const int DefaultDatabases = 16;
 
     private readonly RedisScope _scope;
     private readonly RedisRestoreArgs _args;
     private readonly BackupSource _source;
     private readonly BackupPod _pod;
     private readonly Output<BackupSettings> _settings;
-    private readonly Resource _check;
 
-    /// <summary>Declares the first part. It waits for all that is declared so far.</summary>
-    public RestoreJob(
-        RedisScope scope, ComponentArgs component, RedisAgentArgs agent, IRedisServer server, BackupSource source,
-        string? ring = null)
+    /// <summary>Declares the check, which waits for all children that are declared so far.</summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="args">The declared restore.</param>
+    /// <param name="source">The servers to fill.</param>
+    /// <param name="ring">The ring of a twemproxy pool; null for other topologies.</param>
+    public RestoreJob(RedisScope scope, RedisRestoreArgs args, BackupSource source, string? ring)
     {
-        (_scope, _args, _source) = (scope, server.Restore!, source);
-        _pod = new(scope, component, agent, _args, _args.From, RoleOf(source.Pool?.Name));
-        _settings = Output.Tuple(
-            _pod.SettingsOf(source, _args.From.Folder ?? scope.Name + source.Suffix),
-            ServerConfig.ValuesOf(scope.Namespace, server)).Apply(pair => pair.Item1 with
-            {
-                Restore = new()
-                {
-                    Backup = _args.Backup,
-                    Files = _args.Files,
-                    MaxMemory = pair.Item2.Budget.Data,
-                    Databases = DatabasesOf(source.Topology, pair.Item2.Extra),
-                    Ring = ring,
-                },
-            });
+        _scope = scope;
+        _args = args;
+        _source = source;
+        _pod = new BackupPod(scope, args, args.From, RoleOf(source.Pool));
+        _settings = CreateSettings(ring);
+
         var spec = Output.Tuple(Spec, Output.All(_pod.Needs)).Apply(pair => pair.Item1 with { Needs = pair.Item2 });
-        var check = CreateArgs(spec, BackupLayout.PlanCommand, alias: null);
-        _check = new DataImportCheck($"{_pod.Name}-check", check, scope.Child([.. scope.Children]));
+        var checkArgs = CreateArgs(spec, BackupLayout.PlanCommand, alias: null);
+        Check = new DataImportCheck($"{_pod.Name}-check", checkArgs, scope.ChildAfterAll());
     }
+
+    public Resource Check { get; }
 
     private Output<RestoreSpec> Spec => _settings.Apply(settings => new RestoreSpec(_pod.Name, settings, _source.Pods));
 
-    /// <summary>The last part of the names of its objects.</summary>
+    /// <summary>Declares the check of a component without pools. All later children wait for it.</summary>
+    /// <returns>The restore; null if none is declared.</returns>
+    public static RestoreJob? DeclareCheck(RedisScope scope, BackupSource source)
+    {
+        if (source.Server.Restore is not { } args)
+            return null;
+
+        var restore = new RestoreJob(scope, args, source, ring: null);
+        scope.LaterChildrenWaitFor(restore.Check);
+        return restore;
+    }
+
+    /// <summary>The last part of the names of a restore's objects.</summary>
     public static string RoleOf(string? pool) => pool is null ? "restore" : $"{pool}-restore";
 
-    /// <summary>The scope for all that is declared later: it waits for the check.</summary>
-    public T After<T>(T scope) where T : RedisScope => scope with { First = _check };
+    /// <summary>The number of databases that clients of a deployment can use.</summary>
+    public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config) =>
+        topology switch
+        {
+            BackupTopology.Twemproxy => 1,
+            BackupTopology.Cluster => FindNumber(config, "cluster-databases") ?? 1,
+            _ => FindNumber(config, "databases") ?? DefaultDatabases,
+        };
 
-    /// <summary>Declares the second part.</summary>
+    /// <summary>Declares the Job that fills the servers.</summary>
     /// <param name="servers">The resource after which the servers accept keys.</param>
     /// <param name="alias">The address for a server's name that doesn't exist yet.</param>
-    public Resource Run(Resource servers, HostAliasArgs? alias = null)
+    public Resource DeclareImport(Resource servers, HostAliasArgs? alias = null)
     {
         // The check doesn't need the temporary server, so a preview can check while its settings are unknown.
         var image = Inputs.OrNull(_args.ServerImage?.ToOutput());
@@ -64,22 +76,28 @@ internal sealed class RestoreJob
         var spec = Output.Tuple(Spec, image, memory)
             .Apply(values => values.Item1 with { ServerImage = values.Item2, ServerMemory = values.Item3 });
         var args = CreateArgs(spec, BackupLayout.RestoreCommand, alias);
-        return new DataImport(_pod.Name, args, _scope.Child(_check, servers));
+        return new DataImport(_pod.Name, args, _scope.Child(Check, servers));
     }
 
-    /// <summary>The number of databases that clients of a deployment can use.</summary>
-    public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config)
+    private static int? FindNumber(ImmutableDictionary<string, string> config, string name)
     {
-        return topology switch
-        {
-            BackupTopology.Twemproxy => 1,
-            BackupTopology.Cluster => Declared("cluster-databases") ?? 1,
-            _ => Declared("databases") ?? UsualDatabases,
-        };
+        var directive = config.FirstOrDefault(entry => entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return int.TryParse(directive.Value, out var number) ? number : null;
+    }
 
-        int? Declared(string name) => int.TryParse(
-            config.FirstOrDefault(one => one.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value,
-            out var number) ? number : null;
+    private Output<BackupSettings> CreateSettings(string? ring)
+    {
+        var folder = _args.From.Folder ?? _scope.Name + _source.Suffix;
+        var request = ServerConfig.ValuesOf(_scope.Namespace, _source.Server).Apply(config => new RestoreRequest
+        {
+            Backup = _args.Backup,
+            Files = _args.Files,
+            MaxMemory = config.Budget.Data,
+            Databases = DatabasesOf(_source.Topology, config.Extra),
+            Ring = ring,
+        });
+        return Output.Tuple(_pod.SettingsOf(_source, folder), request)
+            .Apply(pair => pair.Item1 with { Restore = pair.Item2 });
     }
 
     private DataImport.Args CreateArgs(Output<RestoreSpec> spec, string command, HostAliasArgs? alias)

@@ -30,13 +30,13 @@ internal static class RestoreRules
     }
 
     /// <summary>Adds the images and the permissions to a preflight, if a restore is declared.</summary>
-    public static void AddNeeds(PreflightArgs needs, string prefix, RedisRestoreArgs? args)
+    public static void AddNeeds(PreflightBuilder preflight, string prefix, RedisRestoreArgs? args)
     {
         if (args is null)
             return;
-        BackupRules.AddNeeds(needs, $"{prefix}Restore", args, args.From);
+        BackupRules.AddJobNeeds(preflight, $"{prefix}Restore", args, args.From);
         if (args.ServerImage is { } image)
-            needs.Images.Add(PreflightBuilder.Image($"{prefix}Restore.ServerImage", image));
+            preflight.AddImage($"{prefix}Restore.ServerImage", image);
     }
 
     private static void Source(string field, RedisRestoreArgs args, Violations found)

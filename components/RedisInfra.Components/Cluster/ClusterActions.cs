@@ -12,15 +12,15 @@ internal static class ClusterActions
         scope.ChildName("drain"), Args(scope, Output.Create(DeclaredSpec(scope))),
         scope.Guard([scope.Credentials.Secret, .. dependsOn]));
 
-    public static Topology DeclareTopology(
-        ClusterScope scope, IEnumerable<ServerSet> sets, Drain drain, params Resource[] dependsOn)
+    public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {
         var timeoutMs = scope.Args.NodeTimeout.Apply(timeout => (int)timeout.TotalMilliseconds);
-        var spec = Output.Tuple(PlacedSpec(scope, drain), timeoutMs)
+        var spec = Output.Tuple(PlacedSpec(scope, members.Drain), timeoutMs)
             .Apply(values => values.Item1 with { NodeTimeoutMs = values.Item2 });
         var args = Args(scope, spec);
-        args.Workloads = ServerSet.Digests(sets);
-        return new Topology(scope.ChildName("topology"), args, scope.Child(dependsOn));
+        args.Workloads = ServerSet.Digests(members.Sets);
+        var options = scope.Child([members.Headless, members.Rollout, .. dependsOn]);
+        return new Topology(scope.ChildName("topology"), args, options);
     }
 
     /// <summary>The record with the shards that the members really have.</summary>
@@ -49,11 +49,8 @@ internal static class ClusterActions
 
     private static TopologyArgs Args(ClusterScope scope, Output<ClusterSpec> spec)
     {
-        var args = TopologyArgs.Create(spec, scope, scope.Args.ClusterDomain);
-        args.Username = SystemUser.Provider.Name;
-        args.Password = scope.Credentials.PasswordOf(SystemUser.Provider);
-        args.Kubernetes = VolumeBuilder.Access(
+        var kubernetes = VolumeBuilder.Access(
             scope, scope.Data.ClaimLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
-        return args;
+        return scope.TopologyArgsFor(spec, kubernetes);
     }
 }

@@ -29,8 +29,12 @@ internal static class ClusterIps
 
     /// <summary>The Secret with the IPs, for the agent.</summary>
     public static IReadOnlyList<(string Volume, SecretVolumeSourceArgs Source, string Path)> Folders(
-        ClusterScope scope) => scope.Spec.EndpointType == RedisEndpointType.PodIp ? []
-        : [(Role, new() { SecretName = NameOf(scope) }, PodLayout.IpsFolder)];
+        ClusterScope scope)
+    {
+        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
+            return [];
+        return [(Role, new SecretVolumeSourceArgs { SecretName = NameOf(scope) }, PodLayout.IpsFolder)];
+    }
 
     private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
 }

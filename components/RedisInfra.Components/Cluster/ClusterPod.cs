@@ -9,19 +9,15 @@ internal static class ClusterPod
 {
     public static PodTemplateSpecArgs Template(ClusterScope scope, VersionedConfig config, int? shard)
     {
-        var (args, data) = (scope.Args, scope.Data);
-        var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Cluster)
+        var args = scope.Args;
+        var pod = new AgentPod(scope, args.Resources, ServerKind.Cluster)
         {
             Set = (scope.Layout.SetName, scope.Domain),
             Env = [ContainerBuilder.FromField(PodLayout.PodIp, "status.podIP")],
             Ports = [ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort)],
             Folders = ClusterIps.Folders(scope),
         };
-        var spec = pod.Spec(
-            RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args,
-            (data.Storage, data.Mount, data.Folder));
-        if (data.PodVolume is { } volume)
-            spec.Volumes.Add(volume);
+        var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.OfMembers(SystemUser.Admin, SystemUser.Replica));
         return PodBuilder.Template(
             args.Pod, Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);

@@ -5,42 +5,47 @@ namespace RedisInfra.Components;
 /// <summary>Declares the preflight with the requirements of a Redis Cluster's objects.</summary>
 internal static class ClusterPreflight
 {
-    public static Resource Create(ClusterScope scope, ComponentResourceOptions? options)
+    public static void Declare(ClusterScope scope, ComponentResourceOptions? options)
     {
-        var (spec, args) = (scope.Spec, scope.Args);
-        var needs = PreflightBuilder.Create(
-            scope, RedisClusterValidation.Where(spec.Name), args, args.Service,
-            options);
-        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name));
-        needs.ClusterDomain = args.ClusterDomain;
-        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
-        PreflightBuilder.AddStorage(needs, "", spec.Storage);
-        foreach (var set in scope.Layout.Workloads)
-            PreflightBuilder.AddSize(needs, set.Name, set.Replicas);
-        var workload = scope.Layout.Workloads[0];
-        PreflightBuilder.AddPlaces(needs, "members", workload.Replicas, scope.PlacementOf(workload.Shard));
-        needs.Rules.Add(PreflightBuilder.Awaited("apps", "statefulsets"));
-        needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
-        if (args.Monitoring is not null)
-            needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
-        PreflightBuilder.AddCertificate(
-            needs, scope, args.Tls, args.ClusterDomain, scope.Layout.ServiceName,
-            $"{scope.Layout.Members[0].Pod}.{scope.Layout.HeadlessName}");
-        if (spec.Storage is RedisStorage.Nfs)
-            PreflightBuilder.AddVolumes(needs);
-        if (args.External is { FirstNodePort: { } first })
-        {
-            foreach (var member in scope.Layout.Members)
-            {
-                PreflightBuilder.AddNodePort(
-                    needs, "External.FirstNodePort",
-                    ServerPorts.With(args.Tls).ForService(ClusterExternal.NodePortOf(spec, first, member)), member.Pod);
-            }
-        }
+        var args = scope.Args;
+        var layout = scope.Layout;
+        var preflight = new PreflightBuilder(scope, options);
+        preflight.Needs.ClusterDomain = args.ClusterDomain;
+        preflight.Needs.MonitoringNamespace = args.Monitoring?.Namespace;
+        preflight.AddSelectors(Labels.Selector(scope.Name));
+        preflight.AddImage("Image", args.Image);
+        preflight.AddService("Service", args.Service, scope.Name);
+        AddExternalNodePorts(preflight, scope);
+        preflight.AddStorage("", args.Storage);
 
-        BackupRules.AddNeeds(needs, args.Backups);
-        RestoreRules.AddNeeds(needs, "", args.Restore);
-        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs, options);
+        foreach (var workload in layout.Workloads)
+            preflight.AddStatefulSet(workload.Name, workload.Replicas);
+        // All StatefulSets have the same size.
+        var first = layout.Workloads[0];
+        preflight.AddPlacement("members", first.Replicas, scope.PlacementOf(first.Shard));
+
+        preflight.MustApplyAndAwait("apps", "statefulsets");
+        preflight.MustApply("policy", "poddisruptionbudgets");
+        if (args.Monitoring is not null)
+            preflight.MustApply("apps", "deployments");
+        preflight.AddCertificate(args.Tls, layout.ServiceName, $"{layout.Members[0].Pod}.{layout.HeadlessName}");
+        if (args.Storage is RedisStorage.Nfs)
+            preflight.AddNfsVolumes();
+        BackupRules.AddNeeds(preflight, args.Backups);
+        RestoreRules.AddNeeds(preflight, "", args.Restore);
+        preflight.Declare();
+    }
+
+    private static void AddExternalNodePorts(PreflightBuilder preflight, ClusterScope scope)
+    {
+        if (scope.Args.External?.FirstNodePort is not { } firstPort)
+            return;
+
+        var ports = ServerPorts.With(scope.Args.Tls);
+        foreach (var member in scope.Layout.Members)
+        {
+            var plainPort = ClusterExternal.NodePortOf(scope.Spec, firstPort, member);
+            preflight.AddNodePort("External.FirstNodePort", ports.ForService(plainPort), member.Pod);
+        }
     }
 }

@@ -1,27 +1,30 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of a Redis Cluster's objects need.</summary>
-/// <param name="Component">The component.</param>
-/// <param name="Args">The arguments of the component.</param>
-/// <param name="Spec">The plain arguments.</param>
-/// <param name="Layout">The names of its objects.</param>
-/// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
-/// <param name="Access">The Kubernetes cluster.</param>
-internal sealed record ClusterScope(
-    RedisCluster Component, RedisClusterArgs Args, RedisClusterSpec Spec, RedisClusterLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access)
-    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
+/// <summary>What all builders of a Redis Cluster's objects need.</summary>
+internal sealed class ClusterScope(
+    RedisCluster component, RedisClusterArgs args, RedisClusterSpec spec, ComponentTarget target)
+    : RedisScope(component, spec.Name, target)
 {
-    /// <summary>The domain of the members' stable names.</summary>
-    public Output<string> Domain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())
-        .Apply(parts => $"{Layout.HeadlessName}.{parts.Item1}.svc.{parts.Item2}");
+    public override RedisClusterArgs Args => args;
 
-    /// <summary>The declared members, and the names of their shards.</summary>
-    public Output<IEnumerable<(string Shard, string Host)>> Hosts => Domain.Apply(domain =>
-        Layout.Members.Select(member => ($"{Name}-{member.Shard}", $"{member.Pod}.{domain}")));
+    public RedisClusterSpec Spec { get; } = spec;
+
+    public RedisClusterLayout Layout { get; } = RedisClusterLayout.From(spec);
+
+    /// <summary>The domain of the members' stable names.</summary>
+    public Output<string> Domain => DomainOf(Layout.HeadlessName);
+
+    public TakeoverDestination TakeoverDestination =>
+        new(BackupTopology.Cluster, Args, Spec.Shards, Spec.ReplicasPerShard)
+        {
+            WriteRoute = TakeoverSteps.RouteOf(this, Layout.ServiceName, Labels.Selector(Name)),
+        };
+
+    public BackupSource BackupSource => BackupSource.Create(this, BackupTopology.Cluster, Args, Domain.Apply(HostsIn));
 
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Create(Spec.Name, Labels.NodeComponent));
@@ -39,6 +42,9 @@ internal sealed record ClusterScope(
         };
 
     /// <summary>The metadata of an object of the cluster.</summary>
-    public ObjectMetaArgs Meta(Input<string> name, string component, int? shard = null) =>
-        Meta(name, Labels.Create(Spec.Name, component, shard));
+    public ObjectMetaArgs Meta(Input<string> name, string role, int? shard = null) =>
+        Meta(name, Labels.Create(Spec.Name, role, shard));
+
+    private IEnumerable<ShardHost> HostsIn(string domain) =>
+        Layout.Members.Select(member => new ShardHost($"{Name}-{member.Shard}", $"{member.Pod}.{domain}"));
 }

@@ -1,3 +1,4 @@
+using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using RedisInfra.Model.Pods;
 
@@ -23,16 +24,17 @@ internal static class ClusterServices
     /// <summary>
     /// The Service for clients. It depends on the workloads, because a Service is only ready when it has an endpoint.
     /// </summary>
-    public static Service Client(ClusterScope scope, IEnumerable<Pulumi.Resource> workloads) => new(
+    public static Service Client(ClusterScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"), Labels.Selector(scope.Spec.Name),
             scope.Credentials.Ports.OfService()),
-        scope.ForClients([.. workloads]));
+        scope.ForClients(dependsOn));
 
-    public static void Protect(ClusterScope scope)
+    public static void DeclarePolicy(ClusterScope scope)
     {
-        var (network, members) = (new NetworkPolicies(scope, scope.Args), Labels.Selector(scope.Name));
+        var network = new NetworkPolicies(scope);
+        var members = Labels.Selector(scope.Name);
         network.Declare(
             "policy", scope.Name, Labels.Create(scope.Name, "policy"), members,
             NetworkPolicies.Pods(

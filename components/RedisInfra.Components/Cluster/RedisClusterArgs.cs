@@ -50,7 +50,9 @@ public sealed class RedisClusterArgs : RedisServerArgs
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
 
-    internal int ShardsAtOnce => MaxUnavailable ?? (ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10));
+    internal int ShardsAtOnce => MaxUnavailable ?? DefaultShardsAtOnce;
 
     internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
+
+    private int DefaultShardsAtOnce => ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10);
 }

@@ -10,13 +10,13 @@ internal static class RedisClusterDefaults
 
     public const int MinShards = 3;
 
-    /// <summary>The maximum number of nodes (redis.io, "Redis cluster specification").</summary>
+    /// <summary>The maximum number of members (redis.io, "Redis cluster specification").</summary>
     public const int MaxMembers = 1000;
 
     public const int MaxReplicasPerShard = 5;
 
     /// <summary>
-    /// The grace period. It is longer than handover and shutdown together, so that the kubelet doesn't interrupt them.
+    /// The grace period. It is longer than switchover and shutdown together, so the kubelet doesn't interrupt them.
     /// </summary>
     public static readonly int GraceSeconds =
         (int)SwitchoverPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 10;

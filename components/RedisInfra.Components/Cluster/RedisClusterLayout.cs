@@ -30,17 +30,24 @@ internal sealed record RedisClusterLayout(
         workload == RedisWorkload.Single ? name : $"{name}-{Math.Max(0, shards - 1)}";
 
     public static RedisClusterLayout From(RedisClusterSpec spec) => new(
-        spec.Name,
-        $"{spec.Name}-nodes",
-        $"{spec.Name}-auth",
-        $"{spec.Name}-set",
-        spec.Workload == RedisWorkload.Single
-            ? [new ClusterWorkload(spec.Name, "members", null, spec.Shards * spec.MembersPerShard)]
-            : [.. Enumerable.Range(0, spec.Shards).Select(shard =>
-                new ClusterWorkload($"{spec.Name}-{shard}", $"shard-{shard}", shard, spec.MembersPerShard))],
-        [.. from shard in Enumerable.Range(0, spec.Shards)
-            from index in Enumerable.Range(0, spec.MembersPerShard)
-            select new ClusterMember(PodName(spec, shard, index), shard, index)]);
+        ServiceName: spec.Name,
+        HeadlessName: $"{spec.Name}-nodes",
+        AuthSecretName: $"{spec.Name}-auth",
+        SetName: $"{spec.Name}-set",
+        [.. WorkloadsOf(spec)],
+        [.. MembersOf(spec)]);
+
+    private static IEnumerable<ClusterWorkload> WorkloadsOf(RedisClusterSpec spec)
+    {
+        if (spec.Workload == RedisWorkload.Single)
+            return [new ClusterWorkload(spec.Name, "members", Shard: null, spec.Shards * spec.MembersPerShard)];
+        return Enumerable.Range(0, spec.Shards).Select(
+            shard => new ClusterWorkload($"{spec.Name}-{shard}", $"shard-{shard}", shard, spec.MembersPerShard));
+    }
+
+    private static IEnumerable<ClusterMember> MembersOf(RedisClusterSpec spec) => Enumerable.Range(0, spec.Shards)
+        .SelectMany(shard => Enumerable.Range(0, spec.MembersPerShard)
+            .Select(index => new ClusterMember(PodName(spec, shard, index), shard, index)));
 
     /// <summary>
     /// The name of a pod. In a new single StatefulSet, the members of a shard have consecutive numbers, so an

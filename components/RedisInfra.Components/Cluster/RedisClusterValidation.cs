@@ -98,8 +98,8 @@ internal static class RedisClusterValidation
     {
         foreach (var (name, value) in config)
         {
-            if (ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant())
-                && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
+            var isMinReplicas = ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant());
+            if (isMinReplicas && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
             {
                 found.Add(
                     ServerErrors.TooFewReplicasToWrite, "Config",

@@ -10,7 +10,7 @@ internal static class Dashboard
     private const int Height = 8;
 
     /// <summary>The name of the product for names and tags.</summary>
-    public static string WordOf(MonitoringSpec watched) => watched.Product.ToLowerInvariant();
+    public static string ProductTag(MonitoringSpec watched) => watched.Product.ToLowerInvariant();
 
     public static string Render(string name, string ns, MonitoringSpec watched)
     {
@@ -20,7 +20,7 @@ internal static class Dashboard
             // A component has the same dashboard id in every Grafana.
             ["uid"] = "redisinfra-" + Naming.Digest($"{ns}/{name}", 16),
             ["title"] = $"{watched.Product} {ns}/{name}",
-            ["tags"] = new JsonArray(WordOf(watched), "redisinfra"),
+            ["tags"] = new JsonArray(ProductTag(watched), "redisinfra"),
             ["schemaVersion"] = 39,
             ["editable"] = true,
             ["refresh"] = "30s",
@@ -57,9 +57,10 @@ internal static class Dashboard
             ["defaults"] = new JsonObject { ["unit"] = panel.Unit, ["min"] = 0 },
             ["overrides"] = new JsonArray(),
         },
-        ["targets"] = new JsonArray([.. panel.Queries.Select((query, place) => (JsonNode)new JsonObject
+        ["targets"] = new JsonArray([.. panel.Queries.Select((query, number) => (JsonNode)new JsonObject
         {
-            ["refId"] = ((char)('A' + place)).ToString(), ["expr"] = query.Expression,
+            ["refId"] = ((char)('A' + number)).ToString(),
+            ["expr"] = query.Expression,
             ["legendFormat"] = query.Legend,
         })]),
     };

@@ -13,9 +13,9 @@ namespace RedisInfra.Components;
 /// An exporter, which reads the metrics of any pod that Prometheus names. It has a pod of its own, because a pod isn't
 /// ready while one of its containers is down. Nothing waits for it (ADR 0022).
 /// </summary>
-/// <param name="Image">Its image.</param>
-/// <param name="Variables">Its environment variables.</param>
-/// <param name="Files">Its files in <see cref="ContainerBuilder.Folder"/>. It restarts when they change.</param>
+/// <param name="Image">The image.</param>
+/// <param name="Variables">The environment variables.</param>
+/// <param name="Files">The files in <see cref="ContainerBuilder.Folder"/>. A change restarts the pod.</param>
 internal sealed record Exporter(
     Input<string> Image, IEnumerable<(string Name, string Value)> Variables,
     Output<ImmutableDictionary<string, string>> Files)
@@ -31,11 +31,12 @@ internal sealed record Exporter(
     public VolumeArgs? Certificates { get; init; }
 
     /// <summary>Declares its Deployment, Secret, Service and NetworkPolicy.</summary>
-    public void Declare(RedisScope scope, ComponentArgs args)
+    public void Declare(RedisScope scope)
     {
         var name = scope.ChildName(Role);
-        var (labels, selector) = (Labels.OfExporter(name), Labels.ExporterSelector(name));
-        // It changes after the StatefulSets: so it knows a server as long as that exists, also while its keys move.
+        var labels = Labels.OfExporter(name);
+        var selector = Labels.ExporterSelector(name);
+        // The exporter changes after the StatefulSets, so it knows a leaving server while that server's keys move.
         Resource[] before =
             [scope.Credentials.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
         var files = PodFiles.DeclareMutable(scope, Role, new(name, labels), Output.CreateSecret(Files), before);
@@ -50,7 +51,7 @@ internal sealed record Exporter(
                     RevisionHistoryLimit = 3,
                     Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(selector) },
                     Template = PodBuilder.Template(
-                        args.Pod, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope, args)),
+                        scope.Args.Pod, labels, new() { ["redisinfra.io/config-digest"] = Digest }, Pod(scope)),
                 },
             },
             scope.Child([files, .. before]));
@@ -60,7 +61,7 @@ internal sealed record Exporter(
                 new RedisServiceArgs(), scope.Meta(name, labels).NotAwaited(), selector,
                 ServiceBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port)),
             scope.Child());
-        var network = new NetworkPolicies(scope, args);
+        var network = new NetworkPolicies(scope);
         network.Declare($"{Role}-policy", name, labels, selector, network.Metrics(MonitoringDefaults.Port));
     }
 
@@ -68,16 +69,17 @@ internal sealed record Exporter(
     private Output<string> Digest =>
         Output.Unsecret(Inputs.Text((InputMap<string>)Files).Apply(text => Naming.Digest(text, DigestLength)));
 
-    private PodSpecArgs Pod(RedisScope scope, ComponentArgs args)
+    private PodSpecArgs Pod(RedisScope scope)
     {
+        var args = scope.Args;
         var container = new ContainerArgs
         {
             Name = "exporter",
             Image = Image,
             ImagePullPolicy = args.ImagePullPolicy,
             Ports = { ContainerBuilder.Port(MonitoringDefaults.PortName, MonitoringDefaults.Port) },
-            Env = Variables.Select(one => new EnvVarArgs { Name = one.Name, Value = one.Value }).ToArray(),
-            Resources = ContainerBuilder.Resources(scope.Monitoring!.Resources),
+            Env = Variables.Select(env => new EnvVarArgs { Name = env.Name, Value = env.Value }).ToArray(),
+            Resources = ContainerBuilder.Resources(args.Monitoring!.Resources),
             VolumeMounts =
             {
                 new VolumeMountArgs { Name = Volume, MountPath = ContainerBuilder.Folder, ReadOnly = true },

@@ -15,4 +15,7 @@ internal sealed record ExporterRoute(Output<string> Value)
 
     /// <summary>The names of the pods at which the exporter logs in.</summary>
     public IEnumerable<string> Pods { get; init; } = [];
+
+    public Output<string> AddressOf(string pod) =>
+        Value.Apply(address => address.Replace(Pod, pod, StringComparison.Ordinal));
 }

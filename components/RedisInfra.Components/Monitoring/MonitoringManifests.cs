@@ -8,7 +8,7 @@ internal static class MonitoringManifests
 {
     private const string ApiVersion = "monitoring.coreos.com/v1";
 
-    /// <param name="owner">The component and the place of the object.</param>
+    /// <param name="owner">The component and the namespace of the object.</param>
     /// <param name="source">The pods with the metrics.</param>
     /// <param name="interval">The interval at which Prometheus reads them.</param>
     /// <param name="target">The value of the source's route, if it has one.</param>
@@ -40,7 +40,7 @@ internal static class MonitoringManifests
         return Object("ServiceMonitor", source.NameOf(owner.Name), owner, spec);
     }
 
-    /// <param name="owner">The component and the place of the object.</param>
+    /// <param name="owner">The component and the namespace of the object.</param>
     /// <param name="rules">The alerts.</param>
     public static JsonObject PrometheusRule(MonitoringOwner owner, IEnumerable<AlertRule> rules)
     {
@@ -53,10 +53,11 @@ internal static class MonitoringManifests
     }
 
     /// <summary>
-    /// The name of an object in the namespace <paramref name="place"/>. If this isn't the component's namespace, the
-    /// name begins with the component's namespace, because objects of other namespaces may be there too.
+    /// The name of an object in <paramref name="objectNamespace"/>. If this isn't the component's namespace, the name
+    /// begins with the component's namespace, because objects of other namespaces may be there too.
     /// </summary>
-    public static string NameIn(string place, string ns, string name) => place == ns ? name : $"{ns}-{name}";
+    public static string NameIn(string objectNamespace, string componentNamespace, string name) =>
+        objectNamespace == componentNamespace ? name : $"{componentNamespace}-{name}";
 
     private static JsonObject Relabeling(string from, string to, string value) => new()
     {
@@ -78,18 +79,18 @@ internal static class MonitoringManifests
     private static JsonObject Object(string kind, string name, MonitoringOwner owner, JsonObject spec)
     {
         // Our labels override the caller's, because the objects of a component are found by them.
-        var all = new Dictionary<string, string>(owner.Labels, StringComparer.Ordinal);
+        var labels = new Dictionary<string, string>(owner.Labels, StringComparer.Ordinal);
         foreach (var (key, value) in owner.OwnLabels)
-            all[key] = value;
+            labels[key] = value;
         return new JsonObject
         {
             ["apiVersion"] = ApiVersion,
             ["kind"] = kind,
             ["metadata"] = new JsonObject
             {
-                ["name"] = NameIn(owner.Place, owner.Namespace, name),
-                ["namespace"] = owner.Place,
-                ["labels"] = MonitoringJson.Texts(all),
+                ["name"] = NameIn(owner.ObjectNamespace, owner.Namespace, name),
+                ["namespace"] = owner.ObjectNamespace,
+                ["labels"] = MonitoringJson.Texts(labels),
             },
             ["spec"] = spec,
         };

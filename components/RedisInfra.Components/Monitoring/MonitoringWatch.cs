@@ -10,43 +10,50 @@ namespace RedisInfra.Components;
 /// <summary>Declares redis_exporter, and the Services, alerts and dashboard for a component's metrics.</summary>
 internal static class MonitoringWatch
 {
-    /// <summary>Declares them for Redis servers; nothing if monitoring isn't declared.</summary>
-    public static void OfServers(
-        RedisScope scope, ComponentArgs component, Monitored monitored, ExporterRoute route,
-        params Resource[] dependsOn)
+    /// <summary>Declares the monitoring of Redis servers; nothing if monitoring isn't declared.</summary>
+    public static void DeclareForServers(
+        RedisScope scope, Monitored monitored, ExporterRoute route, params Resource[] dependsOn)
     {
-        if (scope.Monitoring is { } args)
-            Declare(scope, component, args, MonitoringSpec.Servers(scope.Name, monitored, route), dependsOn);
+        if (scope.Args.Monitoring is { } args)
+            Declare(scope, args, MonitoringSpec.Servers(scope.Name, monitored, route), dependsOn);
     }
 
     /// <param name="scope">The component's scope.</param>
-    /// <param name="component">The component's arguments.</param>
     /// <param name="args">The declared monitoring.</param>
     /// <param name="watched">The metrics, alerts and panels.</param>
     /// <param name="dependsOn">The workloads, so that there are no alerts about servers that don't exist yet.</param>
     public static void Declare(
-        ComponentScope scope, ComponentArgs component, MonitoringArgs args, MonitoringSpec watched,
-        params Resource[] dependsOn)
+        ComponentScope scope, MonitoringArgs args, MonitoringSpec watched, params Resource[] dependsOn)
     {
-        new NetworkPolicies(scope, component).WarnOfClosedMetrics();
-        if (scope is RedisScope servers)
-            RedisExporter.Declare(servers, component, watched);
-        if (scope is RedisScope { OfBackups: { } backups })
-            watched = watched.And(backups);
+        new NetworkPolicies(scope).WarnOfClosedMetrics();
+        if (scope is RedisScope redisScope)
+        {
+            RedisExporter.Declare(redisScope, watched);
+            if (redisScope.BackupMonitoring is { } backups)
+                watched = watched.And(backups);
+        }
+
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();
         if (args.Dashboard)
-            AddDashboard(scope, args, watched);
-        var place = Place(scope, args.Namespace);
-        var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
-        var objects = Output.Tuple(scope.Namespace, place, args.Labels.ToOutput(), args.Interval.ToOutput(), targets)
-            .Apply(values => Manifests(
-                new MonitoringOwner(
-                    scope.Name, values.Item1, values.Item2, values.Item3, watched.LabelsOf("monitoring")),
-                watched, args.Alerts, values.Item4, values.Item5));
-        var spec = objects.Apply(manifests => new MonitoringObjectsSpec(scope.Name, manifests, args.Required));
+            DeclareDashboard(scope, args, watched);
+        var spec = Manifests(scope, args, watched)
+            .Apply(manifests => new MonitoringObjectsSpec(scope.Name, manifests, args.Required));
         _ = new MonitoringObjects(
             scope.ChildName("monitoring"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Child([.. services, .. dependsOn]));
+    }
+
+    /// <summary>A ServiceMonitor for each source of metrics, and the PrometheusRule.</summary>
+    private static Output<ImmutableArray<JsonObject>> Manifests(
+        ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
+    {
+        var owner = Output.Tuple(scope.Namespace, NamespaceFor(scope, args.Namespace), args.Labels.ToOutput())
+            .Apply(values => new MonitoringOwner(
+                scope.Name, Namespace: values.Item1, ObjectNamespace: values.Item2, Labels: values.Item3,
+                watched.LabelsOf("monitoring")));
+        var targets = Output.All(watched.Sources.Select(source => source.Route?.Value ?? Output.Create("")));
+        return Output.Tuple(owner, args.Interval.ToOutput(), targets)
+            .Apply(values => Manifests(values.Item1, watched, args.Alerts, values.Item2, values.Item3));
     }
 
     private static ImmutableArray<JsonObject> Manifests(
@@ -72,28 +79,23 @@ internal static class MonitoringWatch
             ServiceBuilder.Port(MonitoringDefaults.PortName, source.Port)),
         scope.Child(dependsOn));
 
-    private static void AddDashboard(ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
+    private static void DeclareDashboard(ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
     {
-        var place = Place(scope, args.DashboardNamespace);
-        var places = Output.Tuple(scope.Namespace, place);
+        var dashboardNamespace = NamespaceFor(scope, args.DashboardNamespace);
+        var name = Output.Tuple(dashboardNamespace, scope.Namespace)
+            .Apply(namespaces => MonitoringManifests.NameIn(namespaces.Item1, namespaces.Item2, scope.Name))
+            .Apply(prefix => $"{prefix}-dashboard");
+        var labels = InputMap<string>.Merge(args.DashboardLabels, Inputs.Map(watched.LabelsOf("dashboard")));
+        // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
+        var files = scope.Namespace.Apply(ns => ImmutableDictionary<string, string>.Empty.Add(
+            $"{Dashboard.ProductTag(watched)}-{ns}-{scope.Name}.json", Dashboard.Render(scope.Name, ns, watched)));
         _ = new ConfigMap(
             scope.ChildName("dashboard"),
-            new ConfigMapArgs
-            {
-                Metadata = ComponentScope.Meta(
-                    places.Apply(pair => MonitoringManifests.NameIn(pair.Item2, pair.Item1, scope.Name) + "-dashboard"),
-                    place, InputMap<string>.Merge(args.DashboardLabels, Inputs.Map(watched.LabelsOf("dashboard")))),
-                // The file name is unique, because Grafana's sidecar puts the files of all ConfigMaps into one folder.
-                Data = scope.Namespace.Apply(ns => new Dictionary<string, string>
-                {
-                    [$"{Dashboard.WordOf(watched)}-{ns}-{scope.Name}.json"] =
-                        Dashboard.Render(scope.Name, ns, watched),
-                }.ToImmutableDictionary()),
-            },
+            new ConfigMapArgs { Metadata = ComponentScope.Meta(name, dashboardNamespace, labels), Data = files },
             scope.Child());
     }
 
-    private static Output<string> Place(ComponentScope scope, Input<string>? asked) => asked is null
-        ? scope.Namespace
-        : Output.Tuple(scope.Namespace, asked.ToOutput()).Apply(pair => pair.Item2);
+    /// <summary>The declared namespace, or else the component's. It is known when all inputs are accepted.</summary>
+    private static Output<string> NamespaceFor(ComponentScope scope, Input<string>? declared) =>
+        declared is null ? scope.Namespace : declared.ToOutput().After(scope.Namespace);
 }

@@ -25,23 +25,22 @@ internal static class RedisExporter
         return new ExporterRoute(address) { Pods = [scope.Name] };
     }
 
-    /// <summary>Declares it for the sources whose route leads to it; nothing if there are none.</summary>
-    public static void Declare(RedisScope scope, ComponentArgs args, MonitoringSpec watched)
+    /// <summary>Declares the exporter, if any source of metrics has a route to it.</summary>
+    public static void Declare(RedisScope scope, MonitoringSpec monitoring)
     {
-        var routes = watched.Sources.Select(source => source.Route).OfType<ExporterRoute>().ToList();
+        var routes = monitoring.Sources.Select(source => source.Route).OfType<ExporterRoute>().ToList();
         if (routes.Count == 0)
             return;
+
         var credentials = scope.Credentials;
-        var addresses = Output.All(
-            from route in routes
-            from pod in route.Pods
-            select route.Value.Apply(value => value.Replace(ExporterRoute.Pod, pod, StringComparison.Ordinal)));
+        var addresses = Output.All(routes.SelectMany(route => route.Pods.Select(route.AddressOf)));
         var files = Output.Tuple(addresses, credentials.PasswordOf(SystemUser.Exporter)).Apply(pair =>
             ImmutableDictionary<string, string>.Empty.Add(Passwords, PasswordsOf(pair.Item1, pair.Item2)));
-        new Exporter(scope.Monitoring!.Image, Variables(credentials.Ports), files)
+        var exporter = new Exporter(scope.Args.Monitoring!.Image, Variables(credentials.Ports), files)
         {
             Certificates = credentials.Tls is null ? null : credentials.OfExporters(),
-        }.Declare(scope, args);
+        };
+        exporter.Declare(scope);
     }
 
     /// <summary>
@@ -57,9 +56,9 @@ internal static class RedisExporter
         yield return ("REDIS_PASSWORD_FILE", $"{ContainerBuilder.Folder}/{Passwords}");
         // The exporter's user has no permission for CONFIG GET, which reveals passwords.
         yield return ("REDIS_EXPORTER_CONFIG_COMMAND", "-");
-        // Shorter than any scrape timeout, so that a silent server isn't taken for a broken exporter.
+        // Shorter than any scrape timeout, so that an unreachable server isn't taken for a broken exporter.
         yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
-        // It reads these files for each scrape, so renewed certificates need no restart.
+        // The exporter reads these files for each scrape, so renewed certificates need no restart.
         if (ports.HasTls)
             yield return ("REDIS_EXPORTER_TLS_CA_CERT_FILE", $"{PodCredentials.Folder}/{ServerTls.CaFile}");
         if (!ports.IsMutual)

@@ -10,18 +10,16 @@ namespace RedisInfra.Components;
 /// Declares the NetworkPolicies of a component. Connections from a pod's own node always work, so probes and the
 /// tunnels of the API server need no rule.
 /// </summary>
-internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
+internal sealed class NetworkPolicies(ComponentScope scope)
 {
     /// <summary>The value of <see cref="RedisClientArgs.Namespace"/> for all namespaces.</summary>
     public const string AnyNamespace = "*";
 
-    private const string NameOfNamespace = "kubernetes.io/metadata.name";
-    private bool _isWarned;
+    private const string NamespaceNameLabel = "kubernetes.io/metadata.name";
+    private bool _hasWarned;
 
     /// <summary>Whether the pods need a server whose address isn't known, such as that of a bucket.</summary>
     public bool MayConnectAnywhere { get; init; }
-
-    private string Where => $"{scope.Parent.GetType().Name} \"{scope.Name}\"";
 
     /// <summary>Declares the policy of some pods; nothing if policies are switched off.</summary>
     /// <param name="role">The role of the policy among the component's children.</param>
@@ -33,7 +31,7 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
         string role, string name, Dictionary<string, string> labels, Dictionary<string, string> selector,
         params IEnumerable<NetworkPolicyIngressRuleArgs?> accepted)
     {
-        if (!args.NetworkPolicy)
+        if (!scope.Args.NetworkPolicy)
             return;
         var spec = new NetworkPolicySpecArgs
         {
@@ -65,27 +63,29 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
         IEnumerable<RedisServiceType> services, params IEnumerable<int> ports)
     {
         var widest = services.DefaultIfEmpty().Max();
-        var warnings = ClientRules.Warn(Where, widest, args.Clients);
-        if (!_isWarned && warnings.Any())
+        var warnings = ClientRules.Warn(scope.Subject, widest, scope.Args.Clients);
+        if (!_hasWarned && warnings.Any())
         {
-            _isWarned = true;
+            _hasWarned = true;
             scope.Parent.Warn(warnings);
         }
 
-        if (args.Clients.Count > 0)
-            return Rule(ports, args.Clients.Select(Peer));
-        return Rule(ports, widest == RedisServiceType.ClusterIP ? [Peer(new RedisClientArgs())] : []);
+        if (scope.Args.Clients.Count > 0)
+            return Rule(ports, scope.Args.Clients.Select(Peer));
+        if (widest == RedisServiceType.ClusterIP)
+            return Rule(ports, [Peer(new RedisClientArgs())]);
+        return Rule(ports, sources: []);
     }
 
     /// <summary>Connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
-        args.MetricsClients.Count == 0 ? null : Rule(ports, args.MetricsClients.Select(Peer));
+        scope.Args.MetricsClients.Count == 0 ? null : Rule(ports, scope.Args.MetricsClients.Select(Peer));
 
-    /// <summary>Warns if nobody may read the declared metrics. A part of another component leaves it to that.</summary>
+    /// <summary>Warns if nobody may read the declared metrics. A nested component leaves that to its pool.</summary>
     public void WarnOfClosedMetrics()
     {
-        if (scope.Declared == scope.Parent)
-            scope.Parent.Warn(ClientRules.WarnOfClosedMetrics(Where, args));
+        if (!scope.IsNested)
+            scope.Parent.Warn(ClientRules.WarnOfClosedMetrics(scope.Subject, scope.Args));
     }
 
     /// <summary>Connections to pods of RedisInfra in the same namespace. Their policies decide the rest.</summary>
@@ -133,10 +133,15 @@ internal sealed class NetworkPolicies(ComponentScope scope, INetworkArgs args)
         return peer;
     }
 
-    private static Output<ImmutableDictionary<string, string>> NamespaceLabels(RedisClientArgs client) => Output.Tuple(
-        Inputs.Text(client.Namespace),
-        client.NamespaceLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty)).Apply(
-        pair => pair.Item1 is "" or AnyNamespace ? pair.Item2 : pair.Item2.SetItem(NameOfNamespace, pair.Item1));
+    private static Output<ImmutableDictionary<string, string>> NamespaceLabels(RedisClientArgs client)
+    {
+        var declared = client.NamespaceLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty);
+        return Output.Tuple(Inputs.Text(client.Namespace), declared).Apply(values =>
+        {
+            var (name, labels) = values;
+            return name is "" or AnyNamespace ? labels : labels.SetItem(NamespaceNameLabel, name);
+        });
+    }
 
     private static LabelSelectorArgs Select(Dictionary<string, string> selector) =>
         new() { MatchLabels = Inputs.Map(selector) };

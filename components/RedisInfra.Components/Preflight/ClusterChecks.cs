@@ -13,52 +13,55 @@ internal static class ClusterChecks
     /// <summary>
     /// Accepts the arguments of a component, as <see cref="Acceptance.Accept"/> does, and selects its cluster.
     /// </summary>
-    public static (Output<string> Namespace, KubernetesAccessArgs Access) Accept(
+    public static ComponentTarget Accept(
         this ComponentResource component, Violations rules, ComponentArgs args, ComponentResourceOptions? options)
     {
         if (options?.RetainOnDelete is true)
             rules.Add(ArgumentErrors.RetainOnDelete, argument: null);
 
         var access = StackCluster.AccessOf(args.Kubernetes, options, rules);
-        return (component.Accept(rules, args.Namespace), access);
+        return new ComponentTarget(component.Accept(rules, args.Namespace), access);
     }
 
     /// <summary>
-    /// Declares the preflight, an empty ConfigMap of the Kubernetes provider, and a check that the redisinfra provider
-    /// finds that very object.
+    /// Declares the preflight, a marker, and a check that all later children wait for. The marker is an empty ConfigMap
+    /// of the Kubernetes provider, and the check proves that the redisinfra provider finds that very object.
     /// </summary>
-    /// <returns>The check, for which all other resources wait.</returns>
-    public static Resource First(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
+    public static void DeclareFirst(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
     {
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
+
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));
         metadata.Annotations.Add(ImmutableAnnotation.Key, needs.Immutable.Apply(ImmutableAnnotation.Format));
         if (options?.Protect is true)
             metadata.Annotations.Add(ProtectedAnnotation.Key, "true");
-        var mark = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
+        var marker = new ConfigMap(name, new ConfigMapArgs { Metadata = metadata }, scope.Child(preflight));
+
         // Mocks of users' tests may return no metadata.
-        var spec = mark.Metadata.Apply(created => SpecOf(scope) with { Mark = name, MarkUid = created?.Uid ?? "" });
-        return new ClusterIdentityCheck(
-            scope.ChildName("first-check"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child(preflight, mark));
+        var spec = marker.Metadata.Apply(
+            created => new ClusterIdentityCheckSpec(scope.Subject) { Mark = name, MarkUid = created?.Uid ?? "" });
+        var check = new ClusterIdentityCheck(
+            scope.ChildName("first-check"), new(spec) { Kubernetes = scope.Kubernetes },
+            scope.Child(preflight, marker));
+        scope.LaterChildrenWaitFor(check);
     }
 
     /// <summary>
-    /// Declares a check that depends on all other resources, and so is deleted before them. The Kubernetes provider
-    /// deletes objects by name in whichever cluster is selected: in another one, it doesn't get that far. Nor
-    /// does it if the component is protected.
+    /// Declares a check that depends on all other children, and so is deleted before them. The Kubernetes provider
+    /// deletes objects by name in whichever cluster is selected. If that is another cluster, or if the component is
+    /// protected, deleting this check fails first.
     /// </summary>
-    public static void Last(ComponentScope scope)
+    public static void DeclareLast(ComponentScope scope)
     {
-        // A component inside of another one is covered by the check of that one.
-        if (scope.Declared != scope.Parent)
+        // The check of the containing component covers a nested component.
+        if (scope.IsNested)
             return;
+
+        var spec = new ClusterIdentityCheckSpec(scope.Subject);
         _ = new ClusterIdentityCheck(
-            scope.ChildName("last-check"), new(SpecOf(scope)) { Kubernetes = scope.Kubernetes },
+            scope.ChildName("last-check"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Guard([.. scope.Children]));
     }
-
-    private static ClusterIdentityCheckSpec SpecOf(ComponentScope scope) =>
-        new($"{scope.Parent.GetType().Name} \"{scope.Name}\"");
 }

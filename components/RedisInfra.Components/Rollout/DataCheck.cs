@@ -29,7 +29,7 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
         var volumes = Output.All(first.Volumes.Select(volume => volume.Describe()));
         var spec = Output.Tuple(settings, volumes).Apply(values => values.Item1 with
         {
-            Subject = $"{scope.Declared.GetType().Name} \"{scope.Declared.GetResourceName()}\"",
+            Subject = $"{scope.TopComponent.GetType().Name} \"{scope.TopComponent.GetResourceName()}\"",
             Pods = Labels.Text(first.Selector.Where(label => label.Key != Labels.Shard).ToDictionary()),
             Kind = first.Kind,
             Members = [.. sets.SelectMany(set => set.Pods)],

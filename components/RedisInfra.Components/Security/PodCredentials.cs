@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// The users of a component's servers, and the passwords with which its pods log in. Pods mount them from one Secret,
 /// each pod only the files that it needs.
 /// </summary>
-/// <param name="Seed">The secret from which the passwords of the component's own users are derived.</param>
+/// <param name="Seed">The secret from which the passwords of the system users are derived.</param>
 /// <param name="SecretName">The name of the Secret.</param>
 /// <param name="Secret">The resource that writes the Secret, and waits until running pods use it.</param>
 /// <param name="Tls">The TLS settings of servers; null without TLS.</param>
@@ -28,8 +28,11 @@ internal sealed record PodCredentials(
     /// <summary>The file with the passwords that twemproxy shares with its clients, one on each line.</summary>
     public const string Password = "password";
 
-    /// <summary>The files with the ports that are open, and with what servers use among themselves.</summary>
-    private const string OpenPorts = "ports", Internal = "internal";
+    /// <summary>The file with the ports that are open.</summary>
+    private const string OpenPorts = "ports";
+
+    /// <summary>The file that says whether servers use TLS among themselves.</summary>
+    private const string Internal = "internal";
 
     /// <summary>The file with the addresses that members of a Redis Cluster report to clients.</summary>
     private const string External = "external";
@@ -37,10 +40,7 @@ internal sealed record PodCredentials(
     /// <summary>The first part of the Secret's keys with the ports and the certificate of twemproxy.</summary>
     private const string ProxyPrefix = "proxy-";
 
-    /// <summary>The key of the file with the server's settings that change without a restart.</summary>
-    public string Settings { get; init; } = LiveSettings.File;
-
-    /// <summary>The file that changes with every other one.</summary>
+    /// <summary>The file that changes whenever another file changes.</summary>
     private const string Revision = "revision";
 
     /// <summary>The key that tells the Secrets of two states apart. No pod mounts it.</summary>
@@ -49,7 +49,7 @@ internal sealed record PodCredentials(
     private const string Volume = PodLayout.Access;
 
     /// <summary>
-    /// The options of a connection string with TLS. A certificate authority of one's own has no list of revoked
+    /// The options of a connection string with TLS. A private CA has no list of revoked
     /// certificates, and StackExchange.Redis would refuse it without the second option.
     /// </summary>
     private const string TlsOptions = ",ssl=true,checkCertificateRevocation=false";
@@ -57,62 +57,54 @@ internal sealed record PodCredentials(
     /// <summary>The file mode 0440 in decimal notation, because JSON has no octal numbers.</summary>
     public const int ReadableByGroup = 288;
 
-    /// <param name="scope">The component's scope.</param>
-    /// <param name="pods">The label selector of the pods that mount the Secret.</param>
-    /// <param name="own">The component's own users.</param>
-    /// <param name="users">The lines of the servers' other users.</param>
-    /// <param name="settings">The servers' settings that change without a restart, by key.</param>
-    /// <param name="revision">The declared revision of the own users' passwords.</param>
-    /// <param name="sentinelUsers">The same for Sentinels; null if there are none.</param>
-    /// <param name="proxies">What clients of twemproxy use; null without twemproxy.</param>
-    /// <param name="tls">The TLS settings; null without TLS.</param>
-    /// <param name="external">What members of a Redis Cluster report to clients; null without a cluster.</param>
-    public static PodCredentials Create(
-        ComponentScope scope, string pods, IReadOnlyList<SystemUser> own, Output<string> users,
-        IEnumerable<(string Key, Output<string> Lines)> settings, string? revision,
-        Output<string>? sentinelUsers = null, ProxyCredentials? proxies = null, ServerTls? tls = null,
-        Output<string>? external = null)
+    /// <summary>The key of the file with the server's settings that change without a restart.</summary>
+    public string SettingsKey { get; init; } = LiveSettings.File;
+
+    /// <summary>Declares the Secret, and the seed of the system users' passwords.</summary>
+    public static PodCredentials Declare(RedisScope scope, CredentialsContent content)
     {
-        var seed = SystemSeed.Create(scope, revision);
+        var tls = content.Tls;
+        var seed = SystemSeed.Create(scope, scope.Args.SystemUsersRevision);
         var name = scope.Namespace.Apply(_ => $"{scope.Name}-access");
         var kubernetes = scope.Kubernetes;
         if (tls is not null)
             kubernetes.CaSecret = tls.Secret ?? name;
-        var args = new Credentials.Args(new(pods, Labels.Create(scope.Name, "access")))
+        var args = new Credentials.Args(new(content.Pods, Labels.Create(scope.Name, "access")))
         {
             Name = name,
             Kubernetes = kubernetes,
-            Users = { [Users] = Lines(users, seed, own.Select(user => (user, user.Rules))) },
         };
-        if (sentinelUsers is not null)
+
+        args.Users.Add(Users, WithSystemUsers(content.UserLines, seed, content.SystemUsers, user => user.Rules));
+        if (content.SentinelUserLines is { } sentinelLines)
         {
-            args.Users.Add(
-                SentinelUsers, Lines(sentinelUsers, seed, own.Select(user => (user, user.SentinelRules))));
+            var lines = WithSystemUsers(sentinelLines, seed, content.SystemUsers, user => user.SentinelRules);
+            args.Users.Add(SentinelUsers, lines);
         }
 
-        foreach (var user in own)
+        foreach (var user in content.SystemUsers)
             args.Files.Add(user.Task, seed.PasswordOf(user));
-        foreach (var (key, lines) in settings)
-            args.Files.Add(key, lines);
+        foreach (var (key, settings) in content.Settings)
+            args.Files.Add(key, settings);
         args.Files.Add(Deployment, seed.Deployment);
-        if (external is not null)
-            args.Files.Add(External, external);
+        if (content.ExternalAddresses is { } externalAddresses)
+            args.Files.Add(External, externalAddresses);
         args.Files.Add(Internal, tls is null ? "plain" : "tls");
-        AddTransport(args, "", PortsOf(tls).Words, tls);
-        if (proxies is not null)
+        AddTransport(args, "", PortsOf(tls).Format(), tls);
+        if (content.Proxies is { } proxies)
         {
             args.Files.Add(Password, proxies.Passwords);
-            AddTransport(args, ProxyPrefix, proxies.Words, proxies.Tls);
+            AddTransport(args, ProxyPrefix, proxies.OpenPorts, proxies.Tls);
         }
 
-        return new PodCredentials(
-            seed, name, new Credentials(scope.ChildName("access"), args, scope.Child()), tls, proxies);
+        var secret = new Credentials(scope.ChildName("access"), args, scope.Child());
+        return new PodCredentials(seed, name, secret, tls, content.Proxies);
     }
 
     /// <summary>Adds the files with the open ports and the certificate.</summary>
-    private static void AddTransport(Credentials.Args args, string prefix, string words, ServerTls? tls)
+    private static void AddTransport(Credentials.Args args, string prefix, string openPorts, ServerTls? tls)
     {
-        args.Files.Add(prefix + OpenPorts, words);
+        args.Files.Add(prefix + OpenPorts, openPorts);
         // Without TLS these files are empty, so that TLS can be switched on and off without a restart.
         args.Files.Add(prefix + ServerTls.Certificate, tls?.Own?.Certificate ?? Output.Create(""));
         args.Files.Add(prefix + ServerTls.Key, tls?.Own?.PrivateKey ?? Output.Create(""));
@@ -135,28 +127,23 @@ internal sealed record PodCredentials(
         auth.ConnectionString(endpoint, OfClients is null ? "" : TlsOptions);
 
     /// <summary>The volume of a Redis server.</summary>
-    public VolumeArgs OfServers(params SystemUser[] own) =>
-        Files([(Users, Users), (Settings, LiveSettings.File), .. own.Select(user => (user.Task, user.Task))]);
+    public VolumeArgs OfServers(params SystemUser[] logins) =>
+        Files([(Users, Users), (SettingsKey, LiveSettings.File), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a member of a Redis Cluster.</summary>
-    public VolumeArgs OfMembers(params SystemUser[] own) =>
-        Files(
-        [
-            (Users, Users), (Settings, LiveSettings.File), (External, External),
-            .. own.Select(user => (user.Task, user.Task)),
-        ]);
+    public VolumeArgs OfMembers(params SystemUser[] logins) =>
+        Files([(Users, Users), (SettingsKey, LiveSettings.File), (External, External), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a Sentinel.</summary>
-    public VolumeArgs OfSentinels(params SystemUser[] own) =>
-        Files([(SentinelUsers, Users), .. own.Select(user => (user.Task, user.Task))]);
+    public VolumeArgs OfSentinels(params SystemUser[] logins) =>
+        Files([(SentinelUsers, Users), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a twemproxy.</summary>
-    public VolumeArgs OfProxies() => Files(
-        [(Password, Password), .. new[] { SystemUser.Admin, SystemUser.Proxy }.Select(user => (user.Task, user.Task))],
-        ProxyPrefix, Proxies!.Tls);
+    public VolumeArgs OfProxies() =>
+        Files([(Password, Password), .. PasswordFiles(SystemUser.Admin, SystemUser.Proxy)], ProxyPrefix, Proxies!.Tls);
 
     /// <summary>The volume of a backup or a restore.</summary>
-    public VolumeArgs OfJobs(SystemUser user) => Files([(user.Task, user.Task)]);
+    public VolumeArgs OfJobs(SystemUser login) => Files(PasswordFiles(login));
 
     /// <summary>The volume of an exporter with TLS. It only gets the key if servers demand a certificate.</summary>
     public VolumeArgs OfExporters()
@@ -164,10 +151,7 @@ internal sealed record PodCredentials(
         string[] files = Ports.IsMutual
             ? [ServerTls.CaFile, ServerTls.Certificate, ServerTls.Key]
             : [ServerTls.CaFile];
-        var volume = new SecretVolumeSourceArgs { SecretName = CaSecret!, DefaultMode = ReadableByGroup };
-        foreach (var item in Items(files.Select(file => (file, file))))
-            volume.Items.Add(item);
-        return new VolumeArgs { Name = Volume, Secret = volume };
+        return SecretVolume(CaSecret!, files.Select(file => (file, file)));
     }
 
     public static VolumeMountArgs Mount(string name = Volume) =>
@@ -184,8 +168,8 @@ internal sealed record PodCredentials(
     {
         string[] certificates = [ServerTls.Certificate, ServerTls.Key, ServerTls.CaFile];
         var items = files.Concat([(prefix + OpenPorts, OpenPorts), (Internal, Internal), (Revision, Revision)]);
-        if (tls?.Secret is not { } other)
-            return Only(Volume, [.. items, .. certificates.Select(name => (prefix + name, name))]);
+        if (tls?.Secret is not { } tlsSecret)
+            return SecretVolume(SecretName, [.. items, .. certificates.Select(name => (prefix + name, name))]);
 
         // Both Secrets appear in one folder.
         return new VolumeArgs
@@ -194,18 +178,21 @@ internal sealed record PodCredentials(
             Projected = new ProjectedVolumeSourceArgs
             {
                 DefaultMode = ReadableByGroup,
-                Sources = { Source(SecretName, items), Source(other, certificates.Select(name => (name, name))) },
+                Sources = { Source(SecretName, items), Source(tlsSecret, certificates.Select(name => (name, name))) },
             },
         };
     }
 
-    private VolumeArgs Only(string name, IEnumerable<(string Key, string File)> files)
+    private static VolumeArgs SecretVolume(Output<string> secret, IEnumerable<(string Key, string File)> files)
     {
-        var source = new SecretVolumeSourceArgs { SecretName = SecretName, DefaultMode = ReadableByGroup };
+        var source = new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = ReadableByGroup };
         foreach (var item in Items(files))
             source.Items.Add(item);
-        return new VolumeArgs { Name = name, Secret = source };
+        return new VolumeArgs { Name = Volume, Secret = source };
     }
+
+    private static IEnumerable<(string Key, string File)> PasswordFiles(params SystemUser[] users) =>
+        users.Select(user => (user.Task, user.Task));
 
     public static VolumeProjectionArgs Source(Output<string> secret, IEnumerable<(string Key, string File)> files)
     {
@@ -218,11 +205,18 @@ internal sealed record PodCredentials(
     private static IEnumerable<KeyToPathArgs> Items(IEnumerable<(string Key, string File)> files) =>
         files.Select(file => new KeyToPathArgs { Key = file.Key, Path = file.File });
 
-    private static Output<string> Lines(
-        Output<string> others, SystemSeed seed, IEnumerable<(SystemUser User, string? Rules)> own) =>
-        Output.CreateSecret(Output.Tuple(others, Output.All(
-                from one in own
-                where one.Rules is not null
-                select seed.PasswordOf(one.User).Apply(password => UserLines.Format(one.User.Name, one.Rules, password))))
-            .Apply(lines => lines.Item1 + string.Concat(lines.Item2)));
+    /// <summary>Appends a line for each system user that has rules at this kind of server.</summary>
+    private static Output<string> WithSystemUsers(
+        Output<string> applicationLines, SystemSeed seed, IEnumerable<SystemUser> users,
+        Func<SystemUser, string?> rulesOf)
+    {
+        var lines = new List<Output<string>> { applicationLines };
+        foreach (var user in users)
+        {
+            if (rulesOf(user) is { } rules)
+                lines.Add(seed.PasswordOf(user).Apply(password => UserLines.Format(user.Name, rules, password)));
+        }
+
+        return Output.CreateSecret(Output.All(lines).Apply(known => string.Concat(known)));
+    }
 }

@@ -8,15 +8,25 @@ namespace RedisInfra.Components;
 /// <param name="IsMutual">Whether clients must present a certificate at the port with TLS.</param>
 internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual)
 {
-    public static ServerPorts With(RedisTlsArgs? tls) =>
-        new(tls is null or { PlainText: true }, tls is not null, tls is { ClientCertificates: true });
+    public static ServerPorts With(RedisTlsArgs? tls) => new(
+        HasPlainText: tls is null or { PlainText: true },
+        HasTls: tls is not null,
+        IsMutual: tls is { ClientCertificates: true });
 
     /// <summary>
-    /// The open ports, for the scripts of pods: "plain", "tls" or "plain tls", with "mutual" if clients need a
-    /// certificate.
+    /// The open ports, for the agent: "plain", "tls" or "plain tls", with "mutual" if clients need a certificate.
     /// </summary>
-    public string Words =>
-        $"{(HasPlainText ? "plain" : "")} {(HasTls ? "tls" : "")}{(IsMutual ? " mutual" : "")}".Trim();
+    public string Format()
+    {
+        var words = new List<string>();
+        if (HasPlainText)
+            words.Add("plain");
+        if (HasTls)
+            words.Add("tls");
+        if (IsMutual)
+            words.Add("mutual");
+        return string.Join(' ', words);
+    }
 
     /// <summary>The port for clients of servers that have this port without TLS.</summary>
     public int ForService(int plain) => HasTls ? plain + 1 : plain;

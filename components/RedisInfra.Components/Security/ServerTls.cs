@@ -13,42 +13,50 @@ namespace RedisInfra.Components;
 internal sealed record ServerTls(
     ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? Own, Output<string>? CaCertificate)
 {
-    /// <summary>The time until an own certificate expires.</summary>
+    /// <summary>The time until a generated certificate expires.</summary>
     private const int ValidityDays = 3650;
 
     /// <summary>The file with the certificate authority.</summary>
     public const string CaFile = "ca.crt";
 
-    /// <summary>The files with the certificate and its key.</summary>
-    public const string Certificate = "tls.crt", Key = "tls.key";
+    /// <summary>The file with the certificate.</summary>
+    public const string Certificate = "tls.crt";
+
+    /// <summary>The file with the certificate's private key.</summary>
+    public const string Key = "tls.key";
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared settings; null without TLS.</param>
-    /// <param name="clusterDomain">The DNS domain of the Kubernetes cluster.</param>
     /// <param name="services">
     /// The Services through which clients and members reach the servers; with "*." for the pods of a headless one.
     /// </param>
-    /// <param name="others">More names and addresses of the servers.</param>
+    /// <param name="externalHosts">More names and addresses of the servers.</param>
     public static ServerTls? Create(
-        ComponentScope scope, RedisTlsArgs? args, Input<string> clusterDomain, IReadOnlyList<string> services,
-        Output<ImmutableArray<string>>? others = null)
+        ComponentScope scope, RedisTlsArgs? args, IReadOnlyList<string> services,
+        Output<ImmutableArray<string>>? externalHosts = null)
     {
         if (args is null)
             return null;
         if (args.Secret is { } secret)
-            return new ServerTls(ServerPorts.With(args), secret.ToOutput(), null, null);
-        var names = Output.Tuple(
-            scope.Namespace, clusterDomain.ToOutput(), args.Names.ToOutput(),
-            others ?? Output.Create(ImmutableArray<string>.Empty)).Apply(parts =>
-            services.Concat(scope.Aliases).Select(service => AliasRoutes.PlaceOf(service, parts.Item1))
-                .SelectMany(place => Names(place.Name, place.Namespace, parts.Item2))
-                .Concat(["localhost", "127.0.0.1"]).Concat(parts.Item3).Concat(parts.Item4).Distinct()
-                .ToImmutableArray());
-        return args.Issuer is null ? Signed(scope, args, names) : Issued(scope, args, names);
+            return new ServerTls(ServerPorts.With(args), secret.ToOutput(), Own: null, CaCertificate: null);
+
+        externalHosts ??= Output.Create(ImmutableArray<string>.Empty);
+        var names = Output
+            .Tuple(scope.Namespace, scope.Args.ClusterDomain.ToOutput(), args.Names.ToOutput(), externalHosts)
+            .Apply(values =>
+            {
+                var (ns, clusterDomain, declaredNames, externalNames) = values;
+                var serviceNames = services.Concat(scope.Aliases)
+                    .Select(service => AliasRoutes.PlaceOf(service, ns))
+                    .SelectMany(service => DnsNames(service.Name, service.Namespace, clusterDomain));
+                string[] allNames = [.. serviceNames, "localhost", "127.0.0.1", .. declaredNames, .. externalNames];
+                return allNames.Distinct().ToImmutableArray();
+            });
+        return args.Issuer is null ? Generate(scope, args, names) : RequestFromIssuer(scope, args, names);
     }
 
-    /// <summary>A certificate of an own authority.</summary>
-    private static ServerTls Signed(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
+    /// <summary>A certificate of the component's own CA.</summary>
+    private static ServerTls Generate(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var days = args.ValidityDays?.ToOutput() ?? Output.Create(ValidityDays);
         var spec = Output.Tuple(scope.Namespace, names, days, Inputs.OrNull(args.Revision?.ToOutput())).Apply(values =>
@@ -56,13 +64,13 @@ internal sealed record ServerTls(
             var (ns, allNames, validityDays, revision) = values;
             return new GeneratedCertificateSpec($"{ns}/{scope.Name}", allNames, validityDays) { Revision = revision };
         });
-        var own = new GeneratedCertificate(
+        var generated = new GeneratedCertificate(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
-        return new ServerTls(ServerPorts.With(args), null, own, own.CaCertificate);
+        return new ServerTls(ServerPorts.With(args), Secret: null, generated, generated.CaCertificate);
     }
 
     /// <summary>A certificate from cert-manager.</summary>
-    private static ServerTls Issued(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
+    private static ServerTls RequestFromIssuer(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var name = $"{scope.Name}-certificate";
         var spec = Output.Tuple(CertificateManifest.Create(scope, args, name, names), names)
@@ -71,16 +79,16 @@ internal sealed record ServerTls(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
         // Pods that mount the Secret are declared after it.
         return new ServerTls(
-            ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), null, issued.CaCertificate);
+            ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), Own: null, issued.CaCertificate);
     }
 
     /// <summary>The certificate authority as PEM; null without TLS, or if only the Secret has it.</summary>
     /// <param name="tls">The TLS settings; null without TLS.</param>
-    /// <param name="known">Known when it may be known.</param>
+    /// <param name="known">An output that the result waits for.</param>
     public static Output<string?> AuthorityOf(ServerTls? tls, Output<string> known) =>
         Inputs.OrNull(tls?.CaCertificate?.After(known));
 
     /// <summary>All names of a Service that the search list of a pod completes.</summary>
-    private static IEnumerable<string> Names(string service, string ns, string domain) =>
+    private static IEnumerable<string> DnsNames(string service, string ns, string domain) =>
         [$"{service}.{ns}.svc.{domain}", $"{service}.{ns}.svc", $"{service}.{ns}", service];
 }

@@ -14,7 +14,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     private const int DigestLength = 6;
 
     /// <summary>The keys that only one topology has.</summary>
-    public IReadOnlyList<(string Key, Output<string> Value)> More { get; init; } = [];
+    public IReadOnlyList<(string Key, Output<string> Value)> ExtraKeys { get; init; } = [];
 
     /// <summary>The name of the master, if the Service leads to Sentinels.</summary>
     public string? MasterName { get; init; }
@@ -67,7 +67,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
             data.Add("username", User);
         if (tls?.CaCertificate is { } authority)
             data.Add("certificates", authority);
-        foreach (var (key, value) in More)
+        foreach (var (key, value) in ExtraKeys)
             data.Add(key, value);
         var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };
         var secret = PodFiles.DeclareMutable(

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Creates the configuration of HAProxy. It asks the agents of the members with a <see cref="ProxyCheck"/>, and
-/// remembers the master of the latest term. It only closes connections when there is a later one, or when that member
+/// remembers the master of the latest term. It only closes connections when there is a later term, or when that member
 /// is no master any more. A failed check alone closes nothing. It has no password, and TLS ends at the members.
 /// </summary>
 internal static class HaProxyConfig
@@ -18,7 +18,7 @@ internal static class HaProxyConfig
     /// <param name="pods">The names of the members.</param>
     /// <param name="domain">The DNS domain of the members.</param>
     /// <param name="ports">The ports for clients.</param>
-    /// <param name="downAfter">The time after which the Sentinels give up a silent member.</param>
+    /// <param name="downAfter">The time after which the Sentinels give up an unreachable member.</param>
     public static string Render(IReadOnlyList<string> pods, string domain, ServerPorts ports, TimeSpan downAfter)
     {
         var text = new StringBuilder(Head + Checks(pods, domain));

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Pulumi;
-using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
@@ -24,163 +21,143 @@ public sealed class RedisSentinel : RedisComponent
     public RedisSentinel(string name, RedisSentinelArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var (accepted, access) = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
-        var spec = RedisSentinelSpec.From(name, args);
-        this.Warn(SentinelSecurity.WarnOfAttacks(args, RedisSentinelValidation.Warn(spec)));
+        var scope = Validate(name, args, options);
 
-        var scope = new RedisSentinelScope(this, args, spec, RedisSentinelLayout.From(spec), accepted, access);
-        scope = args.First is null
-            ? scope with { First = RedisSentinelPreflight.Create(scope, options) }
-            : scope with { First = args.First, Declared = options!.Parent! };
+        RedisSentinelPreflight.Declare(scope, options);
         var external = SentinelExternal.Create(scope);
         var users = SentinelUsers.Create(scope, external);
-        scope = scope with { Credentials = users.Credentials };
-        var account = PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account"));
-        SentinelServices.Protect(scope);
-        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
-        var takeover = SentinelServices.Takeover(scope);
-        scope = takeover.After(scope);
-        (scope, var restore, var backups) = ServerBackups.Create(
-            scope, args, BackupTopology.Sentinel,
-            scope.Domain.Apply(domain => scope.Layout.MemberPods.Select(pod => (name, $"{pod}.{domain}"))));
-        var topology = Servers(scope, account);
-        var filled = restore?.Run(topology) ?? topology;
-        var services = new List<Service> { SentinelServices.Sentinels(scope, filled) };
-        if (args.Proxy is { } proxy)
-        {
-            // The proxies depend on everything else, because they are only ready when they find a working member.
-            var proxies = SentinelProxies.Workload(scope, proxy, account, filled);
-            services.Add(SentinelServices.Write(scope, proxy.WriteService, proxies));
-            services.Add(SentinelServices.Read(scope, proxy.ReadService, proxies));
-        }
+        scope.Credentials = users.Credentials;
+        var account = PodBuilder.Account(scope, Labels.Create(name, "account"));
+        SentinelServices.DeclarePolicies(scope);
+        scope.AgentSecret = AgentFiles.Declare(scope);
 
-        var served = takeover.Run([.. services]);
-        backups?.Schedule();
-        if (args.Monitoring is { } monitoring)
-            MonitoringWatch.Declare(scope, args, monitoring, SentinelMonitoring.MonitoringSpec(scope), topology);
+        var takeover = TakeoverSteps.DeclareCheck(scope, scope.TakeoverDestination);
+        var restore = RestoreJob.DeclareCheck(scope, scope.BackupSource);
+        var backups = BackupJobs.DeclareChecks(scope, scope.BackupSource);
 
-        State = topology.State;
-        SetOutputs(scope, users, external, served);
-        ClusterChecks.Last(scope);
+        var topology = SentinelWorkloads.Declare(scope, account);
+        var filled = restore?.DeclareImport(topology) ?? topology;
+        var sentinelService = SentinelServices.Sentinels(scope, filled);
+        var proxyServices = SentinelProxies.Declare(scope, account, filled);
+        var lastSteps = takeover.DeclareImportAndAliases([sentinelService, .. proxyServices]);
+        backups?.DeclareCronJobs();
+        SentinelMonitoring.Declare(scope, topology);
+
+        PublishBindings(scope, users, lastSteps);
+        SetOutputs(scope, users.Members.Auth, external, topology);
+        ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
 
     /// <summary>The address for reads: "host:port". Without proxies, the address of the Sentinels.</summary>
     [Output("readEndpoint")]
-    public Output<string> ReadEndpoint { get; private set; }
+    public Output<string> ReadEndpoint { get; private set; } = null!;
 
     /// <summary>The address of the Sentinels, for clients that support Sentinel: "host:port".</summary>
     [Output("sentinelEndpoint")]
-    public Output<string> SentinelEndpoint { get; private set; }
+    public Output<string> SentinelEndpoint { get; private set; } = null!;
 
     /// <summary>The addresses of all Sentinels, with stable DNS names: "host:port".</summary>
     [Output("sentinelAddresses")]
-    public Output<ImmutableArray<string>> SentinelAddresses { get; private set; }
+    public Output<ImmutableArray<string>> SentinelAddresses { get; private set; } = null!;
 
     /// <summary>The state of the running set: "ok", or "degraded" if a member or a Sentinel has failed.</summary>
     [Output("state")]
-    public Output<string> State { get; private set; }
+    public Output<string> State { get; private set; } = null!;
 
     /// <summary>The name of the master in Sentinel.</summary>
     [Output("masterName")]
-    public Output<string> MasterName { get; private set; }
+    public Output<string> MasterName { get; private set; } = null!;
 
     /// <summary>
     /// The connection string through Sentinel: "host:port,serviceName=…,password=…". It is a secret.
     /// StackExchange.Redis uses the same password for the Sentinels, so both must have the same.
     /// </summary>
     [Output("sentinelConnectionString")]
-    public Output<string> SentinelConnectionString { get; private set; }
+    public Output<string> SentinelConnectionString { get; private set; } = null!;
 
     /// <summary>
     /// The address of the master for clients outside of the Kubernetes cluster: "host:port"; null without
     /// <see cref="RedisSentinelArgs.External"/>.
     /// </summary>
     [Output("externalEndpoint")]
-    public Output<string?> ExternalEndpoint { get; private set; }
+    public Output<string?> ExternalEndpoint { get; private set; } = null!;
 
     /// <summary>The connection string for <see cref="ExternalEndpoint"/>, or null. It is a secret.</summary>
     [Output("externalConnectionString")]
-    public Output<string?> ExternalConnectionString { get; private set; }
+    public Output<string?> ExternalConnectionString { get; private set; } = null!;
 
     /// <summary>The addresses of all members, with stable DNS names: "host:port".</summary>
     [Output("members")]
-    public Output<ImmutableArray<string>> Members { get; private set; }
+    public Output<ImmutableArray<string>> Members { get; private set; } = null!;
 
-    [MemberNotNull(
-        nameof(ReadEndpoint), nameof(SentinelEndpoint), nameof(SentinelAddresses), nameof(MasterName),
-        nameof(SentinelConnectionString), nameof(Members), nameof(ExternalEndpoint), nameof(ExternalConnectionString))]
-    private void SetOutputs(
-        RedisSentinelScope scope, SentinelUsers users, SentinelExternal external, Resource[] services)
+    private RedisSentinelScope Validate(string name, RedisSentinelArgs args, ComponentResourceOptions? options)
     {
-        var (layout, credentials, auth) = (scope.Layout, scope.Credentials, users.Members.Auth);
-        var (hasProxies, service) = (scope.Spec.HasProxies, $",serviceName={layout.MasterName}");
-        var sentinelPort = credentials.Ports.ForService(SentinelDefaults.Port);
-        var sentinels = Addresses(scope.SentinelDomain, layout.SentinelPods, sentinelPort);
+        var target = this.Accept(RedisSentinelValidation.Check(name, args), args, options);
+        var spec = RedisSentinelSpec.From(name, args);
+        var warnings = RedisSentinelValidation.Warn(spec);
+        SentinelSecurity.WarnOfAttacks(args, warnings);
+        this.Warn(warnings);
+        return new RedisSentinelScope(this, args, spec, target);
+    }
+
+    /// <summary>The bindings lead to the proxies. Without proxies, they lead to the Sentinels.</summary>
+    private void PublishBindings(RedisSentinelScope scope, SentinelUsers users, Resource[] lastSteps)
+    {
+        var layout = scope.Layout;
+        var hasProxies = scope.Spec.HasProxies;
+        var sentinels = SentinelAddressesOf(scope).Apply(addresses => string.Join(',', addresses));
         var bindings = hasProxies
-            ? ServiceBinding.Create(users.Members, layout.WriteName, credentials.Port)
-            : ServiceBinding.Create(users.Members, layout.SentinelName, sentinelPort);
+            ? ServiceBinding.Create(users.Members, layout.WriteName, scope.Credentials.Port)
+            : ServiceBinding.Create(users.Members, layout.SentinelName, SentinelPortOf(scope));
         bindings = bindings.Select(binding => binding with
         {
             MasterName = hasProxies ? null : layout.MasterName,
-            More =
+            ExtraKeys =
             [
-                ("sentinels", sentinels.Apply(all => string.Join(',', all))),
-                ("masterName", Output.Create(layout.MasterName)), .. users.AtSentinels(binding.User!),
+                ("sentinels", sentinels),
+                ("masterName", Output.Create(layout.MasterName)),
+                .. users.SentinelBindingKeys(binding.User!),
             ],
             // Applications reach the shard of a twemproxy only through its proxies.
-            HasSecret = scope.Args.Shared is null,
+            HasSecret = !scope.IsNested,
         });
-        Publish(scope, auth, [.. bindings], hasProxies ? "" : service, services);
-
-        SentinelEndpoint = Namespace.Apply(ns => $"{layout.SentinelName}.{ns}.svc:{sentinelPort}");
-        SentinelAddresses = sentinels.After(Namespace);
-        ReadEndpoint = hasProxies ? Namespace.Apply(ns => $"{layout.ReadName}.{ns}.svc:{credentials.Port}") : Endpoint;
-        MasterName = Namespace.Apply(_ => layout.MasterName);
-        SentinelConnectionString = credentials.ConnectionString(auth, SentinelEndpoint.Apply(at => at + service));
-        Members = Addresses(scope.Domain, layout.MemberPods, credentials.Port).After(Namespace);
-        var outside = scope.Args.External is null ? null : external.Endpoint.After(Namespace);
-        ExternalEndpoint = Inputs.OrNull(outside);
-        ExternalConnectionString = Inputs.OrNull(outside is null ? null : credentials.ConnectionString(auth, outside));
+        Publish(scope, users.Members.Auth, [.. bindings], hasProxies ? "" : ServiceNameOption(scope), lastSteps);
     }
+
+    /// <summary>Sets the outputs that only a Sentinel set has. They wait for the output Namespace.</summary>
+    private void SetOutputs(RedisSentinelScope scope, RedisAuth auth, SentinelExternal external, Topology topology)
+    {
+        var layout = scope.Layout;
+        var credentials = scope.Credentials;
+        State = topology.State;
+        MasterName = Namespace.Apply(_ => layout.MasterName);
+        Members = Addresses(scope.Domain, layout.MemberPods, credentials.Port).After(Namespace);
+        ReadEndpoint = scope.Spec.HasProxies
+            ? Namespace.Apply(ns => $"{layout.ReadName}.{ns}.svc:{credentials.Port}")
+            : Endpoint;
+
+        SentinelEndpoint = Namespace.Apply(ns => $"{layout.SentinelName}.{ns}.svc:{SentinelPortOf(scope)}");
+        SentinelAddresses = SentinelAddressesOf(scope).After(Namespace);
+        SentinelConnectionString = credentials.ConnectionString(
+            auth, SentinelEndpoint.Apply(endpoint => endpoint + ServiceNameOption(scope)));
+
+        var externalEndpoint = scope.Args.External is null ? null : external.Endpoint.After(Namespace);
+        ExternalEndpoint = Inputs.OrNull(externalEndpoint);
+        ExternalConnectionString = Inputs.OrNull(
+            externalEndpoint is null ? null : credentials.ConnectionString(auth, externalEndpoint));
+    }
+
+    /// <summary>The option that makes StackExchange.Redis ask the Sentinels for the master.</summary>
+    private static string ServiceNameOption(RedisSentinelScope scope) => $",serviceName={scope.Layout.MasterName}";
+
+    private static int SentinelPortOf(RedisSentinelScope scope) =>
+        scope.Credentials.Ports.ForService(SentinelDefaults.Port);
+
+    private static Output<ImmutableArray<string>> SentinelAddressesOf(RedisSentinelScope scope) =>
+        Addresses(scope.SentinelDomain, scope.Layout.SentinelPods, SentinelPortOf(scope));
 
     private static Output<ImmutableArray<string>> Addresses(
         Output<string> domain, IEnumerable<string> pods, int port) =>
         domain.Apply(name => pods.Select(pod => $"{pod}.{name}:{port}").ToImmutableArray());
-
-    /// <summary>Declares members and Sentinels, and the resources that manage them.</summary>
-    private static Topology Servers(RedisSentinelScope scope, ServiceAccount account)
-    {
-        var (name, layout) = (scope.Name, scope.Layout);
-        var (memberConfig, sentinelConfig) = (SentinelConfigs.OfMembers(scope), SentinelConfigs.OfSentinels(scope));
-        var memberSet = SentinelWorkloads.Members(scope, memberConfig);
-        var sentinelSet = SentinelWorkloads.Sentinels(scope, sentinelConfig);
-        var drain = new Drain(
-            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
-        Resource[] before = [account, Set(scope), SentinelServices.SentinelNodes(scope), scope.Credentials.Secret];
-        var exports = scope.Data.Exports(scope, Labels.Create(name, "volume"), layout.WorkloadName, layout.MemberPods);
-        var check = DataCheck.Create(
-            "data-check", [memberSet], ServerConfig.CheckOf(scope, scope.Args),
-            [drain, memberConfig.Files, .. exports, .. before]);
-        var members = memberSet.Declare(
-            drain, [check, memberConfig.Files, SentinelServices.Nodes(scope), .. exports, .. before]);
-        // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
-        var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. before]);
-        Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Create(name, "budget"), Labels.Selector(name));
-        Workloads.Budget(
-            scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
-        var args = SentinelActions.Args(scope);
-        args.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
-        return new Topology(
-            scope.ChildName("topology"), args,
-            scope.Child(Rollout.Create(scope, "rollout", check, [memberSet, sentinelSet], [members, sentinels])));
-    }
-
-    private static PodFiles Set(RedisSentinelScope scope)
-    {
-        var data = new InputMap<string>();
-        foreach (var (file, text) in SentinelConfigs.Set(scope))
-            data.Add(file, text);
-        return PodFiles.DeclareMutable(scope, "set", new(scope.Layout.SetName, Labels.Create(scope.Name, "set")), data);
-    }
 }

@@ -98,16 +98,8 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     [OnChange(ChangeKind.Live)]
     public RedisExternalArgs? External { get; set; }
 
-    /// <summary>
-    /// A resource that all objects depend on if this component is part of another one, which has its own preflight;
-    /// null if this component declares its own.
-    /// </summary>
-    internal Resource? First { get; set; }
-
-    /// <summary>
-    /// The password and the users of the component that contains this one; null if this component has its own.
-    /// </summary>
-    internal (RedisAuth Auth, PodCredentials Credentials)? Shared { get; set; }
+    /// <summary>The twemproxy pool that has this set as a shard; null if the program declares the set.</summary>
+    internal EnclosingPool? Pool { get; set; }
 
     internal override int GraceSeconds => SentinelDefaults.GraceSeconds;
 }

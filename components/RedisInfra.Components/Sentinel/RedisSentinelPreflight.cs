@@ -2,60 +2,70 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the preflight with the requirements of the component's objects.</summary>
+/// <summary>Declares the preflight with the requirements of a Sentinel set's objects.</summary>
 internal static class RedisSentinelPreflight
 {
-    public static Resource Create(RedisSentinelScope scope, ComponentResourceOptions? options)
+    public static void Declare(RedisSentinelScope scope, ComponentResourceOptions? options)
     {
-        var (args, spec) = (scope.Args, scope.Spec);
-        var needs = PreflightBuilder.Create(
-            scope, RedisSentinelValidation.Where(scope.Name), args, service: null, options);
-        needs.Service = spec.HasProxies ? scope.Layout.WriteName : scope.Layout.SentinelName;
-        needs.Immutable.Add(nameof(args.MasterName), spec.MasterName);
-        PreflightBuilder.AddSelectors(needs, Labels.Selector(scope.Name), Labels.SentinelSelector(scope.Name));
-        if (spec.HasProxies)
-            PreflightBuilder.AddSelectors(needs, Labels.HaProxySelector(scope.Name));
-        needs.ClusterDomain = args.ClusterDomain;
-        needs.Images.Add(PreflightBuilder.Image("Image", args.Image));
-        PreflightBuilder.AddNodePort(needs, "SentinelService", args.SentinelService, scope.Layout.SentinelName);
+        var args = scope.Args;
+        // The preflight of a pool covers its shards, and the pool's drain comes after that preflight.
+        if (args.Pool is { } pool)
+        {
+            scope.LaterChildrenWaitFor(pool.Drain);
+            return;
+        }
+
+        var layout = scope.Layout;
+        var preflight = new PreflightBuilder(scope, options);
+        preflight.Needs.Service = scope.Spec.HasProxies ? layout.WriteName : layout.SentinelName;
+        preflight.Needs.Immutable.Add(nameof(args.MasterName), layout.MasterName);
+        preflight.Needs.ClusterDomain = args.ClusterDomain;
+        preflight.Needs.MonitoringNamespace = args.Monitoring?.Namespace;
+        AddServers(preflight, scope);
         if (args.Proxy is { } proxy)
+            AddProxies(preflight, scope, proxy);
+        if (args.External is { FirstNodePort: { } firstPort })
         {
-            needs.Images.Add(PreflightBuilder.Image("Proxy.Image", proxy.Image));
-            PreflightBuilder.AddNodePort(needs, "Proxy.WriteService", proxy.WriteService, scope.Layout.WriteName);
-            PreflightBuilder.AddNodePort(needs, "Proxy.ReadService", proxy.ReadService, scope.Layout.ReadName);
+            var port = ServerPorts.With(args.Tls).ForService(firstPort);
+            preflight.AddNodePort("External.FirstNodePort", port, layout.ExternalName);
         }
 
-        if (args.External is { FirstNodePort: { } first })
-        {
-            PreflightBuilder.AddNodePort(
-                needs, "External.FirstNodePort", ServerPorts.With(args.Tls).ForService(first), scope.Layout.ExternalName);
-        }
-
-        PreflightBuilder.AddStorage(needs, "", spec.Storage);
-        PreflightBuilder.AddSize(needs, scope.Layout.WorkloadName, spec.Members);
-        PreflightBuilder.AddSize(needs, scope.Layout.SentinelName, spec.Sentinels);
-        AddPlaces("members", spec.Members, Labels.Selector(scope.Name));
-        AddPlaces("Sentinels", spec.Sentinels, Labels.SentinelSelector(scope.Name));
-        if (spec.HasProxies)
-            AddPlaces("proxies", spec.Proxies, Labels.HaProxySelector(scope.Name));
-        needs.Rules.Add(spec.HasProxies
-            ? PreflightBuilder.Awaited("apps", "deployments", "statefulsets")
-            : PreflightBuilder.Awaited("apps", "statefulsets"));
-        needs.Rules.Add(PreflightBuilder.Made("policy", "poddisruptionbudgets"));
+        string[] workloadKinds = scope.Spec.HasProxies ? ["deployments", "statefulsets"] : ["statefulsets"];
+        preflight.MustApplyAndAwait("apps", workloadKinds);
+        preflight.MustApply("policy", "poddisruptionbudgets");
         if (args.Monitoring is not null)
-            needs.Rules.Add(PreflightBuilder.Made("apps", "deployments"));
-        PreflightBuilder.AddCertificate(
-            needs, scope, args.Tls, args.ClusterDomain, scope.Layout.SentinelName,
-            $"{scope.Layout.MemberPods[0]}.{scope.Layout.NodesName}",
-            $"{scope.Layout.SentinelPods[0]}.{scope.Layout.SentinelNodesName}");
-        if (spec.Storage is RedisStorage.Nfs)
-            PreflightBuilder.AddVolumes(needs);
-        BackupRules.AddNeeds(needs, args.Backups);
-        RestoreRules.AddNeeds(needs, "", args.Restore);
-        needs.MonitoringNamespace = scope.Args.Monitoring?.Namespace;
-        return ClusterChecks.First(scope, needs, options);
+            preflight.MustApply("apps", "deployments");
+        preflight.AddCertificate(
+            args.Tls, layout.SentinelName, $"{layout.MemberPods[0]}.{layout.NodesName}",
+            $"{layout.SentinelPods[0]}.{layout.SentinelNodesName}");
+        if (args.Storage is RedisStorage.Nfs)
+            preflight.AddNfsVolumes();
+        BackupRules.AddNeeds(preflight, args.Backups);
+        RestoreRules.AddNeeds(preflight, "", args.Restore);
+        preflight.Declare();
+    }
 
-        void AddPlaces(string pods, int count, Dictionary<string, string> selector) =>
-            PreflightBuilder.AddPlaces(needs, pods, count, scope.PlacementOf(selector));
+    private static void AddServers(PreflightBuilder preflight, RedisSentinelScope scope)
+    {
+        var members = Labels.Selector(scope.Name);
+        var sentinels = Labels.SentinelSelector(scope.Name);
+        preflight.AddSelectors(members, sentinels);
+        preflight.AddImage("Image", scope.Args.Image);
+        preflight.AddService("SentinelService", scope.Args.SentinelService, scope.Layout.SentinelName);
+        preflight.AddStorage("", scope.Spec.Storage);
+        preflight.AddStatefulSet(scope.Layout.WorkloadName, scope.Spec.Members);
+        preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);
+        preflight.AddPlacement("members", scope.Spec.Members, scope.PlacementOf(members));
+        preflight.AddPlacement("Sentinels", scope.Spec.Sentinels, scope.PlacementOf(sentinels));
+    }
+
+    private static void AddProxies(PreflightBuilder preflight, RedisSentinelScope scope, RedisSentinelProxyArgs proxy)
+    {
+        var proxies = Labels.HaProxySelector(scope.Name);
+        preflight.AddSelectors(proxies);
+        preflight.AddImage("Proxy.Image", proxy.Image);
+        preflight.AddService("Proxy.WriteService", proxy.WriteService, scope.Layout.WriteName);
+        preflight.AddService("Proxy.ReadService", proxy.ReadService, scope.Layout.ReadName);
+        preflight.AddPlacement("proxies", scope.Spec.Proxies, scope.PlacementOf(proxies));
     }
 }

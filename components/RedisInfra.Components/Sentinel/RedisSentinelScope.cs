@@ -1,19 +1,22 @@
 using Pulumi;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of the component's objects need.</summary>
-/// <param name="Component">The component.</param>
-/// <param name="Args">The arguments of the component.</param>
-/// <param name="Spec">The plain arguments.</param>
-/// <param name="Layout">The names of its objects.</param>
-/// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
-/// <param name="Access">The Kubernetes cluster.</param>
-internal sealed record RedisSentinelScope(
-    RedisSentinel Component, RedisSentinelArgs Args, RedisSentinelSpec Spec, RedisSentinelLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access)
-    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
+/// <summary>What all builders of a Sentinel set's objects need.</summary>
+internal sealed class RedisSentinelScope(
+    RedisSentinel component, RedisSentinelArgs args, RedisSentinelSpec spec, ComponentTarget target)
+    : RedisScope(component, spec.Name, target)
 {
+    public override RedisSentinelArgs Args => args;
+
+    public override Resource TopComponent => Args.Pool?.Component ?? Parent;
+
+    public RedisSentinelSpec Spec { get; } = spec;
+
+    public RedisSentinelLayout Layout { get; } = RedisSentinelLayout.From(spec);
+
     /// <summary>The domain of the members' DNS names.</summary>
     public Output<string> Domain => DomainOf(Layout.NodesName);
 
@@ -28,10 +31,26 @@ internal sealed record RedisSentinelScope(
             : null,
     };
 
+    /// <summary>Aliases lead to the proxies or to the Sentinels.</summary>
+    public TakeoverDestination TakeoverDestination =>
+        new(BackupTopology.Sentinel, Args, Shards: 1, Args.ReplicasPerShard)
+        {
+            WriteRoute = Args.Proxy is null ? null : ProxyRoute,
+            SentinelRoute = TakeoverSteps.RouteOf(
+                this, Layout.SentinelName, Labels.SentinelSelector(Name), "sentinel", SentinelDefaults.Port),
+            MasterName = Layout.MasterName,
+            SentinelPassword = Args.SentinelPassword,
+        };
+
+    public BackupSource BackupSource => BackupSource.Create(this, BackupTopology.Sentinel, Args, Domain.Apply(HostsIn));
+
+    private AliasRoute ProxyRoute => TakeoverSteps.RouteOf(
+        this, Layout.WriteName, Labels.HaProxySelector(Name), "write", tlsTarget: SentinelDefaults.WriteTlsPort);
+
     /// <summary>The placement of members, Sentinels or proxies. Each of these groups is spread separately.</summary>
     public Placement PlacementOf(Dictionary<string, string> selector) =>
         new(Args.Pod, selector, Spec.Spread, Args.TopologyKey);
 
-    private Output<string> DomainOf(string service) => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())
-        .Apply(parts => $"{service}.{parts.Item1}.svc.{parts.Item2}");
+    private IEnumerable<ShardHost> HostsIn(string domain) =>
+        Layout.MemberPods.Select(pod => new ShardHost(Name, $"{pod}.{domain}"));
 }

@@ -11,9 +11,18 @@ internal sealed record RedisSentinelSpec(
     public bool HasProxies => Proxies > 0;
 
     public static RedisSentinelSpec From(string name, RedisSentinelArgs args) => new(
-        name, args.Members, args.Sentinels, args.Quorum ?? Majority(args.Sentinels), args.DownAfter,
-        args.FailoverTimeout, args.MinReplicasToWrite ?? UsualMinReplicas(args.Members), args.Storage,
-        args.Persistence, args.Spread, args.Proxy?.Replicas ?? 0, args.MasterName ?? name);
+        name,
+        args.Members,
+        args.Sentinels,
+        Quorum: args.Quorum ?? Majority(args.Sentinels),
+        args.DownAfter,
+        args.FailoverTimeout,
+        MinReplicasToWrite: args.MinReplicasToWrite ?? DefaultMinReplicas(args.Members),
+        args.Storage,
+        args.Persistence,
+        args.Spread,
+        Proxies: args.Proxy?.Replicas ?? 0,
+        MasterName: args.MasterName ?? name);
 
     public static int Majority(int sentinels) => (sentinels / 2) + 1;
 
@@ -21,7 +30,7 @@ internal sealed record RedisSentinelSpec(
     /// The default of MinReplicasToWrite: 0 with a single replica, because otherwise each restart of it would stop
     /// writes.
     /// </summary>
-    public static int UsualMinReplicas(int members) => members > 2 ? 1 : 0;
+    public static int DefaultMinReplicas(int members) => members > 2 ? 1 : 0;
 }
 
 /// <summary>The names of the objects, computed from the spec.</summary>
@@ -33,9 +42,19 @@ internal sealed record RedisSentinelLayout(
     public string ExternalName => $"{WorkloadName}-external";
 
     public static RedisSentinelLayout From(RedisSentinelSpec spec) => new(
-        spec.Name, $"{spec.Name}-nodes", SentinelWorkload(spec.Name), $"{spec.Name}-sentinels", $"{spec.Name}-proxy",
-        spec.Name, $"{spec.Name}-read", $"{spec.Name}-auth", $"{spec.Name}-sentinel-auth", $"{spec.Name}-set",
-        Pods(spec.Name, spec.Members), Pods(SentinelWorkload(spec.Name), spec.Sentinels), spec.MasterName);
+        WorkloadName: spec.Name,
+        NodesName: $"{spec.Name}-nodes",
+        SentinelName: SentinelWorkload(spec.Name),
+        SentinelNodesName: $"{spec.Name}-sentinels",
+        ProxyName: $"{spec.Name}-proxy",
+        WriteName: spec.Name,
+        ReadName: $"{spec.Name}-read",
+        AuthSecretName: $"{spec.Name}-auth",
+        SentinelAuthSecretName: $"{spec.Name}-sentinel-auth",
+        SetName: $"{spec.Name}-set",
+        MemberPods: Pods(spec.Name, spec.Members),
+        SentinelPods: Pods(SentinelWorkload(spec.Name), spec.Sentinels),
+        spec.MasterName);
 
     public static string SentinelWorkload(string name) => $"{name}-sentinel";
 

@@ -35,16 +35,7 @@ internal static class RedisSentinelValidation
         var passwords = new PasswordRules(args.AllowWeakPasswords, found);
         passwords.OfDefaultUser(nameof(args.SentinelPassword), args.SentinelPassword);
         UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, found);
-        if (!args.DefaultUser && args.Proxy is null && args.Users is [{ Name: var first }, ..]
-            && args.SentinelUsers.All(user => user.Name != first))
-        {
-            found.Add(
-                ArgumentErrors.Missing, "SentinelUsers",
-                $"The user \"{first}\" is missing, and `DefaultUser` is false.",
-                "Without proxies, clients ask the Sentinels for the master, as the same user.",
-                $"Add \"{first}\" with the rules +ping +subscribe +sentinel|get-master-addr-by-name, or more.");
-        }
-
+        CheckFirstUserAtSentinels(args, found);
         ServiceRules.Check(nameof(args.SentinelService), args.SentinelService, found);
         if (args.Proxy is { } proxy)
             CheckProxy(proxy, found);
@@ -83,6 +74,28 @@ internal static class RedisSentinelValidation
         return found;
     }
 
+    /// <summary>Without the default user, the connection string has the first declared user.</summary>
+    private static void CheckFirstUserAtSentinels(RedisSentinelArgs args, Violations found)
+    {
+        var asksSentinelsAsDeclaredUser = !args.DefaultUser && args.Proxy is null;
+        if (!asksSentinelsAsDeclaredUser || args.Users.Count == 0)
+            return;
+
+        var firstUser = args.Users[0].Name;
+        if (args.SentinelUsers.Any(user => user.Name == firstUser))
+            return;
+
+        found.Add(
+            ArgumentErrors.Missing, "SentinelUsers",
+            $"The user \"{firstUser}\" is missing, and `DefaultUser` is false.",
+            "Without proxies, clients ask the Sentinels for the master, as the same user.",
+            $"Add \"{firstUser}\" with the rules +ping +subscribe +sentinel|get-master-addr-by-name, or more.");
+    }
+
+    private static bool IsMasterName(string name) =>
+        name.Length is > 0 and <= SentinelDefaults.MaxMasterNameLength
+        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_');
+
     private static void CheckProxy(RedisSentinelProxyArgs proxy, Violations found)
     {
         found.RequireRange(
@@ -98,8 +111,7 @@ internal static class RedisSentinelValidation
 
     private static void CheckMasterName(string? name, Violations found)
     {
-        if (name is not null && (name.Length is 0 or > SentinelDefaults.MaxMasterNameLength
-            || !name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_')))
+        if (name is not null && !IsMasterName(name))
         {
             found.AddInvalidName(
                 "MasterName", name,

@@ -10,12 +10,9 @@ internal static class SentinelActions
 {
     public static TopologyArgs Args(RedisSentinelScope scope)
     {
-        var args = TopologyArgs.Create(Output.Create(Set(scope)), scope, scope.Args.ClusterDomain);
-        args.Username = SystemUser.Provider.Name;
-        args.Password = scope.Credentials.PasswordOf(SystemUser.Provider);
-        args.Kubernetes = VolumeBuilder.Access(
+        var kubernetes = VolumeBuilder.Access(
             scope, scope.Data.ClaimLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
-        return args;
+        return scope.TopologyArgsFor(Output.Create(Set(scope)), kubernetes);
     }
 
     private static DeclaredSet Set(RedisSentinelScope scope)

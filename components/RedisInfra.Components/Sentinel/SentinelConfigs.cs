@@ -1,4 +1,3 @@
-using System.Globalization;
 using Pulumi;
 using RedisInfra.Model.Pods;
 
@@ -11,7 +10,7 @@ internal static class SentinelConfigs
     public static IReadOnlyDictionary<string, string> SentinelScripts { get; } =
         PodScripts.Load("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
-    /// <summary>The redis.conf of a member. It doesn't name a master: its agent finds that.</summary>
+    /// <summary>The redis.conf of a member. It doesn't name a master: the agent finds the master.</summary>
     public static string Member(
         RedisStorage storage, RedisPersistence persistence, int minReplicasToWrite, ServerConfigValues values)
     {
@@ -78,13 +77,18 @@ internal static class SentinelConfigs
             scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),
         HaProxyConfig.Scripts);
 
-    /// <summary>The lists of members and Sentinels, for the files of <see cref="MemberListVolume"/>.</summary>
-    public static Dictionary<string, Output<string>> Set(RedisSentinelScope scope) => new()
+    /// <summary>Declares the lists of members and Sentinels, for <see cref="MemberListVolume"/>.</summary>
+    public static PodFiles DeclareMemberLists(RedisSentinelScope scope)
     {
-        [PodLayout.Members] = scope.Domain.Apply(domain => Lines(scope.Layout.MemberPods, domain)),
-        [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(scope.Layout.SentinelPods, domain)),
-    };
+        var layout = scope.Layout;
+        var files = new InputMap<string>
+        {
+            [PodLayout.Members] = scope.Domain.Apply(domain => Lines(layout.MemberPods, domain)),
+            [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(layout.SentinelPods, domain)),
+        };
+        return PodFiles.DeclareMutable(scope, "set", new(layout.SetName, Labels.Create(scope.Name, "set")), files);
+    }
 
     private static string Lines(IEnumerable<string> pods, string domain) =>
-        string.Concat(pods.Select(pod => string.Create(CultureInfo.InvariantCulture, $"{pod}.{domain}\n")));
+        string.Concat(pods.Select(pod => $"{pod}.{domain}\n"));
 }

@@ -35,7 +35,7 @@ internal static class SentinelDefaults
     /// <summary>The value of min-replicas-max-lag. A replica reports every second (redis.conf).</summary>
     public const int MaxLagSeconds = 10;
 
-    /// <summary>The grace period, which is longer than handover and shutdown together.</summary>
+    /// <summary>The grace period, which is longer than switchover and shutdown together.</summary>
     public static readonly int GraceSeconds =
         (int)MemberPlanner.StopTimeout.TotalSeconds + ServerDefaults.ShutdownSeconds + 25;
 

@@ -19,20 +19,26 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
     {
         if (scope.Args.External is not { } args)
             return new SentinelExternal(Output.Create(ImmutableArray<string>.Empty), 0);
-        var (name, open) = (scope.Layout.ExternalName, ServerPorts.With(scope.Args.Tls));
-        var number = args.FirstNodePort ?? ServerDefaults.Port;
-        var ports = open.OfService(number: number, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
-        var service = new Service(
-            scope.ChildName("external"),
-            ServiceBuilder.Client(
-                args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
-                scope.Meta(name, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
-                args.Published(ports)),
-            scope.Child());
-        var hosts = args.Host is { } host
-            ? scope.Namespace.Apply(_ => host.Apply(one => ImmutableArray.Create(one)))
-            : LoadBalancerAddresses.Create(scope, new() { [name] = service })
-                .Apply(all => all.Select(one => one.Host).ToImmutableArray());
-        return new SentinelExternal(hosts, open.ForService(number));
+
+        var name = scope.Layout.ExternalName;
+        var openPorts = ServerPorts.With(scope.Args.Tls);
+        var plainPort = args.FirstNodePort ?? ServerDefaults.Port;
+        var ports = openPorts.OfService(
+            number: plainPort, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
+        var serviceArgs = ServiceBuilder.Client(
+            args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
+            scope.Meta(name, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name), args.Published(ports));
+        var service = new Service(scope.ChildName("external"), serviceArgs, scope.Child());
+
+        var clientPort = openPorts.ForService(plainPort);
+        if (args.Host is { } declaredHost)
+        {
+            var host = scope.Namespace.Apply(_ => declaredHost.ToOutput());
+            return new SentinelExternal(host.Apply(known => ImmutableArray.Create(known)), clientPort);
+        }
+
+        var hosts = LoadBalancerAddresses.Create(scope, new() { [name] = service })
+            .Apply(addresses => addresses.Select(address => address.Host).ToImmutableArray());
+        return new SentinelExternal(hosts, clientPort);
     }
 }

@@ -3,10 +3,20 @@ namespace RedisInfra.Components;
 /// <summary>The monitoring of members and Sentinels.</summary>
 internal static class SentinelMonitoring
 {
-    public static MonitoringSpec MonitoringSpec(RedisSentinelScope scope) => Components.MonitoringSpec.Servers(
-        scope.Name,
-        new Monitored(scope.Spec.Members, IsCluster: false, HasReplicas: true, !scope.Spec.Persistence.IsNone),
-        RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain)).And(Sentinels(scope));
+    /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
+    public static void Declare(RedisSentinelScope scope, Topology topology)
+    {
+        if (scope.Args.Monitoring is { } args)
+            MonitoringWatch.Declare(scope, args, Members(scope).And(Sentinels(scope)), topology);
+    }
+
+    private static MonitoringSpec Members(RedisSentinelScope scope)
+    {
+        var monitored = new Monitored(
+            scope.Spec.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Spec.Persistence.IsNone);
+        var route = RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain);
+        return MonitoringSpec.Servers(scope.Name, monitored, route);
+    }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)
     {

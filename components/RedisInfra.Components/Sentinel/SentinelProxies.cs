@@ -3,18 +3,34 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the Deployment of the proxies.</summary>
+/// <summary>Declares the proxies and their Services.</summary>
 internal static class SentinelProxies
 {
-    public static Resource Workload(
-        RedisSentinelScope scope, RedisSentinelProxyArgs proxy, params IEnumerable<Resource> dependsOn)
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="dependsOn">
+    /// Includes the servers, because a proxy is only ready when it finds a working member.
+    /// </param>
+    /// <returns>The Services for writes and for reads; none if no proxies are declared.</returns>
+    public static Resource[] Declare(RedisSentinelScope scope, params Resource[] dependsOn)
     {
-        var (labels, selector) = (Labels.OfHaProxy(scope.Name), Labels.HaProxySelector(scope.Name));
+        if (scope.Args.Proxy is not { } proxy)
+            return [];
+
+        var deployment = DeclareDeployment(scope, proxy, dependsOn);
+        var writeService = SentinelServices.Write(scope, proxy.WriteService, deployment);
+        var readService = SentinelServices.Read(scope, proxy.ReadService, deployment);
+        return [writeService, readService];
+    }
+
+    private static Resource DeclareDeployment(
+        RedisSentinelScope scope, RedisSentinelProxyArgs proxy, Resource[] dependsOn)
+    {
+        var labels = Labels.OfHaProxy(scope.Name);
+        var selector = Labels.HaProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
         var config = SentinelConfigs.OfProxies(scope);
         var spec = PodBuilder.Spec(
-            scope, scope.Args, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config,
-            Container(scope, proxy));
+            scope, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Container(scope, proxy));
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
             PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec),
@@ -37,10 +53,10 @@ internal static class SentinelProxies
         Resources = ContainerBuilder.Resources(proxy.Resources),
         VolumeMounts = PodBuilder.Mounts(),
         SecurityContext = ContainerBuilder.Restricted(),
-        StartupProbe = ContainerBuilder.Probe("/live", 1, 60, SentinelDefaults.LivePort),
-        LivenessProbe = ContainerBuilder.Probe("/live", 10, 6, SentinelDefaults.LivePort),
+        StartupProbe = ContainerBuilder.Probe("/live", periodSeconds: 1, failureThreshold: 60, SentinelDefaults.LivePort),
+        LivenessProbe = ContainerBuilder.Probe("/live", periodSeconds: 10, failureThreshold: 6, SentinelDefaults.LivePort),
         // Longer than the longest DownAfter and a failover: clients would only be refused meanwhile.
-        ReadinessProbe = ContainerBuilder.Probe("/ready", 2, 40, SentinelDefaults.ReadyPort),
+        ReadinessProbe = ContainerBuilder.Probe("/ready", periodSeconds: 2, failureThreshold: 40, SentinelDefaults.ReadyPort),
         Lifecycle = new LifecycleArgs
         {
             PreStop = new LifecycleHandlerArgs

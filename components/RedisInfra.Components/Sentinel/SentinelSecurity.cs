@@ -25,7 +25,7 @@ internal static class SentinelSecurity
         passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
         SecurityWarnings.OfImage("Proxy.Image", args.Proxy?.Image, found);
         // The shards of a twemproxy pool have the pool's image, and the pool warns about that image once.
-        return SecurityWarnings.Check(args, found, checksImage: args.First is null);
+        return SecurityWarnings.Check(args, found, checksImage: args.Pool is null);
     }
 
     /// <summary>Whether a user's own ACL rules, or one of its selectors, allow publishing to the Sentinels.</summary>

@@ -1,7 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
@@ -15,12 +14,12 @@ internal static class SentinelServices
     /// The headless Service of the members. The names resolve before a pod is ready, because members need them to
     /// become ready.
     /// </summary>
-    public static Service Nodes(RedisSentinelScope scope) => Headless(
+    public static Service MemberNames(RedisSentinelScope scope) => Headless(
         scope, "nodes", scope.Layout.NodesName, Labels.Create(scope.Name, "nodes"), Labels.Selector(scope.Name),
         scope.Credentials.Ports.OfService());
 
     /// <summary>The headless Service of the Sentinels.</summary>
-    public static Service SentinelNodes(RedisSentinelScope scope) => Headless(
+    public static Service SentinelNames(RedisSentinelScope scope) => Headless(
         scope, "sentinel-nodes", scope.Layout.SentinelNodesName, Labels.OfSentinel(scope.Name),
         Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port));
 
@@ -52,28 +51,18 @@ internal static class SentinelServices
             scope.Credentials.Ports.OfService(plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
         scope.ForClients(dependsOn));
 
-    /// <summary>Declares the first step of a takeover. Aliases lead to the proxies or to the Sentinels.</summary>
-    public static TakeoverSteps Takeover(RedisSentinelScope scope)
-    {
-        var (name, layout) = (scope.Name, scope.Layout);
-        var writes = scope.Args.Proxy is null ? null : TakeoverSteps.RouteOf(
-            scope, layout.WriteName, Labels.HaProxySelector(name), "write", secure: SentinelDefaults.WriteTlsPort);
-        var sentinels = TakeoverSteps.RouteOf(
-            scope, layout.SentinelName, Labels.SentinelSelector(name), "sentinel", SentinelDefaults.Port);
-        return new(
-            scope, BackupTopology.Sentinel, scope.Args, 1, scope.Args.ReplicasPerShard, writes,
-            (sentinels, layout.MasterName, scope.Args.SentinelPassword));
-    }
-
     /// <summary>
     /// Declares who may connect. Clients that support Sentinel get the address of the master from a Sentinel, and then
     /// connect to it directly.
     /// </summary>
-    public static void Protect(RedisSentinelScope scope)
+    public static void DeclarePolicies(RedisSentinelScope scope)
     {
-        var (name, layout, network) = (scope.Name, scope.Layout, new NetworkPolicies(scope, scope.Args));
-        var (members, sentinels, proxies) =
-            (Labels.Selector(name), Labels.SentinelSelector(name), Labels.HaProxySelector(name));
+        var name = scope.Name;
+        var layout = scope.Layout;
+        var members = Labels.Selector(name);
+        var sentinels = Labels.SentinelSelector(name);
+        var proxies = Labels.HaProxySelector(name);
+        var network = new NetworkPolicies(scope);
         network.Declare(
             "policy", layout.WorkloadName, Labels.Create(name, "policy"), members,
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),

@@ -8,49 +8,75 @@ namespace RedisInfra.Components;
 /// <param name="Credentials">All users, for the pods.</param>
 internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels, PodCredentials Credentials)
 {
-    /// <summary>The password of the Sentinels' default user; null if it can't log in.</summary>
+    /// <summary>The password of the Sentinels' default user; null if that user can't log in.</summary>
     private Output<string>? DefaultPassword { get; init; }
 
-    /// <summary>
-    /// The keys of a user's <see cref="ServiceBinding"/> for the Sentinels. There are none if the Sentinels don't know
-    /// the user: their default password may be that of the members, and allow more than the user's own.
-    /// </summary>
-    public IEnumerable<(string Key, Output<string> Value)> AtSentinels(string user) =>
-        (user == ServerUsers.Default ? DefaultPassword : Sentinels?.Passwords.GetValueOrDefault(user)) is { } password
-            ? [("sentinelUsername", Output.Create(user)), ("sentinelPassword", password)]
-            : [];
-
-    /// <summary>The users; those of the component that contains this one, if there is one.</summary>
+    /// <summary>Declares the users. A shard of a twemproxy pool has the users of its pool instead.</summary>
     public static SentinelUsers Create(RedisSentinelScope scope, SentinelExternal external)
     {
-        var (args, layout, labels) = (scope.Args, scope.Layout, Labels.OfSentinel(scope.Name));
-        if (args.Shared is var (auth, credentials))
-            return new SentinelUsers(new ServerUsers(auth, null, Output.Create("")), null, credentials);
+        var args = scope.Args;
+        if (args.Pool is { } pool)
+        {
+            var poolUsers = new ServerUsers(pool.Auth, Declared: null, Lines: Output.Create(""));
+            return new SentinelUsers(poolUsers, Sentinels: null, pool.Credentials);
+        }
+
+        var layout = scope.Layout;
+        var labels = Labels.OfSentinel(scope.Name);
         var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
         var sentinels = RedisUsers.Create(
             scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.Declared);
-        var (password, previous) = (members.Auth.Password, args.PreviousPassword);
+
+        var password = members.Auth.Password;
+        var previousPassword = args.PreviousPassword;
         if (args.SentinelPassword is { } given)
         {
-            var own = RedisAuth.Create(scope, given, layout.SentinelAuthSecretName, labels, "sentinel-auth");
-            (password, previous) = (own.Password, null);
+            password = RedisAuth.Create(scope, given, layout.SentinelAuthSecretName, labels, "sentinel-auth").Password;
+            previousPassword = null;
         }
 
-        var lines = args.DefaultUser
-            ? ServerUsers.LinesOf(password, previous, sentinels, ofSentinels: true)
+        var sentinelLines = args.DefaultUser
+            ? ServerUsers.LinesOf(password, previousPassword, sentinels, ofSentinels: true)
             : ServerUsers.LinesWithoutDefault(sentinels);
-        return new SentinelUsers(members, sentinels, PodCredentials.Create(
-            scope, Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
-            [SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers],
-            members.Lines,
-            [(LiveSettings.File, LiveSettings.Render(scope, args))], args.SystemUsersRevision, lines,
-            tls: ServerTls.Create(
-                scope, args.Tls, args.ClusterDomain,
-                [
-                    layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
-                    $"*.{layout.SentinelNodesName}",
-                ],
-                external.Hosts)))
-        { DefaultPassword = args.DefaultUser ? password : null };
+        var credentials = DeclareCredentials(scope, members.Lines, sentinelLines, external);
+        return new SentinelUsers(members, sentinels, credentials)
+        {
+            DefaultPassword = args.DefaultUser ? password : null,
+        };
+    }
+
+    /// <summary>
+    /// The keys of a user's <see cref="ServiceBinding"/> for the Sentinels. There are none if the Sentinels don't know
+    /// the user: their default password may be the members' default password, which allows more than the user's.
+    /// </summary>
+    public IEnumerable<(string Key, Output<string> Value)> SentinelBindingKeys(string user)
+    {
+        var password = user == ServerUsers.Default ? DefaultPassword : Sentinels?.Passwords.GetValueOrDefault(user);
+        if (password is null)
+            return [];
+        return [("sentinelUsername", Output.Create(user)), ("sentinelPassword", password)];
+    }
+
+    private static PodCredentials DeclareCredentials(
+        RedisSentinelScope scope, Output<string> memberLines, Output<string> sentinelLines, SentinelExternal external)
+    {
+        var layout = scope.Layout;
+        string[] services =
+        [
+            layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
+            $"*.{layout.SentinelNodesName}",
+        ];
+        return PodCredentials.Declare(scope, new CredentialsContent
+        {
+            Pods = Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
+            SystemUsers =
+            [
+                SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers,
+            ],
+            UserLines = memberLines,
+            Settings = [(LiveSettings.File, LiveSettings.Render(scope, scope.Args))],
+            SentinelUserLines = sentinelLines,
+            Tls = ServerTls.Create(scope, scope.Args.Tls, services, external.Hosts),
+        });
     }
 }

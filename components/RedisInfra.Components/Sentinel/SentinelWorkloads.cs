@@ -5,29 +5,75 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
-/// <summary>The StatefulSets of members and Sentinels.</summary>
+/// <summary>Declares the StatefulSets of members and Sentinels, and the resources that manage them.</summary>
 internal static class SentinelWorkloads
 {
-    public static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
+    /// <returns>The topology, after which the set works.</returns>
+    public static Topology Declare(RedisSentinelScope scope, Resource account)
     {
-        var (args, layout, data) = (scope.Args, scope.Layout, scope.Data);
-        var (labels, selector) = (Labels.Create(scope.Name, Labels.NodeComponent), Labels.Selector(scope.Name));
-        var spec = Pod(scope, args.Resources, ServerKind.Member, scope.Domain).Spec(
-            SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args,
-            (data.Storage, data.Mount, data.Folder));
-        if (data.PodVolume is { } volume)
-            spec.Volumes.Add(volume);
-        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin, SystemUser.Replica));
-        return new ServerSet(
-            scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods,
-            PodBuilder.Template(args.Pod, labels, config.Annotations(), spec))
-        { Volumes = [data], Persists = !scope.Spec.Persistence.IsNone, HasReplicas = scope.Spec.Members > 1 };
+        var layout = scope.Layout;
+        var memberConfig = SentinelConfigs.OfMembers(scope);
+        var sentinelConfig = SentinelConfigs.OfSentinels(scope);
+        var memberSet = Members(scope, memberConfig);
+        var sentinelSet = Sentinels(scope, sentinelConfig);
+        var drain = new Drain(
+            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
+
+        var memberLists = SentinelConfigs.DeclareMemberLists(scope);
+        var sentinelNames = SentinelServices.SentinelNames(scope);
+        Resource[] neededByAll = [account, memberLists, sentinelNames, scope.Credentials.Secret];
+        var exports = scope.Data.Exports(
+            scope, Labels.Create(scope.Name, "volume"), layout.WorkloadName, layout.MemberPods);
+        Resource[] neededByMembers = [memberConfig.Files, .. exports, .. neededByAll];
+
+        var settings = ServerConfig.CheckOf(scope, scope.Args);
+        var dataCheck = DataCheck.Create("data-check", [memberSet], settings, [drain, .. neededByMembers]);
+        var memberNames = SentinelServices.MemberNames(scope);
+        var members = memberSet.Declare(drain, [dataCheck, memberNames, .. neededByMembers]);
+        // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
+        var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. neededByAll]);
+        DeclareBudgets(scope);
+
+        var rollout = Rollout.Create(scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels]);
+        var topologyArgs = SentinelActions.Args(scope);
+        topologyArgs.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
+        return new Topology(scope.ChildName("topology"), topologyArgs, scope.Child(rollout));
     }
 
-    public static ServerSet Sentinels(RedisSentinelScope scope, VersionedConfig config)
+    private static void DeclareBudgets(RedisSentinelScope scope)
     {
-        var (args, layout) = (scope.Args, scope.Layout);
-        var (labels, selector) = (Labels.OfSentinel(scope.Name), Labels.SentinelSelector(scope.Name));
+        var name = scope.Name;
+        var layout = scope.Layout;
+        Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Create(name, "budget"), Labels.Selector(name));
+        Workloads.Budget(
+            scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
+    }
+
+    private static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
+    {
+        var args = scope.Args;
+        var layout = scope.Layout;
+        var labels = Labels.Create(scope.Name, Labels.NodeComponent);
+        var selector = Labels.Selector(scope.Name);
+        var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain);
+        var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args, scope.Data);
+        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin, SystemUser.Replica));
+        var template = PodBuilder.Template(args.Pod, labels, config.Annotations(), spec);
+        return new ServerSet(
+            scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods, template)
+        {
+            Volumes = [scope.Data],
+            Persists = !scope.Spec.Persistence.IsNone,
+            HasReplicas = scope.Spec.Members > 1,
+        };
+    }
+
+    private static ServerSet Sentinels(RedisSentinelScope scope, VersionedConfig config)
+    {
+        var args = scope.Args;
+        var layout = scope.Layout;
+        var labels = Labels.OfSentinel(scope.Name);
+        var selector = Labels.SentinelSelector(scope.Name);
         var id = new EnvVarArgs
         {
             Name = PodLayout.SentinelId,
@@ -40,14 +86,14 @@ internal static class SentinelWorkloads
             ImagePullPolicy = args.ImagePullPolicy,
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh", args.Engine.Program() },
             Ports = { ContainerBuilder.Port("sentinel", SentinelDefaults.Port) },
-            // By it, cli.sh knows that it is in the pod of a Sentinel.
+            // This variable tells cli.sh that it runs in the pod of a Sentinel.
             Env = { id },
             Resources = ContainerBuilder.Resources(args.SentinelResources),
             VolumeMounts = PodBuilder.Mounts(PodCredentials.Mount()),
             SecurityContext = ContainerBuilder.Restricted(),
         };
-        var spec = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id).Spec(
-            SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
+        var pod = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
+        var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
         spec.Volumes.Add(scope.Credentials.OfSentinels(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
@@ -63,7 +109,7 @@ internal static class SentinelWorkloads
             Name = PodLayout.MasterName,
             Value = scope.Namespace.Apply(_ => scope.Layout.MasterName),
         };
-        return new AgentPod(scope, scope.Args, scope.Args.Agent, resources, kind)
+        return new AgentPod(scope, resources, kind)
         {
             Set = (scope.Layout.SetName, domain),
             Env = [name, .. env],

@@ -80,15 +80,16 @@ public abstract class RedisComponent : ComponentResource
     /// <summary>Declares the Secrets for applications, and sets the outputs.</summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="auth">The user of the connection string.</param>
-    /// <param name="bindings">The ways to connect; the first is that of the outputs.</param>
+    /// <param name="bindings">The ways to connect; the outputs show the first.</param>
     /// <param name="options">More options of the connection string, each after a comma.</param>
-    /// <param name="served">The last steps. Outputs depend on their URNs, which previews know.</param>
+    /// <param name="lastSteps">The last steps. Outputs depend on their URNs, which previews know.</param>
     private protected void Publish(
         RedisScope scope, RedisAuth auth, IReadOnlyList<ServiceBinding> bindings, string options,
-        params Resource[] served)
+        params Resource[] lastSteps)
     {
-        var (first, tls) = (bindings[0], scope.Credentials.OfClients);
-        Namespace = scope.Namespace.After(Output.All(served.Select(resource => resource.Urn)));
+        var first = bindings[0];
+        var tls = scope.Credentials.OfClients;
+        Namespace = scope.Namespace.After(Output.All(lastSteps.Select(resource => resource.Urn)));
         Host = first.HostIn(Namespace);
         Port = Namespace.Apply(_ => first.Port);
         Endpoint = Host.Apply(host => $"{host}:{first.Port}");
@@ -99,9 +100,11 @@ public abstract class RedisComponent : ComponentResource
         CaCertificate = ServerTls.AuthorityOf(tls, Namespace);
         AuthSecretName = Namespace.Apply(_ => auth.SecretName);
 
-        var secrets = Output.All(bindings.Select(binding => binding.Declare(scope, served)).ToList());
+        var secrets = Output.All(bindings.Select(binding => binding.Declare(scope, lastSteps)).ToList());
         BindingSecretName = secrets.Apply(names => names[0]);
-        BindingSecretNames = secrets.Apply(names => bindings.Zip(names).Where(pair => pair.First.Name is not null)
-            .ToImmutableDictionary(pair => pair.First.Name!, pair => pair.Second));
+        BindingSecretNames = secrets.Apply(names => bindings
+            .Zip(names, (binding, secret) => (UserOrPool: binding.Name, Secret: secret))
+            .Where(entry => entry.UserOrPool is not null)
+            .ToImmutableDictionary(entry => entry.UserOrPool!, entry => entry.Secret));
     }
 }

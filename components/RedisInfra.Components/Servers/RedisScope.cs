@@ -1,59 +1,86 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 
 /// <summary>The scope of a component with Redis.</summary>
-/// <param name="Name">The component's name.</param>
-/// <param name="Parent">The component.</param>
-/// <param name="Namespace">The namespace.</param>
-/// <param name="Access">Access to the objects' Kubernetes cluster.</param>
-/// <param name="Shared">The arguments that all components with Redis have.</param>
-internal abstract record RedisScope(
-    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access,
-    RedisComponentArgs Shared)
-    : ComponentScope(Name, Parent, Namespace, Access)
+internal abstract class RedisScope(ComponentResource parent, string name, ComponentTarget target)
+    : ComponentScope(parent, name, target)
 {
-    /// <summary>The monitoring of its servers; null if there is none.</summary>
-    public MonitoringArgs? Monitoring => Shared.Monitoring;
+    public abstract override RedisComponentArgs Args { get; }
 
-    public bool HasBackups => Shared.Backups is not null;
+    public override IReadOnlyList<string> Aliases => Args.Aliases;
 
-    /// <summary>The <see cref="RestoreJob.RoleOf"/> each declared restore.</summary>
-    public virtual IReadOnlyList<string> Restores =>
-        Shared is RedisServerArgs { Restore: not null } ? [RestoreJob.RoleOf(pool: null)] : [];
+    public bool HasBackups => Args.Backups is not null;
 
-    /// <summary>The alerts and panels of its backups; null if there are none.</summary>
-    public MonitoringSpec? OfBackups { get; init; }
+    /// <summary>The role of each declared restore: see <see cref="RestoreJob.RoleOf"/>.</summary>
+    public virtual IReadOnlyList<string> RestoreRoles =>
+        Args is RedisServerArgs { Restore: not null } ? [RestoreJob.RoleOf(pool: null)] : [];
 
-    /// <summary>The users of its servers.</summary>
-    public PodCredentials Credentials { get; init; } = null!;
+    /// <summary>The alerts and panels of the backups; null if no backups are declared.</summary>
+    public MonitoringSpec? BackupMonitoring { get; set; }
 
-    public override IReadOnlyList<string> Aliases => Shared.Aliases;
+    /// <summary>The users and the certificate of the servers. They are set before any pod is declared.</summary>
+    public PodCredentials Credentials
+    {
+        get => field ?? throw new InvalidOperationException("bug in RedisInfra: the credentials aren't declared yet");
+        set;
+    }
 
-    /// <summary>The options of a Service for clients. Another deployment may take it over.</summary>
+    /// <summary>The users of the exporter, of backups and of restores, as far as these are declared.</summary>
+    public IEnumerable<SystemUser> OptionalUsers
+    {
+        get
+        {
+            if (Args.Monitoring is not null)
+                yield return SystemUser.Exporter;
+            if (HasBackups)
+                yield return SystemUser.Backup;
+            if (RestoreRoles.Count > 0)
+                yield return SystemUser.Restore;
+        }
+    }
+
+    /// <summary>The options of a Service for clients, which another deployment may take over.</summary>
     public CustomResourceOptions ForClients(params Resource[] dependsOn)
     {
         var options = Child(dependsOn);
-        if (Shared.KeepServices)
-            (options.RetainOnDelete, options.IgnoreChanges) = (true, ["metadata", "spec"]);
+        if (Args.KeepServices)
+        {
+            options.RetainOnDelete = true;
+            options.IgnoreChanges = ["metadata", "spec"];
+        }
+
         return options;
     }
 
-    /// <summary>Connections from an exporter to these ports; null without monitoring.</summary>
-    public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports) =>
-        Monitoring is null ? null : NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
-
-    /// <summary>Connections from backups and restores to the servers; null without any.</summary>
-    public NetworkPolicyIngressRuleArgs? FromJobs() =>
-        (HasBackups ? [BackupLayout.Role, .. Restores] : Restores) is [_, ..] roles
-            ? NetworkPolicies.Pods(roles.Select(role => Labels.OfJobs(Name, role)), ServerDefaults.Ports) : null;
-
-    /// <summary>The users of exporters, backups and restores, if there are any.</summary>
-    public IEnumerable<SystemUser> OptionalUsers => new[]
+    /// <summary>Allows connections from the exporter to these ports; null without monitoring.</summary>
+    public NetworkPolicyIngressRuleArgs? FromExporter(IEnumerable<int> ports)
     {
-        Monitoring is null ? null : SystemUser.Exporter, HasBackups ? SystemUser.Backup : null,
-        Restores is [] ? null : SystemUser.Restore,
-    }.OfType<SystemUser>();
+        if (Args.Monitoring is null)
+            return null;
+        return NetworkPolicies.Pods([Labels.ExporterSelector(ChildName(Exporter.Role))], ports);
+    }
+
+    /// <summary>Allows connections from backups and restores to the servers; null without any.</summary>
+    public NetworkPolicyIngressRuleArgs? FromJobs()
+    {
+        var roles = HasBackups ? [BackupLayout.Role, .. RestoreRoles] : RestoreRoles;
+        if (roles.Count == 0)
+            return null;
+        return NetworkPolicies.Pods(roles.Select(role => Labels.OfJobs(Name, role)), ServerDefaults.Ports);
+    }
+
+    /// <summary>The arguments of a drain or a topology that logs in at the servers as the provider's user.</summary>
+    public TopologyArgs TopologyArgsFor<TSpec>(Output<TSpec> spec, KubernetesTargetArgs kubernetes)
+        where TSpec : ITopologySpec<TSpec>
+    {
+        var args = TopologyArgs.Create(spec, this);
+        args.Username = SystemUser.Provider.Name;
+        args.Password = Credentials.PasswordOf(SystemUser.Provider);
+        args.Kubernetes = kubernetes;
+        return args;
+    }
 }

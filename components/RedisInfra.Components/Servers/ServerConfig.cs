@@ -42,7 +42,7 @@ internal static class ServerConfig
 
     /// <summary>What the data of these servers is compared with before they restart.</summary>
     public static Output<DataCheckSpec> CheckOf(RedisScope scope, IRedisServer server, int masters = 1) => Output
-        .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Shared.Image.ToOutput())
+        .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Args.Image.ToOutput())
         .Apply(values =>
         {
             var (config, policy, image) = values;

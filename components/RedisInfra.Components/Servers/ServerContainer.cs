@@ -1,4 +1,3 @@
-using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Pods;
 
@@ -10,12 +9,12 @@ internal static class ServerContainer
     public const string Name = "redis";
 
     public static ContainerArgs Create(
-        RedisComponentArgs server, Input<string> pullPolicy, RedisResourcesArgs resources, VolumeMountArgs data) =>
+        RedisComponentArgs server, RedisResourcesArgs resources, VolumeMountArgs data) =>
             new()
             {
                 Name = Name,
                 Image = server.Image,
-                ImagePullPolicy = pullPolicy,
+                ImagePullPolicy = server.ImagePullPolicy,
                 Command = { server.Engine.Program(), PodLayout.Config },
                 Ports = { ContainerBuilder.Port("redis", ServerDefaults.Port) },
                 Env = { ContainerBuilder.FromField("POD_NAME", "metadata.name") },

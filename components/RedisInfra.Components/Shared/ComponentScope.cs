@@ -4,41 +4,79 @@ using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of a component's objects need.</summary>
-/// <param name="Name">The component's name.</param>
-/// <param name="Parent">The component.</param>
-/// <param name="Namespace">The namespace. It is known only after all inputs are validated, so no object is created from
-/// refused inputs.</param>
-/// <param name="Access">Access to the objects' Kubernetes cluster.</param>
-internal abstract record ComponentScope(
-    string Name, ComponentResource Parent, Output<string> Namespace, KubernetesAccessArgs Access)
+/// <summary>Where the objects of a component are created.</summary>
+/// <param name="Namespace">
+/// The namespace. It is known only after all inputs are validated, so no object is created from refused inputs.
+/// </param>
+/// <param name="Access">Access to the Kubernetes cluster.</param>
+internal sealed record ComponentTarget(Output<string> Namespace, KubernetesAccessArgs Access);
+
+/// <summary>
+/// What all builders of a component's children need. A component has one scope, which collects the children while the
+/// component's constructor declares them.
+/// </summary>
+internal abstract class ComponentScope(ComponentResource parent, string name, ComponentTarget target)
 {
+    /// <summary>The last check that all children declared from now on depend on.</summary>
+    private Resource? _prerequisite;
+
+    /// <summary>The component's name.</summary>
+    public string Name => name;
+
+    /// <summary>The component.</summary>
+    public ComponentResource Parent => parent;
+
+    /// <summary>The component's arguments.</summary>
+    public abstract ComponentArgs Args { get; }
+
+    /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
+    public string Subject => $"{parent.GetType().Name} \"{name}\"";
+
+    /// <summary>The component that the program declares: this component, or the pool that has it as a shard.</summary>
+    public virtual Resource TopComponent => parent;
+
+    /// <summary>Whether another component contains this component.</summary>
+    public bool IsNested => TopComponent != parent;
+
+    /// <inheritdoc cref="ComponentTarget.Namespace"/>
+    public Output<string> Namespace => target.Namespace;
+
+    /// <inheritdoc cref="ComponentTarget.Access"/>
+    public KubernetesAccessArgs Access => target.Access;
+
+    /// <summary>The part of a Service's full DNS name after its own name: "prod.svc.cluster.local".</summary>
+    public Output<string> NamespaceDomain => Output.Format($"{Namespace}.svc.{Args.ClusterDomain}");
+
     /// <summary>The Kubernetes cluster and namespace, as the redisinfra provider takes them.</summary>
     public KubernetesTargetArgs Kubernetes => new()
     {
         Namespace = Namespace,
-        Deployment = Declared.GetResourceName(),
+        Deployment = TopComponent.GetResourceName(),
         Context = Access.Context,
         Kubeconfig = Access.Kubeconfig,
     };
 
-    /// <summary>
-    /// A resource that all of the component's objects depend on once it is declared: the check of its cluster, or the
-    /// first step of the component that contains this one.
-    /// </summary>
-    public Resource? First { get; init; }
-
     /// <summary>The name of the Secret with the agent's program. It is set before any pod is declared.</summary>
-    public Output<string> AgentSecret { get; init; } = null!;
-
-    /// <summary>The component that the program declares: this one, or the one that contains it.</summary>
-    public Resource Declared { get; init; } = Parent;
+    public Output<string> AgentSecret
+    {
+        get => field ?? throw new InvalidOperationException("bug in RedisInfra: the agent isn't declared yet");
+        set;
+    }
 
     /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
     public virtual IReadOnlyList<string> Aliases => [];
 
-    /// <summary>The children that are declared so far. Copies of a scope share them.</summary>
+    /// <summary>The children that are declared so far.</summary>
     public List<Resource> Children { get; } = [];
+
+    /// <summary>The domain of the pods of a headless Service.</summary>
+    public Output<string> DomainOf(string service) => NamespaceDomain.Apply(domain => $"{service}.{domain}");
+
+    /// <summary>
+    /// Makes all children that are declared from now on depend on a check. The check replaces the previous one, so it
+    /// must itself depend on the previous one, as every child does.
+    /// </summary>
+    public void LaterChildrenWaitFor(Resource check) => _prerequisite = check;
 
     /// <summary>The options of a child. Its parent is this component; the caller's options aren't merged in.</summary>
     public CustomResourceOptions Child(params Resource[] dependsOn)
@@ -46,16 +84,19 @@ internal abstract record ComponentScope(
         var options = new CustomResourceOptions
         {
             Parent = Parent,
-            // Ordinary changes replace or delete almost every kind of child, so only a guard inherits the option.
+            // Ordinary changes replace or delete almost every kind of child, so only a few children inherit this.
             Protect = false,
-            ResourceTransformations = { DeclaredObjects.LookFor(this), AllowReplacement, Note },
+            ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect },
         };
-        if (First is not null)
-            options.DependsOn.Add(First);
+        if (_prerequisite is not null)
+            options.DependsOn.Add(_prerequisite);
         foreach (var resource in dependsOn)
             options.DependsOn.Add(resource);
         return options;
     }
+
+    /// <summary>The options of a child that depends on all children that are declared so far.</summary>
+    public CustomResourceOptions ChildAfterAll() => Child([.. Children]);
 
     /// <summary>
     /// The options of a child that is protected if the component is. Pulumi then deletes neither the child nor
@@ -73,12 +114,12 @@ internal abstract record ComponentScope(
     public string ChildName(string role) => $"{Name}-{role}";
 
     /// <summary>The metadata of one of the component's objects.</summary>
-    public ObjectMetaArgs Meta(Input<string> name, IEnumerable<KeyValuePair<string, string>> labels) =>
-        Meta(name, Namespace, Inputs.Map(labels));
+    public ObjectMetaArgs Meta(Input<string> objectName, IEnumerable<KeyValuePair<string, string>> labels) =>
+        Meta(objectName, Namespace, Inputs.Map(labels));
 
     /// <summary>
     /// The metadata of an object in any namespace, or in none. The Kubernetes provider would give each state another
-    /// field manager: a state that has taken the object over couldn't change or remove the fields of the lost one.
+    /// field manager: a state that has adopted the object couldn't change or remove the fields of the lost state.
     /// </summary>
     public static ObjectMetaArgs Meta(Input<string> name, Output<string>? ns, InputMap<string> labels)
     {
@@ -97,17 +138,17 @@ internal abstract record ComponentScope(
     /// A Secret or ConfigMap with new content is deleted and created again under the same name. That fails if it has
     /// inherited RetainOnDelete from a parent of the component, whose options the component can't see.
     /// </summary>
-    private static ResourceTransformationResult? AllowReplacement(ResourceTransformationArgs seen)
+    private static ResourceTransformationResult? AllowReplacement(ResourceTransformationArgs child)
     {
-        if (seen.Resource is not (Secret or ConfigMap))
+        if (child.Resource is not (Secret or ConfigMap))
             return null;
-        seen.Options.RetainOnDelete = false;
-        return new ResourceTransformationResult(seen.Args, seen.Options);
+        child.Options.RetainOnDelete = false;
+        return new ResourceTransformationResult(child.Args, child.Options);
     }
 
-    private ResourceTransformationResult? Note(ResourceTransformationArgs seen)
+    private ResourceTransformationResult? Collect(ResourceTransformationArgs child)
     {
-        Children.Add(seen.Resource);
+        Children.Add(child.Resource);
         return null;
     }
 }

@@ -13,63 +13,71 @@ namespace RedisInfra.Components;
 /// </summary>
 internal sealed class DeclaredObjects
 {
-    private static readonly ConditionalWeakTable<DeploymentInstance, DeclaredObjects> s_ofPrograms = [];
+    private static readonly ConditionalWeakTable<DeploymentInstance, DeclaredObjects> s_byProgram = [];
 
-    private readonly ConcurrentDictionary<(string Cluster, ObjectId Object), Resource> _makers = new();
+    private readonly ConcurrentDictionary<(string Cluster, ObjectId Object), Resource> _creators = new();
     private readonly ConcurrentDictionary<(Resource, Resource), ResourceException> _refusals = new();
 
     /// <summary>Makes every object of <paramref name="scope"/> depend on this check.</summary>
-    public static ResourceTransformation LookFor(ComponentScope scope)
+    public static ResourceTransformation CheckFor(ComponentScope scope)
     {
-        var program = s_ofPrograms.GetOrCreateValue(Deployment.Instance);
-        return seen =>
+        var program = s_byProgram.GetOrCreateValue(Deployment.Instance);
+        return child =>
         {
-            if (Read(seen.Resource, seen.Args) is not { } objects)
+            if (ObjectsOf(child.Resource, child.Args) is not { } objects)
                 return null;
+
             var cluster = Output.Tuple(Inputs.Text(scope.Access.Context), Inputs.Text(scope.Access.Kubeconfig))
                 .Apply(parts => $"{parts.Item1}\n{parts.Item2}");
+            var check = program.CheckAsync(scope.TopComponent, cluster, objects);
             // This must always be known: Pulumi takes a list of dependencies with an unknown part as empty.
-            seen.Options.DependsOn.AddRange(
-                Refusal.ThrowOnce(program.LookAsync(scope.Declared, cluster, objects)));
-            return new ResourceTransformationResult(seen.Args, seen.Options);
+            child.Options.DependsOn.AddRange(Refusal.ThrowOnce(check));
+            return new ResourceTransformationResult(child.Args, child.Options);
         };
     }
 
     /// <summary>The Kubernetes objects that a resource creates; null if it creates none.</summary>
-    private static Output<ImmutableArray<ObjectId>>? Read(Resource resource, ResourceArgs args)
+    private static Output<ImmutableArray<ObjectId>>? ObjectsOf(Resource resource, ResourceArgs args)
     {
-        if (args is IDeclaresObjects several)
-            return several.Objects;
+        if (args is IDeclaresObjects declaring)
+            return declaring.Objects;
+
         // All kinds have this property, but they have no common type that declares it.
-        return args.GetType().GetProperty("Metadata")?.GetValue(args) is not Input<ObjectMetaArgs> metadata
-            ? null
-            : metadata.Apply(meta => Output.Tuple(Inputs.Text(meta.Namespace), Inputs.Text(meta.Name))
-                .Apply(names => ImmutableArray.Create(
-                    new ObjectId(resource.GetType().Name, names.Item1, names.Item2))));
+        if (args.GetType().GetProperty("Metadata")?.GetValue(args) is not Input<ObjectMetaArgs> metadata)
+            return null;
+
+        var kind = resource.GetType().Name;
+        return metadata
+            .Apply(meta => Output.Tuple(Inputs.Text(meta.Namespace), Inputs.Text(meta.Name)))
+            .Apply(names => ImmutableArray.Create(new ObjectId(kind, Namespace: names.Item1, Name: names.Item2)));
     }
 
-    /// <exception cref="ResourceException">Another component creates one of them.</exception>
-    private async Task<ImmutableArray<Resource>> LookAsync(
+    /// <returns>An empty list of dependencies. Unknown objects aren't checked.</returns>
+    /// <exception cref="ResourceException">Another component creates one of the objects.</exception>
+    private async Task<ImmutableArray<Resource>> CheckAsync(
         Resource component, Output<string> cluster, Output<ImmutableArray<ObjectId>> objects)
     {
         var known = await Inputs.KnownValueAsync<(string Cluster, ImmutableArray<ObjectId> Objects)>(
             Output.Tuple(cluster, objects)).ConfigureAwait(false);
-        foreach (var item in known?.Objects ?? [])
+        if (known is null)
+            return [];
+
+        foreach (var item in known.Value.Objects)
         {
-            var maker = _makers.GetOrAdd((known!.Value.Cluster, item), component);
+            var creator = _creators.GetOrAdd((known.Value.Cluster, item), component);
             // One exception for all objects that two components share, so that it is shown once.
-            if (maker != component)
-                throw _refusals.GetOrAdd((maker, component), _ => Refuse(maker, component, item));
+            if (creator != component)
+                throw _refusals.GetOrAdd((creator, component), _ => Refuse(creator, component, item));
         }
 
         return [];
     }
 
-    private static ResourceException Refuse(Resource maker, Resource component, ObjectId item)
+    private static ResourceException Refuse(Resource creator, Resource component, ObjectId item)
     {
         var inNamespace = item.Namespace.Length == 0 ? "" : $" in namespace \"{item.Namespace}\"";
         var refusal = ArgumentErrors.SharedObject.At(
-            NameOf(component), $"The {item.Kind} \"{item.Name}\"{inNamespace} is also created by {NameOf(maker)}.");
+            NameOf(component), $"The {item.Kind} \"{item.Name}\"{inNamespace} is also created by {NameOf(creator)}.");
         return new ResourceException(refusal.ToString(), component, hideStack: true);
     }
 

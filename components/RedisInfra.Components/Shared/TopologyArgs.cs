@@ -31,13 +31,7 @@ internal sealed class TopologyArgs : SpecArgs<object>
     [Input("workloads")]
     public InputMap<string>? Workloads { get; set; }
 
-    /// <param name="spec">The input record.</param>
-    /// <param name="scope">The scope, whose namespace is only known once all arguments are accepted.</param>
-    /// <param name="clusterDomain">The DNS domain of the Kubernetes cluster.</param>
-    public static TopologyArgs Create<TSpec>(Output<TSpec> spec, ComponentScope scope, Input<string> clusterDomain)
+    public static TopologyArgs Create<TSpec>(Output<TSpec> spec, ComponentScope scope)
         where TSpec : ITopologySpec<TSpec> =>
-        new(TSpec.Kind, spec.Apply(object (record) => record))
-        {
-            Domain = Output.Format($"{scope.Namespace}.svc.{clusterDomain}"),
-        };
+        new(TSpec.Kind, spec.Apply(object (record) => record)) { Domain = scope.NamespaceDomain };
 }

@@ -1,14 +1,31 @@
 using Pulumi;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of the component's objects need.</summary>
-/// <param name="Component">The component.</param>
-/// <param name="Args">The arguments of the component.</param>
-/// <param name="Spec">The plain arguments.</param>
-/// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
-/// <param name="Access">The Kubernetes cluster.</param>
-internal sealed record RedisStandaloneScope(
-    RedisStandalone Component, RedisStandaloneArgs Args, RedisStandaloneSpec Spec,
-    Output<string> Namespace, KubernetesAccessArgs Access)
-    : RedisScope(Spec.Name, Component, Namespace, Access, Args);
+/// <summary>What all builders of a single server's objects need.</summary>
+internal sealed class RedisStandaloneScope(
+    RedisStandalone component, RedisStandaloneArgs args, RedisStandaloneSpec spec, ComponentTarget target)
+    : RedisScope(component, spec.Name, target)
+{
+    public override RedisStandaloneArgs Args => args;
+
+    public RedisStandaloneSpec Spec { get; } = spec;
+
+    /// <summary>
+    /// The DNS name of the Service, which backups and the exporter use, because the pod of a Deployment has none. The
+    /// preflight only checks the full name in a given certificate. All other certificates also have the name without
+    /// the domain, which works in every Kubernetes cluster.
+    /// </summary>
+    public Output<string> Host =>
+        Args.Tls?.Secret is null ? Output.Format($"{Spec.ServiceName}.{Namespace}.svc") : DomainOf(Spec.ServiceName);
+
+    public TakeoverDestination TakeoverDestination =>
+        new(BackupTopology.Standalone, Args, Shards: 1, ReplicasPerShard: 0)
+        {
+            WriteRoute = TakeoverSteps.RouteOf(this, Spec.ServiceName, Spec.ServerSelector),
+        };
+
+    public BackupSource BackupSource => BackupSource.Create(
+        this, BackupTopology.Standalone, Args, Host.Apply(IEnumerable<ShardHost> (host) => [new(Name, host)]));
+}

@@ -13,10 +13,17 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class RedisStandaloneWorkloads
 {
-    public static Resource Create(
-        RedisStandaloneScope scope, VersionedConfig config, params Resource[] dependsOn)
+    /// <summary>Declares the workload, what its pod needs, and the data check before it.</summary>
+    public static Resource Declare(RedisStandaloneScope scope)
     {
         var spec = scope.Spec;
+        var config = VersionedConfig.Create(
+            scope, "config", scope.Name, Labels.Create(scope.Name, "config"), "redis.conf",
+            ServerConfig.Render(scope.Namespace, scope.Args), ServerConfig.Scripts);
+        var account = PodBuilder.Account(scope, Labels.Create(scope.Name, "account"));
+        var volumes = RedisStandaloneVolumes.Create(scope);
+        Resource[] neededByPod = [config.Files, scope.Credentials.Secret, account, .. volumes];
+
         var set = new ServerSet(
             scope, "server", scope.Name, spec.PodLabels, spec.Selector, spec.NodesName, [spec.Folder],
             Template(scope, config))
@@ -25,14 +32,14 @@ internal static class RedisStandaloneWorkloads
             Volumes = [new(spec.Storage, ClaimLabels: []) { SharedClaim = spec.ClaimName }],
             Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
         };
-        var check = ServerConfig.CheckOf(scope, scope.Args);
-        Resource[] before = [config.Files, scope.Credentials.Secret, .. dependsOn];
-        var options = scope.Guard([DataCheck.Create("data-check", [set], check, before), .. before]);
+        var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
+        var options = scope.Guard([dataCheck, .. neededByPod]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
-            ? OfDeployment(scope, set, options) : OfStatefulSet(scope, set, options);
+            ? DeclareDeployment(scope, set, options)
+            : DeclareStatefulSet(scope, set, options);
     }
 
-    private static KubernetesDeployment OfDeployment(
+    private static KubernetesDeployment DeclareDeployment(
         RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options) => new(
         scope.ChildName("server"),
         new DeploymentArgs
@@ -50,10 +57,10 @@ internal static class RedisStandaloneWorkloads
         },
         options);
 
-    private static StatefulSet OfStatefulSet(
+    private static StatefulSet DeclareStatefulSet(
         RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options)
     {
-        options.DependsOn.Add(Nodes(scope));
+        options.DependsOn.Add(HeadlessService(scope));
         return new StatefulSet(
             scope.ChildName("server"),
             new StatefulSetArgs
@@ -73,7 +80,7 @@ internal static class RedisStandaloneWorkloads
     }
 
     /// <summary>The headless Service for the pod's DNS name.</summary>
-    private static KubernetesService Nodes(RedisStandaloneScope scope) => new(
+    private static KubernetesService HeadlessService(RedisStandaloneScope scope) => new(
         scope.ChildName("nodes"),
         ServiceBuilder.Names(
             scope.Meta(scope.Spec.NodesName, Labels.Create(scope.Name, "nodes")), scope.Spec.Selector,
@@ -86,13 +93,12 @@ internal static class RedisStandaloneWorkloads
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        // Each pod of a Deployment is the same member. A second pod of a StatefulSet is another, and owns no folder.
+        // Each pod of a Deployment is the same member. A second pod of a StatefulSet isn't, and owns no folder.
         var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
         var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
-        var pod = new AgentPod(scope, args, args.Agent, args.Resources) { Guard = guard };
-        var spec = pod.Spec(
-            args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args,
-            (args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder));
+        var pod = new AgentPod(scope, args.Resources) { Guard = guard };
+        var data = new DataMount(args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder);
+        var spec = pod.RedisSpec(args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args, data);
         spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
         return PodBuilder.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);

@@ -1,101 +1,102 @@
 using Pulumi;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
 /// <summary>
 /// Declares the takeover and the aliases of a component. The check comes before the servers. The takeover comes when
-/// all else works, and before the outputs that let new clients in.
+/// everything else works, and before the outputs that let new clients in.
 /// </summary>
 internal sealed class TakeoverSteps
 {
-    private readonly RedisScope _scope;
-    private readonly Output<AliasRoutes> _routes;
-    private readonly Output<TakeoverRequest>? _request;
-    private readonly Input<string>? _ofSentinels;
-    private readonly Resource? _check;
+    private static readonly Version s_firstRedisWithFieldExpiry = new(7, 4);
+    private static readonly Version s_firstValkeyWithFieldExpiry = new(9, 0);
 
-    /// <summary>Declares the check. It waits for all that is declared so far.</summary>
-    /// <param name="scope">The component's scope, with its credentials.</param>
-    /// <param name="topology">Its topology.</param>
-    /// <param name="server">The arguments of its servers.</param>
-    /// <param name="shards">The number of its masters.</param>
-    /// <param name="replicas">The number of replicas of each master.</param>
-    /// <param name="data">Its Service for writes; null if it has none.</param>
-    /// <param name="sentinels">The Service of its Sentinels, the name of their master, and their password.</param>
-    public TakeoverSteps(
-        RedisScope scope, BackupTopology topology, IRedisServer server, int shards, int replicas, AliasRoute? data,
-        (AliasRoute Route, string MasterName, Input<string>? Password)? sentinels = null)
+    private readonly RedisScope _scope;
+    private readonly TakeoverDestination _destination;
+
+    private TakeoverSteps(RedisScope scope, TakeoverDestination destination)
     {
-        var args = scope.Shared;
-        (_scope, _ofSentinels) = (scope, sentinels?.Password);
-        _routes = Output.Tuple(scope.Namespace, args.ClusterDomain.ToOutput()).Apply(place =>
-            new AliasRoutes(args.Aliases, place.Item1, place.Item2, data, sentinels?.Route)
-            {
-                IsRehearsal = args.TakeOver is { Rehearse: true },
-            });
-        if (args.TakeOver is not { } source)
-            return;
-        _request = Output.Tuple(
-            scope.Namespace, ServerConfig.ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(),
-            args.Image.ToOutput()).Apply(values =>
-            {
-                var (place, config, policy, image) = values;
-                var version = Vulnerabilities.VersionOf(image);
-                var isValkey = args.Engine == RedisEngine.Valkey;
-                return RequestOf(source, place, new()
-                {
-                    Name = $"{scope.Parent.GetType().Name} \"{scope.Name}\"",
-                    Topology = topology,
-                    ReplicasPerShard = replicas,
-                    Memory = config.Budget.Data * shards,
-                    Databases = RestoreJob.DatabasesOf(topology, config.Extra),
-                    Policy = policy,
-                    // The official images of Redis 8 have modules, and so may an unknown one.
-                    HasModules = server.Modules.Count > 0 || version is null || (!isValkey && version.Major >= 8),
-                    ExpiresFields = version is null || version >= (isValkey ? new(9, 0) : new Version(7, 4)),
-                    HasOwnCa = args.Tls is { Secret: null, Issuer: null },
-                    MasterName = sentinels?.MasterName,
-                    Users = [.. (args as RedisServerArgs)?.Users.Select(user => user.Name) ?? []],
-                });
-            });
-        _check = new DataImportCheck(scope.ChildName("takeover-check"), Args(), scope.Child([.. scope.Children]));
+        _scope = scope;
+        _destination = destination;
+    }
+
+    /// <summary>
+    /// Declares the check, if a takeover is declared. It waits for all earlier children, and later ones wait for it.
+    /// </summary>
+    public static TakeoverSteps DeclareCheck(RedisScope scope, TakeoverDestination destination)
+    {
+        var steps = new TakeoverSteps(scope, destination);
+        if (scope.Args.TakeOver is { } source)
+        {
+            var args = steps.ImportArgs(source);
+            scope.LaterChildrenWaitFor(
+                new DataImportCheck(scope.ChildName("takeover-check"), args, scope.ChildAfterAll()));
+        }
+
+        return steps;
     }
 
     /// <summary>A Service as an alias copies it. Its ports are those of <see cref="ServerPorts.OfService"/>.</summary>
+    /// <param name="scope">The component's scope.</param>
+    /// <param name="service">The name of the Service.</param>
+    /// <param name="selector">The selector of its pods.</param>
+    /// <param name="podPort">The name of the pods' port.</param>
+    /// <param name="plainPort">The port without TLS.</param>
+    /// <param name="tlsTarget">The pods' port with TLS; the same as the Service's unless set.</param>
     public static AliasRoute RouteOf(
         RedisScope scope, string service, Dictionary<string, string> selector, string podPort = "redis",
-        int number = ServerDefaults.Port, int? secure = null)
+        int plainPort = ServerDefaults.Port, int? tlsTarget = null)
     {
         var name = podPort == "sentinel" ? podPort : "redis";
-        return new(
-            service, selector,
-            [
-                .. scope.Credentials.Ports.Open(number).Select(port => port == number
-                    ? new ServicePort(name, port, $"{port}") : new($"{name}-tls", port, $"{secure ?? port}")),
-            ],
-            podPort);
+        var ports = scope.Credentials.Ports.Open(plainPort).Select(port => port == plainPort
+            ? new ServicePort(name, port, $"{port}")
+            : new ServicePort($"{name}-tls", port, $"{tlsTarget ?? port}"));
+        return new AliasRoute(service, selector, [.. ports], podPort);
     }
 
-    /// <summary>The scope for all that is declared later: it waits for the check.</summary>
-    public T After<T>(T scope) where T : RedisScope => _check is null ? scope : scope with { First = _check };
-
-    /// <summary>Declares the takeover and the aliases, after all that is declared so far.</summary>
-    /// <param name="served">The last steps of the component without them.</param>
-    /// <returns>Its last steps with them.</returns>
-    public Resource[] Run(params Resource[] served)
+    /// <summary>Declares the takeover and the aliases, after all children that are declared so far.</summary>
+    /// <param name="lastSteps">The last steps of the component without takeover and aliases.</param>
+    /// <returns>The last steps of the component with them.</returns>
+    public Resource[] DeclareImportAndAliases(params Resource[] lastSteps)
     {
-        if (_check is not null)
-            served = [new DataImport(_scope.ChildName("takeover"), Args(), _scope.Child([.. _scope.Children]))];
+        if (_scope.Args.TakeOver is { } source)
+            lastSteps = [new DataImport(_scope.ChildName("takeover"), ImportArgs(source), _scope.ChildAfterAll())];
         if (_scope.Aliases.Count == 0)
-            return served;
-        var args = new SpecArgs<AliasRoutes>(_routes) { Kubernetes = _scope.Kubernetes };
-        return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(served))];
+            return lastSteps;
+
+        var args = new SpecArgs<AliasRoutes>(Routes()) { Kubernetes = _scope.Kubernetes };
+        return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(lastSteps))];
     }
 
-    private static TakeoverRequest RequestOf(RedisTakeOverArgs source, string place, TakeoverTarget target) =>
-        new(source.Namespace ?? place)
+    private DataImport.Args ImportArgs(RedisTakeOverArgs source)
+    {
+        var component = _scope.Args;
+        var spec = Output.Tuple(Request(source), Routes()).Apply(parts => new TakeoverSpec(parts.Item1, parts.Item2));
+        var args = DataImport.Args.Create(TakeoverSpec.Kind, spec);
+        args.Kubernetes = _scope.Kubernetes;
+        args.Password = AsSecret(source.Password ?? component.Password);
+        args.SentinelPassword = AsSecret(source.SentinelPassword);
+        args.OwnPasswords = AsSecretList(component.Password, component.PreviousPassword);
+        args.OwnSentinelPasswords = AsSecretList(_destination.SentinelPassword);
+        return args;
+    }
+
+    private Output<AliasRoutes> Routes() => Output
+        .Tuple(_scope.Namespace, _scope.Args.ClusterDomain.ToOutput())
+        .Apply(values =>
+        {
+            var (ns, clusterDomain) = values;
+            return new AliasRoutes(
+                _scope.Aliases, ns, clusterDomain, _destination.WriteRoute, _destination.SentinelRoute)
+            {
+                IsRehearsal = _scope.Args.TakeOver is { Rehearse: true },
+            };
+        });
+
+    private Output<TakeoverRequest> Request(RedisTakeOverArgs source) => Output
+        .Tuple(_scope.Namespace, Target())
+        .Apply(values => new TakeoverRequest(source.Namespace ?? values.Item1)
         {
             Service = source.Service,
             Nodes = source.Nodes,
@@ -110,25 +111,45 @@ internal sealed class TakeoverSteps
             WritersStopped = source.WritersStopped,
             AllowClientChanges = source.AllowClientChanges,
             MaxPause = source.MaxPause,
-            Target = target,
-        };
+            Target = values.Item2,
+        });
 
-    private DataImport.Args Args()
+    private Output<TakeoverTarget> Target()
     {
-        var own = _scope.Shared;
-        var source = own.TakeOver!;
-        var spec = Output.Tuple(_request!, _routes).Apply(values => new TakeoverSpec(values.Item1, values.Item2));
-        var args = DataImport.Args.Create(TakeoverSpec.Kind, spec);
-        args.Kubernetes = _scope.Kubernetes;
-        args.Password = Hidden(source.Password ?? own.Password);
-        args.SentinelPassword = Hidden(source.SentinelPassword);
-        args.OwnPasswords = AllOf(own.Password, own.PreviousPassword);
-        args.OwnSentinelPasswords = AllOf(_ofSentinels);
-        return args;
-
-        static InputList<string> AllOf(params Input<string>?[] passwords) =>
-            Output.CreateSecret(Output.All(passwords.OfType<Input<string>>()));
-
-        static Output<string> Hidden(Input<string>? password) => Output.CreateSecret(Inputs.Text(password));
+        var server = _destination.Server;
+        var config = ServerConfig.ValuesOf(_scope.Namespace, server);
+        return Output.Tuple(config, server.MaxMemoryPolicy.ToOutput(), _scope.Args.Image.ToOutput())
+            .Apply(values => Target(config: values.Item1, policy: values.Item2, image: values.Item3));
     }
+
+    private TakeoverTarget Target(ServerConfigValues config, string policy, string image)
+    {
+        var args = _scope.Args;
+        var version = Vulnerabilities.VersionOf(image);
+        var isValkey = args.Engine == RedisEngine.Valkey;
+        // The official images of Redis 8 have modules, and so may an unknown image.
+        var imageMayHaveModules = version is null || (!isValkey && version.Major >= 8);
+        var firstWithFieldExpiry = isValkey ? s_firstValkeyWithFieldExpiry : s_firstRedisWithFieldExpiry;
+        var users = args is RedisServerArgs serverArgs ? serverArgs.Users : [];
+        return new TakeoverTarget
+        {
+            Name = _scope.Subject,
+            Topology = _destination.Topology,
+            ReplicasPerShard = _destination.ReplicasPerShard,
+            Memory = config.Budget.Data * _destination.Shards,
+            Databases = RestoreJob.DatabasesOf(_destination.Topology, config.Extra),
+            Policy = policy,
+            HasModules = _destination.Server.Modules.Count > 0 || imageMayHaveModules,
+            ExpiresFields = version is null || version >= firstWithFieldExpiry,
+            HasOwnCa = args.Tls is { Secret: null, Issuer: null },
+            MasterName = _destination.MasterName,
+            Users = [.. users.Select(user => user.Name)],
+        };
+    }
+
+    private static Output<string> AsSecret(Input<string>? password) => Output.CreateSecret(Inputs.Text(password));
+
+    /// <summary>The passwords that are declared.</summary>
+    private static InputList<string> AsSecretList(params Input<string>?[] passwords) =>
+        Output.CreateSecret(Output.All(passwords.OfType<Input<string>>()));
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Twemproxy.Ring;
+
 namespace RedisInfra.Components;
 
 /// <summary>The names of hashes and distributions in nutcracker.</summary>
@@ -22,4 +24,10 @@ internal static class NutcrackerNames
 
     public static string NameOf(TwemproxyDistribution distribution) =>
         Distributions.First(entry => entry.Value == distribution).Word;
+
+    public static RingHash ToModel(TwemproxyHash hash) =>
+        RingNames.Hashes.Single(entry => entry.Name == NameOf(hash)).Hash;
+
+    public static RingDistribution ToModel(TwemproxyDistribution distribution) =>
+        RingNames.Distributions.Single(entry => entry.Name == NameOf(distribution)).Distribution;
 }

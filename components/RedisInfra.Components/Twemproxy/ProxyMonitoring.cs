@@ -6,11 +6,17 @@ namespace RedisInfra.Components;
 /// <summary>The monitoring of shards, and of proxies by their agents. Shards with replicas have their own.</summary>
 internal static class ProxyMonitoring
 {
-    public static void Declare(TwemproxyScope scope, MonitoringArgs args, Resource proxies)
+    /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>
+    public static void Declare(TwemproxyScope scope, Resource proxies)
     {
-        var plain = scope.Layout.Rings.Where(ring => !ring.HasReplicas).ToList();
-        var watched = plain.Count == 0 ? Proxies(scope) : Shards(scope, plain).And(Proxies(scope));
-        MonitoringWatch.Declare(scope, scope.Args, args, watched, proxies);
+        if (scope.Args.Monitoring is not { } args)
+            return;
+
+        var ringsWithoutReplicas = scope.Layout.Rings.Where(ring => !ring.HasReplicas).ToList();
+        var watched = Proxies(scope);
+        if (ringsWithoutReplicas.Count > 0)
+            watched = Shards(scope, ringsWithoutReplicas).And(watched);
+        MonitoringWatch.Declare(scope, args, watched, proxies);
     }
 
     private static MonitoringSpec Shards(TwemproxyScope scope, List<RingLayout> rings)

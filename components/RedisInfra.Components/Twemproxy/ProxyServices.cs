@@ -1,8 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -35,14 +33,6 @@ internal static class ProxyServices
             scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port))),
         scope.ForClients(dependsOn));
 
-    /// <summary>Declares the first step of a takeover, which needs a single pool. Aliases lead to all pools.</summary>
-    public static TakeoverSteps Takeover(TwemproxyScope scope) => new(
-        scope, BackupTopology.Twemproxy, scope.Args.Pools[0], scope.Args.Pools[0].Shards,
-        scope.Args.Pools[0].ReplicasPerShard,
-        new(
-            scope.Layout.ServiceName, Labels.ProxySelector(scope.Name),
-            [.. scope.Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.Port}"))], ""));
-
     /// <summary>
     /// The headless Service for the metrics of each proxy. The Service for clients doesn't include them, because it
     /// would return the metrics of any proxy, and could make them public.
@@ -57,18 +47,21 @@ internal static class ProxyServices
     /// <summary>
     /// Declares who may connect. Clients only use the proxies. Shards copy keys to one another when the ring changes.
     /// </summary>
-    public static void Protect(TwemproxyScope scope)
+    public static void DeclarePolicies(TwemproxyScope scope)
     {
-        var (name, layout, network) = (scope.Name, scope.Layout, new NetworkPolicies(scope, scope.Args));
-        var (shards, proxies) = (Labels.Selector(name), Labels.ProxySelector(name));
+        var name = scope.Name;
+        var layout = scope.Layout;
+        var shards = Labels.Selector(name);
+        var proxies = Labels.ProxySelector(name);
+        var network = new NetworkPolicies(scope);
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Create(name, "policy"), shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
             scope.FromJobs());
-        int[] ofAgent = scope.Monitoring is null ? [] : [PodLayout.ProbePort];
+        int[] agentMetricsPorts = scope.Args.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,
             network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.Port)),
-            network.Metrics([scope.Spec.StatsPort, .. ofAgent]));
+            network.Metrics([scope.Spec.StatsPort, .. agentMetricsPorts]));
     }
 }

@@ -9,14 +9,15 @@ namespace RedisInfra.Components;
 /// <summary>Declares the proxies and their PodDisruptionBudget.</summary>
 internal static class ProxyWorkload
 {
-    public static Resource Workload(
-        TwemproxyScope scope, VersionedConfig config, params IEnumerable<Resource> dependsOn)
+    public static Resource Declare(TwemproxyScope scope, Resource[] dependsOn)
     {
-        var (labels, selector) = (Labels.OfProxy(scope.Name), Labels.ProxySelector(scope.Name));
+        var config = TwemproxyConfiguration.OfProxies(scope);
+        var labels = Labels.OfProxy(scope.Name);
+        var selector = Labels.ProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
-        var pod = new AgentPod(scope, scope.Args, scope.Args.Agent, scope.Args.Proxy.Resources, ServerKind.Proxy)
+        var pod = new AgentPod(scope, scope.Args.Proxy.Resources, ServerKind.Proxy)
         {
-            Env = [.. OfAgent(scope)],
+            Env = [.. AgentVariables(scope)],
         };
         var spec = pod.Spec(TwemproxyDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Proxy(scope));
         spec.Volumes.Add(scope.Credentials.OfProxies());
@@ -32,7 +33,7 @@ internal static class ProxyWorkload
             [config.Files, .. dependsOn]);
     }
 
-    private static IEnumerable<EnvVarArgs> OfAgent(TwemproxyScope scope)
+    private static IEnumerable<EnvVarArgs> AgentVariables(TwemproxyScope scope)
     {
         yield return Variable(PodLayout.StatsPort, scope.Spec.StatsPort.ToString(CultureInfo.InvariantCulture));
         yield return Variable(PodLayout.MbufBytes, scope.Spec.MbufBytes.ToString(CultureInfo.InvariantCulture));

@@ -17,7 +17,7 @@ internal static class ReplicatedShards
     {
         List<Resource> shards = [.. ring.Shards.Select(shard => new RedisSentinel(
             shard.Pod, Args(scope, ring, auth, drain),
-            new ComponentResourceOptions { Parent = scope.Component, Protect = false }))];
+            new ComponentResourceOptions { Parent = scope.Parent, Protect = false }))];
         scope.Children.AddRange(shards);
         return shards;
     }
@@ -27,53 +27,77 @@ internal static class ReplicatedShards
         scope.NamespaceDomain.Apply(domain =>
             string.Join(',', Hosts(ring, shard).Select(host => $"{host}.{domain}:{ServerDefaults.Port}")));
 
-    /// <summary>Their names within the namespace.</summary>
+    /// <summary>The DNS names of a shard's servers within the namespace.</summary>
     public static IEnumerable<string> Hosts(RingLayout ring, RingShard shard)
     {
         var layout = RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
         return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
     }
 
-    /// <summary>The Sentinels of any shard, with * for its name: "host:port host:port".</summary>
-    public static Output<string> SentinelsOfAny(TwemproxyScope scope) => scope.NamespaceDomain.Apply(ns => string.Join(
-        ' ',
-        Enumerable.Range(0, Sentinels).Select(number =>
-            $"{RedisSentinelLayout.SentinelWorkload("*")}-{number}.*-sentinels.{ns}.:{PodLayout.SentinelPort}")));
+    /// <summary>The Sentinels of any shard, with * for the shard's name: "host:port host:port".</summary>
+    public static Output<string> SentinelsOfAny(TwemproxyScope scope) => scope.NamespaceDomain.Apply(domain =>
+    {
+        var workload = RedisSentinelLayout.SentinelWorkload("*");
+        var addresses = Enumerable.Range(0, Sentinels)
+            .Select(number => $"{workload}-{number}.*-sentinels.{domain}.:{PodLayout.SentinelPort}");
+        return string.Join(' ', addresses);
+    });
 
     private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
-        var (pool, ours) = (scope.Args, scope.ArgsOf(ring));
         var args = Shape(ring);
-        // Waits for the namespace, and therefore until all inputs are accepted.
+        args.Pool = new EnclosingPool(scope.Parent, drain, auth, TwemproxyUsers.ForRing(scope, ring));
+        // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
-        args.Shared = (auth, scope.Credentials with { Settings = TwemproxyUsers.SettingsOf(ring) });
-        (args.Spread, args.TopologyKey) = (pool.Spread, pool.TopologyKey);
-        args.Engine = pool.Engine;
-        (args.Image, args.ImagePullPolicy, args.Agent) = (pool.Image, pool.ImagePullPolicy, pool.Agent);
-        if (pool.DeclaredImagePullSecrets is { } secrets)
-            args.ImagePullSecrets = secrets;
-        (args.Pod, args.ClusterDomain) = (pool.Pod, pool.ClusterDomain);
-        (args.Kubernetes, args.Monitoring, args.First) = (scope.Access, pool.Monitoring, drain);
-        (args.Resources, args.Config, args.Modules) = (ours.Resources, ours.Config, ours.Modules);
-        (args.MaxMemoryPercent, args.MaxMemoryPolicy) = (ours.MaxMemoryPercent, ours.MaxMemoryPolicy);
-        args.AllowDataLoss = ours.AllowDataLoss;
-        (args.NetworkPolicy, args.MetricsClients) = (pool.NetworkPolicy, pool.MetricsClients);
-        // Shards copy keys to one another when the ring changes. The first backup comes before any change of a shard,
-        // so its pod is always allowed.
-        if (pool.NetworkPolicy)
-        {
-            args.Clients =
-            [
-                .. ring.Shards.Select(shard => Labels.Selector(shard.Pod)).Prepend(Labels.ProxySelector(scope.Name))
-                    .Append(Labels.OfJobs(scope.Name, BackupLayout.Role))
-                    .Concat(ours.Restore is null ? [] : [Labels.OfJobs(scope.Name, RestoreJob.RoleOf(ours.Name))])
-                    .Select(pods => new RedisClientArgs { PodLabels = Inputs.Map(pods) }),
-            ];
-        }
-
+        args.Kubernetes = scope.Access;
+        CopyComponentArgs(scope.Args, args);
+        CopyServerArgs(scope.ArgsOf(ring), args);
+        if (scope.Args.NetworkPolicy)
+            args.Clients = ClientsOf(scope, ring);
         return args;
     }
 
+    private static void CopyComponentArgs(TwemproxyPoolArgs from, RedisSentinelArgs to)
+    {
+        to.Engine = from.Engine;
+        to.Image = from.Image;
+        to.ImagePullPolicy = from.ImagePullPolicy;
+        if (from.DeclaredImagePullSecrets is { } secrets)
+            to.ImagePullSecrets = secrets;
+        to.Agent = from.Agent;
+        to.Pod = from.Pod;
+        to.Spread = from.Spread;
+        to.TopologyKey = from.TopologyKey;
+        to.ClusterDomain = from.ClusterDomain;
+        to.Monitoring = from.Monitoring;
+        to.NetworkPolicy = from.NetworkPolicy;
+        to.MetricsClients = from.MetricsClients;
+    }
+
+    private static void CopyServerArgs(TwemproxyRingArgs from, RedisSentinelArgs to)
+    {
+        to.Resources = from.Resources;
+        to.Config = from.Config;
+        to.Modules = from.Modules;
+        to.MaxMemoryPercent = from.MaxMemoryPercent;
+        to.MaxMemoryPolicy = from.MaxMemoryPolicy;
+        to.AllowDataLoss = from.AllowDataLoss;
+    }
+
+    /// <summary>The pods that may connect to a shard.</summary>
+    private static List<RedisClientArgs> ClientsOf(TwemproxyScope scope, RingLayout ring)
+    {
+        List<Dictionary<string, string>> selectors = [Labels.ProxySelector(scope.Name)];
+        // Shards copy keys to one another when the ring changes.
+        selectors.AddRange(ring.Shards.Select(shard => Labels.Selector(shard.Pod)));
+        // The first backup comes before any change of a shard, so its pod is always allowed.
+        selectors.Add(Labels.OfJobs(scope.Name, BackupLayout.Role));
+        if (scope.ArgsOf(ring).Restore is not null)
+            selectors.Add(Labels.OfJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));
+        return [.. selectors.Select(selector => new RedisClientArgs { PodLabels = Inputs.Map(selector) })];
+    }
+
+    /// <summary>The arguments that decide which objects a shard has.</summary>
     private static RedisSentinelArgs Shape(RingLayout ring) => new()
     {
         ReplicasPerShard = ring.Spec.Replicas,

@@ -10,22 +10,18 @@ internal static class RingActions
 {
     public static TopologyArgs Args(TwemproxyScope scope, RingLayout ring)
     {
-        var args = TopologyArgs.Create(Output.Create(Pool(scope, ring)), scope, scope.Args.ClusterDomain);
-        args.Username = SystemUser.Provider.Name;
-        args.Password = scope.Credentials.PasswordOf(SystemUser.Provider);
         // Shards with replicas manage their own PVCs.
-        args.Kubernetes = ring.HasReplicas
+        var kubernetes = ring.HasReplicas
             ? scope.Kubernetes
             : VolumeBuilder.Access(scope, scope.DataOf(ring).ClaimLabels, ring.Spec.Storage);
-        return args;
+        return scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
     }
 
     private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)
     {
         var spec = ring.Spec;
-        var hash = RingNames.Hashes.Single(entry => entry.Name == NutcrackerNames.NameOf(spec.Hash)).Hash;
-        var distribution = RingNames.Distributions
-            .Single(entry => entry.Name == NutcrackerNames.NameOf(spec.Distribution)).Distribution;
+        var hash = NutcrackerNames.ToModel(spec.Hash);
+        var distribution = NutcrackerNames.ToModel(spec.Distribution);
         var shardsWithReplicas = ring.HasReplicas ? ring.Shards : [];
         return new PoolSpec(
             $"{scope.Name}/{spec.Name}", [.. ring.Shards.Select(shard => Server(scope, ring, shard))], hash,

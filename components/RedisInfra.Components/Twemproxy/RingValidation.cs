@@ -10,10 +10,14 @@ internal static class RingValidation
 
     public static string Prefix(string pool) => $"Pools[\"{pool}\"].";
 
-    public static bool IsPoolName(string name) =>
-        name.Length is > 0 and <= TwemproxyDefaults.MaxPoolNameLength && name != TwemproxyLayout.ReservedPoolName
-        && name != ProxyServices.StatsPortName && char.IsAsciiLetterLower(name[0])
-        && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c));
+    public static bool IsPoolName(string name)
+    {
+        var isReserved = name is TwemproxyLayout.ReservedPoolName or ProxyServices.StatsPortName;
+        var hasValidLength = name.Length is > 0 and <= TwemproxyDefaults.MaxPoolNameLength;
+        if (isReserved || !hasValidLength)
+            return false;
+        return char.IsAsciiLetterLower(name[0]) && name.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c));
+    }
 
     /// <summary>Whether the text is a valid hash tag: two printable characters without a space.</summary>
     public static bool IsHashTag(string tag) => tag.Length == 2 && tag.All(c => c is > ' ' and <= '~');
@@ -72,13 +76,13 @@ internal static class RingValidation
                 "For a new pool, use `Murmur` or `Crc32a`.");
         }
 
-        var impossible = pool.ClientCommands.Select(ProxyCommands.Normal).Distinct()
+        var unsupported = pool.ClientCommands.Select(ProxyCommands.Normal).Distinct()
             .Where(command => !ProxyCommands.CanDo(command)).ToList();
-        if (impossible.Count > 0)
+        if (unsupported.Count > 0)
         {
             found.Add(
                 ArgumentErrors.UnsupportedCommands, $"{prefix}ClientCommands",
-                $"Clients use commands that twemproxy doesn't support: {string.Join(", ", impossible)}.");
+                $"Clients use commands that twemproxy doesn't support: {string.Join(", ", unsupported)}.");
         }
     }
 

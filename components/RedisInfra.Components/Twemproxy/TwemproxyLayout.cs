@@ -38,14 +38,22 @@ internal sealed record TwemproxyLayout(
     /// </summary>
     public static string WorkloadName(string name, string pool) => $"{name}-{pool}";
 
+    /// <summary>The shards of all rings that have replicas.</summary>
+    public IReadOnlyList<RingShard> ReplicatedShards =>
+        [.. Rings.Where(ring => ring.HasReplicas).SelectMany(ring => ring.Shards)];
+
     public static TwemproxyLayout From(TwemproxySpec spec) => new(
-        spec.Name, $"{spec.Name}-shards", $"{spec.Name}-{ReservedPoolName}", $"{spec.Name}-proxies",
-        $"{spec.Name}-auth",
-        [.. spec.Rings.Select(ring =>
-        {
-            var workload = WorkloadName(spec.Name, ring.Name);
-            return new RingLayout(
-                ring, workload,
-                [.. ring.Weights.Select((weight, index) => new RingShard($"{workload}-{index}", index, weight))]);
-        })]);
+        ServiceName: spec.Name,
+        ShardsName: $"{spec.Name}-shards",
+        ProxyName: $"{spec.Name}-{ReservedPoolName}",
+        StatsName: $"{spec.Name}-proxies",
+        AuthSecretName: $"{spec.Name}-auth",
+        Rings: [.. spec.Rings.Select(ring => LayOut(spec.Name, ring))]);
+
+    private static RingLayout LayOut(string component, RingSpec ring)
+    {
+        var workload = WorkloadName(component, ring.Name);
+        var shards = ring.Weights.Select((weight, index) => new RingShard($"{workload}-{index}", index, weight));
+        return new RingLayout(ring, workload, [.. shards]);
+    }
 }

@@ -12,6 +12,9 @@ public sealed class TwemproxyPool : RedisComponent
     /// <summary>The token of the component.</summary>
     public const string Token = "redisinfra:index:TwemproxyPool";
 
+    /// <summary>The option that makes StackExchange.Redis avoid the commands that twemproxy lacks.</summary>
+    private const string ProxyOption = ",proxy=Twemproxy";
+
     /// <summary>
     /// Declares the proxies <paramref name="name"/> and their shards. This is also the name of the Service for clients.
     /// </summary>
@@ -20,112 +23,95 @@ public sealed class TwemproxyPool : RedisComponent
     public TwemproxyPool(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options = null)
         : base(Token, name, args, options)
     {
-        var (accepted, access) = this.Accept(TwemproxyValidation.Check(name, args), args, options);
-        var spec = TwemproxySpec.From(name, args);
-        this.Warn(TwemproxyValidation.Warn(name, args));
+        var scope = Validate(name, args, options);
 
-        var scope = new TwemproxyScope(this, args, spec, TwemproxyLayout.From(spec), accepted, access);
-        scope = scope with { First = TwemproxyPreflight.Create(scope, options) };
+        TwemproxyPreflight.Declare(scope, options);
         var auth = RedisAuth.Create(scope, args.Password, scope.Layout.AuthSecretName, Labels.Create(name, "auth"));
-        scope = scope with { Credentials = TwemproxyUsers.Create(scope, auth) };
-        var account = PodBuilder.Account(scope, args.Pod, Labels.Create(name, "account"));
-        var names = ProxyServices.Shards(scope);
-        scope = scope with { AgentSecret = AgentFiles.Declare(scope) };
-        ProxyServices.Protect(scope);
-        var takeover = ProxyServices.Takeover(scope);
-        scope = takeover.After(scope);
-        var restores = RingBackups.Restores(scope);
-        scope = restores.Values.LastOrDefault()?.After(scope) ?? scope;
-        var backups = RingBackups.Create(scope);
-        scope = backups?.After(scope) ?? scope;
-        var shards = scope.Layout.Rings.Select(ring =>
-        {
-            var topology = Ring(scope, ring, auth, [names, account]);
-            return restores.GetValueOrDefault(ring.Spec.Name)?.Run(topology) ?? topology;
-        }).ToList();
-        var config = TwemproxyConfiguration.OfProxies(scope);
-        // The proxies depend on the rings, because the shards tell a proxy which ring to use, and it is only ready when
-        // it reaches one of them.
-        var proxies = ProxyWorkload.Workload(scope, config, [account, .. shards]);
-        ProxyServices.Stats(scope);
-        var service = takeover.Run(ProxyServices.Client(scope, proxies))[0];
-        backups?.Schedule();
-        if (args.Monitoring is { } monitoring)
-            ProxyMonitoring.Declare(scope, monitoring, proxies);
+        scope.Credentials = TwemproxyUsers.Declare(scope, auth);
+        var account = PodBuilder.Account(scope, Labels.Create(name, "account"));
+        var shardNames = ProxyServices.Shards(scope);
+        scope.AgentSecret = AgentFiles.Declare(scope);
+        ProxyServices.DeclarePolicies(scope);
 
-        const string Options = ",proxy=Twemproxy";
-        var bindings = spec.Rings.Select(
-            ring => new ServiceBinding(ring.Name, scope.Layout.ServiceName, ring.Port, User: null, auth.Password));
-        Publish(scope, auth, [.. bindings], Options, service);
-        Endpoints = Host.Apply(
-            host => spec.Rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Port}"));
-        // The same options for all pools, and the endpoint before them.
-        ConnectionStrings = Output.Tuple(Endpoints, scope.Credentials.ConnectionString(auth, Output.Create(Options)))
-            .Apply(pair => pair.Item1.ToImmutableDictionary(entry => entry.Key, entry => entry.Value + pair.Item2));
-        Shards = service.Urn.Apply(_ => Output.All(scope.Layout.Rings.Select(ring => ShardsOf(scope, ring)))).Apply(
-            rings => rings.Select((shards, i) => (scope.Layout.Rings[i].Spec.Name, Shards: shards))
-                .ToImmutableDictionary(ring => ring.Name, ring => ring.Shards));
-        StatsEndpoint = Namespace.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{spec.StatsPort}");
-        ClusterChecks.Last(scope);
+        var takeover = TakeoverSteps.DeclareCheck(scope, scope.TakeoverDestination);
+        var restores = RingBackups.DeclareRestoreChecks(scope);
+        var backups = RingBackups.DeclareBackupChecks(scope);
+
+        var rings = ShardWorkloads.Declare(scope, auth, restores, neededByPods: [shardNames, account]);
+        // The shards tell a proxy which ring to use, and a proxy is only ready when it reaches one of the shards.
+        var proxies = ProxyWorkload.Declare(scope, dependsOn: [account, .. rings]);
+        ProxyServices.Stats(scope);
+        var service = ProxyServices.Client(scope, proxies);
+        var lastStep = takeover.DeclareImportAndAliases(service)[0];
+        backups?.DeclareCronJobs();
+        ProxyMonitoring.Declare(scope, proxies);
+
+        SetOutputs(scope, auth, lastStep);
+        ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }
 
     /// <summary>The address for clients of each pool, by its name: "host:port".</summary>
     [Output("endpoints")]
-    public Output<ImmutableDictionary<string, string>> Endpoints { get; private set; }
+    public Output<ImmutableDictionary<string, string>> Endpoints { get; private set; } = null!;
 
     /// <summary>
     /// The connection strings for StackExchange.Redis, by pool: "host:port,proxy=Twemproxy,password=…". They are
     /// secret.
     /// </summary>
     [Output("connectionStrings")]
-    public Output<ImmutableDictionary<string, string>> ConnectionStrings { get; private set; }
+    public Output<ImmutableDictionary<string, string>> ConnectionStrings { get; private set; } = null!;
 
     /// <summary>
     /// The addresses of all shards by pool, in the order of the ring and with stable DNS names: "host:port". For a
     /// shard with replicas, the addresses of all its servers, separated by commas.
     /// </summary>
     [Output("shards")]
-    public Output<ImmutableDictionary<string, ImmutableArray<string>>> Shards { get; private set; }
+    public Output<ImmutableDictionary<string, ImmutableArray<string>>> Shards { get; private set; } = null!;
 
     /// <summary>The address of the headless Service for the proxies' metrics, which are JSON: "host:port".</summary>
     [Output("statsEndpoint")]
-    public Output<string> StatsEndpoint { get; private set; }
+    public Output<string> StatsEndpoint { get; private set; } = null!;
 
-    private const int ShardPort = ServerDefaults.Port;
-
-    private static Output<ImmutableArray<string>> ShardsOf(TwemproxyScope scope, RingLayout ring) => ring.HasReplicas
-        ? Output.All(ring.Shards.Select(shard => ReplicatedShards.Members(scope, ring, shard)))
-        : scope.Domain.Apply(domain => ring.Shards.Select(shard => $"{shard.Pod}.{domain}:{ShardPort}")
-            .ToImmutableArray());
-
-    private static Resource Ring(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Resource[] ofPods)
+    private TwemproxyScope Validate(string name, TwemproxyPoolArgs args, ComponentResourceOptions? options)
     {
-        var drain = new Drain(
-            scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
-            scope.Guard(scope.Credentials.Secret));
-        var args = RingActions.Args(scope, ring);
-        IEnumerable<Resource> shards;
-        if (ring.HasReplicas)
-        {
-            shards = ReplicatedShards.Create(scope, ring, auth, drain);
-        }
-        else
-        {
-            var config = TwemproxyConfiguration.OfShards(scope, ring);
-            var set = ShardWorkloads.Create(scope, ring, config);
-            args.Workloads = ServerSet.Digests([set]);
-            Resource[] mounted =
-                [config.Files, scope.Credentials.Secret, .. ofPods, .. ShardWorkloads.Exports(scope, ring, set)];
-            var check = DataCheck.Create(
-                $"{ring.Spec.Name}-data-check", [set],
-                ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length),
-                [drain, .. mounted]);
-            var servers = ShardWorkloads.Declare(scope, ring, set, drain, [check, .. mounted]);
-            shards = [Rollout.Create(scope, $"{ring.Spec.Name}-rollout", check, [set], [servers])];
-        }
+        var target = this.Accept(TwemproxyValidation.Check(name, args), args, options);
+        var spec = TwemproxySpec.From(name, args);
+        this.Warn(TwemproxyValidation.Warn(name, args));
+        return new TwemproxyScope(this, args, spec, target);
+    }
 
-        // A pool can be removed while its component stays.
-        return new Topology(scope.ChildName($"{ring.Spec.Name}-topology"), args, scope.Guard([.. shards]));
+    private void SetOutputs(TwemproxyScope scope, RedisAuth auth, Resource lastStep)
+    {
+        var rings = scope.Spec.Rings;
+        var bindings = rings.Select(
+            ring => new ServiceBinding(ring.Name, scope.Layout.ServiceName, ring.Port, User: null, auth.Password));
+        Publish(scope, auth, [.. bindings], ProxyOption, lastStep);
+
+        Endpoints = Host.Apply(host => rings.ToImmutableDictionary(ring => ring.Name, ring => $"{host}:{ring.Port}"));
+        // A connection string without an endpoint is the part that all pools share.
+        var sharedOptions = scope.Credentials.ConnectionString(auth, Output.Create(ProxyOption));
+        ConnectionStrings = Output.Tuple(Endpoints, sharedOptions).Apply(values =>
+        {
+            var (endpoints, options) = values;
+            return endpoints.ToImmutableDictionary(pool => pool.Key, pool => pool.Value + options);
+        });
+        Shards = lastStep.Urn.Apply(_ => ShardsByPool(scope));
+        StatsEndpoint = Namespace.Apply(ns => $"{scope.Layout.StatsName}.{ns}.svc:{scope.Spec.StatsPort}");
+    }
+
+    private static Output<ImmutableDictionary<string, ImmutableArray<string>>> ShardsByPool(TwemproxyScope scope)
+    {
+        var pools = scope.Layout.Rings.Select(
+            ring => ShardsOf(scope, ring).Apply(shards => KeyValuePair.Create(ring.Spec.Name, shards)));
+        return Output.All(pools).Apply(known => known.ToImmutableDictionary());
+    }
+
+    private static Output<ImmutableArray<string>> ShardsOf(TwemproxyScope scope, RingLayout ring)
+    {
+        if (ring.HasReplicas)
+            return Output.All(ring.Shards.Select(shard => ReplicatedShards.Members(scope, ring, shard)));
+        return scope.Domain.Apply(
+            domain => ring.Shards.Select(shard => $"{shard.Pod}.{domain}:{ServerDefaults.Port}").ToImmutableArray());
     }
 }

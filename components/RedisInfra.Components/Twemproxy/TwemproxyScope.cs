@@ -1,27 +1,42 @@
 using Pulumi;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of the component's objects need.</summary>
-/// <param name="Component">The component.</param>
-/// <param name="Args">The arguments of the component.</param>
-/// <param name="Spec">The plain arguments.</param>
-/// <param name="Layout">The names of its objects.</param>
-/// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
-/// <param name="Access">The Kubernetes cluster.</param>
-internal sealed record TwemproxyScope(
-    TwemproxyPool Component, TwemproxyPoolArgs Args, TwemproxySpec Spec, TwemproxyLayout Layout,
-    Output<string> Namespace, KubernetesAccessArgs Access)
-    : RedisScope(Spec.Name, Component, Namespace, Access, Args)
+/// <summary>What all builders of the proxies' and shards' objects need.</summary>
+internal sealed class TwemproxyScope(
+    TwemproxyPool component, TwemproxyPoolArgs args, TwemproxySpec spec, ComponentTarget target)
+    : RedisScope(component, spec.Name, target)
 {
-    public override IReadOnlyList<string> Restores => RingBackups.RolesOfRestores(Args);
+    public override TwemproxyPoolArgs Args => args;
+
+    public TwemproxySpec Spec { get; } = spec;
+
+    public TwemproxyLayout Layout { get; } = TwemproxyLayout.From(spec);
+
+    public override IReadOnlyList<string> RestoreRoles =>
+        [.. Args.Pools.Where(pool => pool.Restore is not null).Select(pool => RestoreJob.RoleOf(pool.Name))];
+
+    /// <summary>The instance labels of all pods. The pods of a shard with replicas have the shard's name.</summary>
+    public IReadOnlyList<string> Instances => [Name, .. Layout.ReplicatedShards.Select(shard => shard.Pod)];
 
     /// <summary>The domain of the shards' DNS names.</summary>
-    public Output<string> Domain => NamespaceDomain.Apply(domain => $"{Layout.ShardsName}.{domain}");
+    public Output<string> Domain => DomainOf(Layout.ShardsName);
 
-    /// <summary>The part of a Service's full DNS name after its own name.</summary>
-    public Output<string> NamespaceDomain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())
-        .Apply(parts => $"{parts.Item1}.svc.{parts.Item2}");
+    /// <summary>A takeover needs a single pool. Aliases lead to all pools.</summary>
+    public TakeoverDestination TakeoverDestination
+    {
+        get
+        {
+            var pool = Args.Pools[0];
+            var ports = Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.Port}"));
+            return new TakeoverDestination(BackupTopology.Twemproxy, pool, pool.Shards, pool.ReplicasPerShard)
+            {
+                WriteRoute = new AliasRoute(Layout.ServiceName, Labels.ProxySelector(Name), [.. ports], ""),
+            };
+        }
+    }
 
     /// <summary>The placement of proxies or of a pool's shards. Each of these groups is spread separately.</summary>
     public Placement PlacementOf(Dictionary<string, string> selector) =>

@@ -52,7 +52,7 @@ internal static class TwemproxyValidation
             RingValidation.Warn(pool, found);
             // Shards with replicas are components that warn themselves.
             if (pool.ReplicasPerShard == 0)
-                SecurityWarnings.OfConfig($"Pools[\"{pool.Name}\"].", pool, found);
+                SecurityWarnings.OfConfig(RingValidation.Prefix(pool.Name), pool, found);
         }
 
         new PasswordRules(args.AllowWeakPasswords, found).WarnOfServers(args.Password, args.PreviousPassword);
@@ -73,8 +73,11 @@ internal static class TwemproxyValidation
     private static string LongestName(string name, TwemproxyRingArgs pool)
     {
         var workload = TwemproxyLayout.WorkloadName(name, pool.Name);
-        return pool.ReplicasPerShard == 0 ? workload
-            : RedisSentinelLayout.SentinelWorkload($"{workload}-{Math.Max(0, pool.Shards - 1)}");
+        if (pool.ReplicasPerShard == 0)
+            return workload;
+
+        var lastShard = Math.Max(0, pool.Shards - 1);
+        return RedisSentinelLayout.SentinelWorkload($"{workload}-{lastShard}");
     }
 
     private static void CheckPorts(TwemproxyPoolArgs args, Violations found)

@@ -46,17 +46,17 @@ internal static class ZookeeperConfig
         .Tuple(args.Resources.Memory.ToOutput(), args.HeapPercent.ToOutput())
         .Apply(pair => (pair.Item1.Bytes / BytesPerMebibyte * pair.Item2 / 100).ToString(CultureInfo.InvariantCulture));
 
-    private static Output<string> Render(ZookeeperScope scope) => Output
-        .Tuple(scope.Namespace, Inputs.Text(scope.Args.Config)).Apply(pair =>
-        {
-            var metrics = scope.Spec.Metrics
-                ? "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n"
-                  + string.Create(
-                      CultureInfo.InvariantCulture, $"metricsProvider.httpPort={ZookeeperDefaults.MetricsPort}\n")
-                : "";
-            var more = pair.Item2.Length == 0 ? "" : pair.Item2 + "\n";
-            return Fixed + ZookeeperTls.Lines(scope.Args.Tls) + metrics + more;
-        });
+    private static Output<string> Render(ZookeeperScope scope)
+    {
+        var ours = Fixed + ZookeeperTls.Lines(scope.Args.Tls) + (scope.Spec.Metrics ? MetricsLines : "");
+        // The namespace is known when all inputs are accepted, so refused settings are never rendered.
+        return Inputs.Text(scope.Args.Config).After(scope.Namespace)
+            .Apply(declared => declared.Length == 0 ? ours : $"{ours}{declared}\n");
+    }
+
+    private static string MetricsLines =>
+        "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n"
+        + string.Create(CultureInfo.InvariantCulture, $"metricsProvider.httpPort={ZookeeperDefaults.MetricsPort}\n");
 
     private const string Fixed = """
         # Separate volumes for snapshots and the transaction log, because every write waits for the log.

@@ -2,22 +2,20 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>The data that all builders of the component's objects need.</summary>
-/// <param name="Component">The component.</param>
-/// <param name="Args">The arguments of the component.</param>
-/// <param name="Spec">The plain arguments.</param>
-/// <param name="Namespace">The namespace. It is known after all inputs are validated.</param>
-/// <param name="Access">The Kubernetes cluster.</param>
-internal sealed record ZookeeperScope(
-    ZookeeperEnsemble Component, ZookeeperEnsembleArgs Args, ZookeeperSpec Spec,
-    Output<string> Namespace, KubernetesAccessArgs Access) : ComponentScope(Spec.Name, Component, Namespace, Access)
+/// <summary>What all builders of an ensemble's objects need.</summary>
+internal sealed class ZookeeperScope(
+    ZookeeperEnsemble component, ZookeeperEnsembleArgs args, ZookeeperSpec spec, ComponentTarget target)
+    : ComponentScope(component, spec.Name, target)
 {
+    public override ZookeeperEnsembleArgs Args => args;
+
+    public ZookeeperSpec Spec { get; } = spec;
+
     /// <summary>The ports for clients.</summary>
-    public ServerPorts Ports { get; } = ServerPorts.With(Args.Tls);
+    public ServerPorts Ports => ServerPorts.With(Args.Tls);
 
     /// <summary>The domain of the servers' DNS names.</summary>
-    public Output<string> Domain => Output.Tuple(Namespace, Args.ClusterDomain.ToOutput())
-        .Apply(parts => $"{Spec.ServersName}.{parts.Item1}.svc.{parts.Item2}");
+    public Output<string> Domain => DomainOf(Spec.ServersName);
 
     /// <summary>The volumes of each server, for data and log.</summary>
     public IReadOnlyList<ServerVolume> Volumes =>
@@ -28,7 +26,7 @@ internal sealed record ZookeeperScope(
 
     public Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
-    public Dictionary<string, string> LabelsOf(string component) => Labels.OfZookeeper(Name, component);
+    public Dictionary<string, string> LabelsOf(string role) => Labels.OfZookeeper(Name, role);
 
     private ServerVolume VolumeOf(string name, RedisStorage storage, string folderSuffix) =>
         new(storage, LabelsOf(Labels.ZookeeperComponent))

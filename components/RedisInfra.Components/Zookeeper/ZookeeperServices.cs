@@ -40,18 +40,22 @@ internal static class ZookeeperServices
         scope.ChildName("service"),
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Spec.ServiceName, scope.LabelsOf("service")), scope.Selector,
-            Clients(scope)),
+            ClientPorts(scope)),
         scope.Child(dependsOn));
 
-    /// <summary>The Services for each server; none unless declared.</summary>
-    public static IReadOnlyList<Service> Each(ZookeeperScope scope, params Resource[] dependsOn) =>
-        scope.Spec.ServerServices is null
-        ? []
-        : [.. Enumerable.Range(0, scope.Spec.Servers).Select(ordinal => One(scope, ordinal, dependsOn))];
-
-    public static void Protect(ZookeeperScope scope)
+    /// <summary>Declares a Service for each server, if the arguments ask for such Services.</summary>
+    public static void DeclarePerServer(ZookeeperScope scope, Topology topology)
     {
-        var (spec, network) = (scope.Spec, new NetworkPolicies(scope, scope.Args));
+        if (scope.Spec.ServerServices is not { } type)
+            return;
+        for (var ordinal = 0; ordinal < scope.Spec.Servers; ordinal++)
+            DeclareForServer(scope, ordinal, type, topology);
+    }
+
+    public static void DeclarePolicy(ZookeeperScope scope)
+    {
+        var spec = scope.Spec;
+        var network = new NetworkPolicies(scope);
         network.Declare(
             "policy", scope.Name, scope.LabelsOf("policy"), scope.Selector,
             NetworkPolicies.Pods(
@@ -63,8 +67,17 @@ internal static class ZookeeperServices
             network.Metrics(spec.Metrics ? [ZookeeperDefaults.MetricsPort] : []));
     }
 
-    /// <summary>The monitoring of the servers, which provide their metrics themselves.</summary>
-    public static MonitoringSpec MonitoringSpec(ZookeeperScope scope)
+    /// <summary>Declares the monitoring. Metrics without monitoring only get the warning about closed ports.</summary>
+    public static void DeclareMonitoring(ZookeeperScope scope, Topology topology)
+    {
+        if (scope.Args.Monitoring is { } args)
+            MonitoringWatch.Declare(scope, args, Watched(scope), topology);
+        else if (scope.Args.Metrics)
+            new NetworkPolicies(scope).WarnOfClosedMetrics();
+    }
+
+    /// <summary>The servers provide their metrics themselves, without an exporter.</summary>
+    private static MonitoringSpec Watched(ZookeeperScope scope)
     {
         var source = new MetricsSource(
             "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);
@@ -74,25 +87,25 @@ internal static class ZookeeperServices
             ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)));
     }
 
-    private static IEnumerable<ServicePortArgs> Clients(ZookeeperScope scope) =>
+    private static IEnumerable<ServicePortArgs> ClientPorts(ZookeeperScope scope) =>
         scope.Ports.OfService("client", ZookeeperDefaults.ClientPort);
 
-    private static Service One(ZookeeperScope scope, int ordinal, Resource[] dependsOn)
+    private static void DeclareForServer(ZookeeperScope scope, int ordinal, RedisServiceType type, Topology topology)
     {
-        var ports = Clients(scope).ToList();
+        var ports = ClientPorts(scope).ToList();
         // While there are two ports, clients still use the last one, without TLS.
         if (!scope.Spec.ServerNodePorts.IsEmpty)
             ports[^1].NodePort = scope.Spec.ServerNodePorts[ordinal];
         var args = new RedisServiceArgs
         {
-            Type = scope.Spec.ServerServices!.Value,
+            Type = type,
             IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy,
         };
-        return new Service(
+        _ = new Service(
             scope.ChildName($"service-{ordinal}"),
             ServiceBuilder.Client(
                 args, scope.Meta(scope.Spec.Pod(ordinal), scope.LabelsOf("service")),
                 ServiceBuilder.SelectPod(scope.Selector, scope.Spec.Pod(ordinal)), ports),
-            scope.Child(dependsOn));
+            scope.Child(topology));
     }
 }

@@ -6,8 +6,8 @@ namespace RedisInfra.Components;
 /// <param name="Name">The name of the component.</param>
 /// <param name="Servers">The number of servers.</param>
 /// <param name="Storage">The storage of each server's data.</param>
-/// <param name="LogStorage">The storage of its log.</param>
-/// <param name="Spread">Whether servers may share a place.</param>
+/// <param name="LogStorage">The storage of each server's transaction log.</param>
+/// <param name="Spread">Whether servers may share a node or zone.</param>
 /// <param name="Metrics">Whether the servers provide metrics.</param>
 /// <param name="ServerServices">The type of each server's Service; null for none.</param>
 /// <param name="ServerNodePorts">The node ports of these Services; empty if Kubernetes chooses them.</param>
@@ -27,6 +27,9 @@ internal sealed record ZookeeperSpec(
 
     /// <summary>The name of the Secret that marks the ensemble as formed.</summary>
     public string FoundedName => $"{Name}-founded";
+
+    /// <summary>The names of all servers' pods.</summary>
+    public IReadOnlyList<string> Pods => [.. Enumerable.Range(0, Servers).Select(Pod)];
 
     /// <summary>The name of a server's pod.</summary>
     public string Pod(int ordinal) => FormattableString.Invariant($"{Name}-{ordinal}");

@@ -39,9 +39,8 @@ internal static class ZookeeperTls
     public static ServerTls? Create(ZookeeperScope scope)
     {
         var spec = scope.Spec;
-        var tls = ServerTls.Create(
-            scope, scope.Args.Tls, scope.Args.ClusterDomain, [spec.ServiceName, $"*.{spec.ServersName}"]);
-        if (tls?.Own is not { } own)
+        var tls = ServerTls.Create(scope, scope.Args.Tls, [spec.ServiceName, $"*.{spec.ServersName}"]);
+        if (tls?.Own is not { } generated)
             return tls;
         var secret = new Secret(
             scope.ChildName("tls"),
@@ -51,9 +50,9 @@ internal static class ZookeeperTls
                 Type = "Opaque",
                 StringData =
                 {
-                    [ServerTls.Certificate] = own.Certificate,
-                    [ServerTls.Key] = own.PrivateKey,
-                    [ServerTls.CaFile] = own.CaCertificate,
+                    [ServerTls.Certificate] = generated.Certificate,
+                    [ServerTls.Key] = generated.PrivateKey,
+                    [ServerTls.CaFile] = generated.CaCertificate,
                 },
             },
             scope.Child());

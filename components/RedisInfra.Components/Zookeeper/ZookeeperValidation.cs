@@ -43,7 +43,7 @@ internal static class ZookeeperValidation
             "Servers", args.Servers, 1, ZookeeperDefaults.MaxServers,
             "An even number tolerates no more failures than the odd number below it, and more than "
             + $"{ZookeeperDefaults.MaxServers} servers make writes slow.");
-        if ((args.Storage, args.LogStorage) is (RedisStorage.Claims data, RedisStorage.Claims log)
+        if (args is { Storage: RedisStorage.Claims data, LogStorage: RedisStorage.Claims log }
             && data.RetentionPolicy != log.RetentionPolicy)
         {
             found.Add(

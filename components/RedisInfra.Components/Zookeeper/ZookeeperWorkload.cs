@@ -5,14 +5,41 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
 
-/// <summary>Creates the StatefulSet of the servers.</summary>
-internal static class ZookeeperWorkload
+/// <summary>The StatefulSet of the servers.</summary>
+/// <param name="Set">The description of the StatefulSet.</param>
+/// <param name="StatefulSet">The StatefulSet.</param>
+/// <param name="Rollout">The resource that restarts its pods.</param>
+internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Rollout Rollout)
 {
-    public static ServerSet Create(ZookeeperScope scope, VersionedConfig config, Output<string>? password, ServerTls? tls)
+    /// <summary>Declares the StatefulSet, what its pods need, and its data check and rollout.</summary>
+    public static ZookeeperWorkload Declare(ZookeeperScope scope, RedisAuth auth, ServerTls? tls, Drain drain)
+    {
+        var config = ZookeeperConfig.Create(scope);
+        // ZooKeeper only reads the password when it starts. A generated password never changes.
+        var passwordRevision = scope.Args.Password is null ? null : RedisAuth.RevisionOf(scope, "auth", auth.Password);
+        var set = Describe(scope, config, passwordRevision, tls);
+        var account = PodBuilder.Account(scope, scope.LabelsOf("account"));
+        var exports = scope.Volumes.SelectMany(
+            volume => volume.Exports(scope, scope.LabelsOf("volume"), scope.Name, set.Pods));
+        Resource[] neededByPods = [config.Files, auth.Secret, account, .. exports];
+
+        var settings = ZookeeperConfig.CheckOf(scope.Args);
+        var dataCheck = DataCheck.Create("data-check", [set], settings, [drain, .. neededByPods]);
+        var serverNames = ZookeeperServices.Servers(scope);
+        var ensembleSize = ZookeeperConfig.Ensemble(scope);
+        var statefulSet = set.Declare(drain, [dataCheck, .. neededByPods, serverNames, ensembleSize]);
+        // Three servers lose their majority if two are unavailable.
+        Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
+        var rollout = Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet]);
+        return new ZookeeperWorkload(set, statefulSet, rollout);
+    }
+
+    private static ServerSet Describe(
+        ZookeeperScope scope, VersionedConfig config, Output<string>? passwordRevision, ServerTls? tls)
     {
         var args = scope.Args;
         var founded = new SecretVolumeSourceArgs { SecretName = scope.Spec.FoundedName, Optional = true };
-        var pod = new AgentPod(scope, args, args.Agent, args.Resources, ServerKind.Zookeeper)
+        var pod = new AgentPod(scope, args.Resources, ServerKind.Zookeeper)
         {
             Set = (scope.Spec.EnsembleName, scope.Domain),
             Folders = [(PodLayout.Founded, founded, PodLayout.FoundedFolder)],
@@ -20,11 +47,13 @@ internal static class ZookeeperWorkload
         var spec = pod.Spec(ZookeeperDefaults.GraceSeconds, scope.Placement, config, Container(scope), scope.Volumes);
         spec.Volumes.Add(Access(scope, tls));
         var labels = scope.LabelsOf(Labels.ZookeeperComponent);
+        var template = PodBuilder.Template(args.Pod, labels, config.Annotations(passwordRevision), spec);
         return new ServerSet(
-            scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName,
-            [.. Enumerable.Range(0, scope.Spec.Servers).Select(scope.Spec.Pod)],
-            PodBuilder.Template(args.Pod, labels, config.Annotations(password), spec))
-        { Volumes = scope.Volumes, HasReplicas = scope.Spec.Servers > 1 };
+            scope, "server", scope.Name, labels, scope.Selector, scope.Spec.ServersName, scope.Spec.Pods, template)
+        {
+            Volumes = scope.Volumes,
+            HasReplicas = scope.Spec.Servers > 1,
+        };
     }
 
     /// <summary>The password and the certificate, in one folder.</summary>

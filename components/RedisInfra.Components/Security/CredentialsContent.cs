@@ -1,0 +1,31 @@
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>What a topology puts into the Secret of its <see cref="PodCredentials"/>.</summary>
+internal sealed record CredentialsContent
+{
+    /// <summary>The label selector of the pods that mount the Secret.</summary>
+    public required string Pods { get; init; }
+
+    /// <summary>The users that the component itself needs.</summary>
+    public required IReadOnlyList<SystemUser> SystemUsers { get; init; }
+
+    /// <summary>The lines of redis.conf for the users of applications.</summary>
+    public required Output<string> UserLines { get; init; }
+
+    /// <summary>The servers' settings that change without a restart, by their key in the Secret.</summary>
+    public required IReadOnlyList<(string Key, Output<string> Lines)> Settings { get; init; }
+
+    /// <summary>The lines of sentinel.conf for the users of applications; null without Sentinels.</summary>
+    public Output<string>? SentinelUserLines { get; init; }
+
+    /// <summary>The TLS settings of the servers; null without TLS.</summary>
+    public ServerTls? Tls { get; init; }
+
+    /// <summary>What clients of twemproxy use; null without twemproxy.</summary>
+    public ProxyCredentials? Proxies { get; init; }
+
+    /// <summary>The addresses that members of a Redis Cluster report to clients; null for other topologies.</summary>
+    public Output<string>? ExternalAddresses { get; init; }
+}

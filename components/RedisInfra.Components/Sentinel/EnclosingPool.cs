@@ -1,0 +1,10 @@
+using Pulumi;
+
+namespace RedisInfra.Components;
+
+/// <summary>What a Sentinel set gets from the twemproxy pool that has it as a shard.</summary>
+/// <param name="Component">The component of the pool.</param>
+/// <param name="Drain">The pool's drain, which all objects of the shard wait for.</param>
+/// <param name="Auth">The password of the pool's clients.</param>
+/// <param name="Credentials">The users of the pool's servers.</param>
+internal sealed record EnclosingPool(Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials);

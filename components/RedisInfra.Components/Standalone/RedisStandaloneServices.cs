@@ -1,0 +1,47 @@
+using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+
+namespace RedisInfra.Components;
+
+/// <summary>Declares the Services for clients and for a restore, and the NetworkPolicy.</summary>
+internal static class RedisStandaloneServices
+{
+    /// <summary>The Service depends on the server, because it is only ready when it has an endpoint.</summary>
+    public static Service Client(RedisStandaloneScope scope, Resource server)
+    {
+        var spec = scope.Spec;
+        var args = ServiceBuilder.Client(
+            scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Create(scope.Name, "service")), spec.ServerSelector,
+            scope.Credentials.Ports.OfService(),
+            // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
+            isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
+        return new Service(scope.ChildName("service"), args, scope.ForClients(server));
+    }
+
+    /// <summary>
+    /// Declares the restore with a Service of its own, because the Service for clients comes later. A host alias lets
+    /// the Job use the name of the Service for clients, which is the name in the certificate.
+    /// </summary>
+    public static Resource DeclareRestore(RedisStandaloneScope scope, RestoreJob restore, Resource server)
+    {
+        var name = scope.ChildName(RestoreJob.RoleOf(pool: null));
+        var args = ServiceBuilder.Client(
+            new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
+            scope.Meta(name, Labels.Create(scope.Name, "restore")), scope.Spec.ServerSelector,
+            scope.Credentials.Ports.OfService());
+        var service = new Service($"{name}-service", args, scope.Child(server));
+        // Mocks of users' tests may return no spec.
+        var ip = service.Spec.Apply(spec => spec?.ClusterIP ?? "");
+        return restore.DeclareImport(service, new HostAliasArgs { Ip = ip, Hostnames = scope.Host });
+    }
+
+    public static void DeclarePolicy(RedisStandaloneScope scope)
+    {
+        var network = new NetworkPolicies(scope);
+        network.Declare(
+            "policy", scope.Name, Labels.Create(scope.Name, "policy"), Labels.Selector(scope.Name),
+            network.Clients([scope.Args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
+            scope.FromJobs());
+    }
+}

@@ -1,0 +1,26 @@
+using Pulumi;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Takeover;
+
+namespace RedisInfra.Components;
+
+/// <summary>A component as the destination of a takeover and of aliases.</summary>
+/// <param name="Topology">The topology of the component.</param>
+/// <param name="Server">The arguments of its servers.</param>
+/// <param name="Shards">The number of its masters.</param>
+/// <param name="ReplicasPerShard">The number of replicas of each master.</param>
+internal sealed record TakeoverDestination(
+    BackupTopology Topology, IRedisServer Server, int Shards, int ReplicasPerShard)
+{
+    /// <summary>The Service for writes; null for a Sentinel set without proxies.</summary>
+    public AliasRoute? WriteRoute { get; init; }
+
+    /// <summary>The Service of the Sentinels; null without Sentinels.</summary>
+    public AliasRoute? SentinelRoute { get; init; }
+
+    /// <summary>The name of the master in Sentinel; null without Sentinels.</summary>
+    public string? MasterName { get; init; }
+
+    /// <summary>The declared password of the Sentinels; null if they have no password of their own.</summary>
+    public Input<string>? SentinelPassword { get; init; }
+}
