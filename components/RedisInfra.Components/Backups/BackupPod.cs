@@ -28,7 +28,7 @@ internal sealed class BackupPod
         _scope = scope;
         _args = args;
         Name = scope.ChildName(role);
-        Labels = Components.Labels.OfJobs(scope.Name, role);
+        Labels = Components.Labels.ForJobs(scope.Name, role);
         Remote = RcloneRemote.Create(target, nfs => DeclareExport(role, nfs));
 
         var metadata = scope.Meta(Name, Labels);
@@ -180,7 +180,7 @@ internal sealed class BackupPod
     {
         InputList<VolumeArgs> volumes = [PodBuilder.RunVolume(), AgentFiles.Volume(_scope), Scratch(command)];
         if (UserOf(command) is { } user)
-            volumes.Add(_scope.Credentials.OfJobs(user));
+            volumes.Add(_scope.Credentials.VolumeForJob(user));
         if (Remote.Claim is { } pvc)
             volumes.Add(VolumeBuilder.Claimed(TargetVolume, pvc));
         if (_args.EncryptionSecret is { } secret)

@@ -11,32 +11,33 @@ internal static partial class BackupRules
     /// <summary>Snapshots must begin at once, while writes are paused.</summary>
     public const string SyncDelay = "repl-diskless-sync-delay";
 
-    private const int LongestCronJob = 52, MinMebibytes = 128;
+    private const int MaxCronJobNameLength = 52;
+    private const int MinMebibytes = 128;
 
     /// <param name="args">The arguments; null if no backups are declared.</param>
     /// <param name="name">The name of the component.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     /// <param name="sources">The declared directives of its servers, or of those of each pool.</param>
     public static void Check(
-        RedisBackupArgs? args, string name, Violations found,
+        RedisBackupArgs? args, string name, Violations violations,
         params IEnumerable<(string? Pool, InputMap<string> Config)> sources)
     {
         if (args is null)
             return;
-        Schedule(nameof(args.Schedule), args.Schedule, found);
-        Schedule(nameof(args.TestSchedule), args.TestSchedule, found);
-        found.RequireAtLeast("Backups.KeepLast", args.KeepLast, 1, "The newest backup is always kept.");
-        found.RequireAtLeast("Backups.KeepDaily", args.KeepDaily, 0);
-        found.RequireAtLeast("Backups.KeepWeekly", args.KeepWeekly, 0);
-        found.RequireAtLeast("Backups.KeepMonthly", args.KeepMonthly, 0);
-        Jobs("Backups", args, found);
-        Target("Backups.To", args.To, found);
+        Schedule(nameof(args.Schedule), args.Schedule, violations);
+        Schedule(nameof(args.TestSchedule), args.TestSchedule, violations);
+        violations.RequireAtLeast("Backups.KeepLast", args.KeepLast, 1, "The newest backup is always kept.");
+        violations.RequireAtLeast("Backups.KeepDaily", args.KeepDaily, 0);
+        violations.RequireAtLeast("Backups.KeepWeekly", args.KeepWeekly, 0);
+        violations.RequireAtLeast("Backups.KeepMonthly", args.KeepMonthly, 0);
+        Jobs("Backups", args, violations);
+        Target("Backups.To", args.To, violations);
         foreach (var (pool, config) in sources)
         {
             var longestName = BackupLayout.TestOf(BackupJobs.NameOf(name, pool));
-            ValueRules.DerivedName("Backups", "CronJob", longestName, LongestCronJob, found);
+            ValueRules.DerivedName("Backups", "CronJob", longestName, MaxCronJobNameLength, violations);
             var argument = pool is null ? "Config" : $"Pools[\"{pool}\"].Config";
-            found.Check(config, directives => CheckSyncDelay(argument, directives, found));
+            violations.Check(config, directives => CheckSyncDelay(argument, directives, violations));
         }
     }
 
@@ -61,46 +62,47 @@ internal static partial class BackupRules
             preflight.AddNfsVolumes();
     }
 
-    private static void CheckSyncDelay(string argument, IReadOnlyDictionary<string, string> config, Violations found)
+    private static void CheckSyncDelay(
+        string argument, IReadOnlyDictionary<string, string> config, Violations violations)
     {
         var delaysSnapshots = config.Any(directive =>
             directive.Key.Equals(SyncDelay, StringComparison.OrdinalIgnoreCase) && directive.Value.Trim() != "0");
         if (delaysSnapshots)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.ManagedDirective, argument, $"The directive \"{SyncDelay}\" isn't allowed with backups.",
                 "The snapshot of a backup must begin at once.", "Remove the directive.");
         }
     }
 
-    private static void Schedule(string field, string schedule, Violations found)
+    private static void Schedule(string field, string schedule, Violations violations)
     {
         if (!CronSchedule.IsValid(schedule))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"Backups.{field}", schedule, "a schedule that comes every year",
                 "Write minute, hour, day, month and weekday (0 to 6), such as \"30 4 * * *\".");
         }
     }
 
     /// <summary>Checks the Jobs of the argument <paramref name="field"/>.</summary>
-    public static void Jobs(string field, RedisJobArgs args, Violations found)
+    public static void Jobs(string field, RedisJobArgs args, Violations violations)
     {
-        ValueRules.Image($"{field}.Image", args.Image, found);
-        ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, found);
-        found.RequireRange(
+        ValueRules.Image($"{field}.Image", args.Image, violations);
+        ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, violations);
+        violations.RequireRange(
             $"{field}.Timeout", args.Timeout, TimeSpan.FromMinutes(1), Retention.LongestRun / 2,
             "A Job needs time to start, and a Job that takes a day counts as abandoned.");
         if (args is { ScratchSize: null, ScratchStorageClass: not null })
         {
-            found.AddConflict(
+            violations.AddConflict(
                 $"{field}.ScratchStorageClass", $"`{field}.ScratchSize` isn't set", "Without a size, Jobs get no PVC.",
                 $"Set `{field}.ScratchSize`, too.");
         }
     }
 
     /// <summary>Checks the target in the argument <paramref name="argument"/>.</summary>
-    public static void Target(string argument, RedisBackupTarget target, Violations found)
+    public static void Target(string argument, RedisBackupTarget target, Violations violations)
     {
         Check(
             nameof(target.Folder), target.Folder, RelativePath(), "a relative path",
@@ -129,10 +131,10 @@ internal static partial class BackupRules
             Check(field, input, Word(), "a plain name", "Write only the name, without a folder or \"://\".");
 
         void Check(string field, Input<string>? input, Regex valid, string expected, string remedy) =>
-            found.Check(input, value =>
+            violations.Check(input, value =>
             {
                 if (!valid.IsMatch(value))
-                    found.AddMalformed($"{argument}.{field}", value, expected, remedy);
+                    violations.AddMalformed($"{argument}.{field}", value, expected, remedy);
             });
     }
 

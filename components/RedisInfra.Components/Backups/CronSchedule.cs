@@ -17,15 +17,15 @@ internal static partial class CronSchedule
     public static long OverdueSeconds(string schedule)
     {
         var times = Times(schedule).ToList();
-        return 2 * (long)times.Zip(times.Skip(1), (one, next) => next - one).Max().TotalSeconds;
+        return 2 * (long)times.Zip(times.Skip(1), (time, next) => next - time).Max().TotalSeconds;
     }
 
     private static IEnumerable<DateTime> Times(string schedule) =>
-        OfKubernetes().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
+        KubernetesSyntax().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
             ? parsed.GetOccurrences(s_from, s_to) : [];
 
     /// <summary>Cronos knows more: L, W, #, and 7 for Sunday.</summary>
     [GeneratedRegex(
         @"^(@(hourly|daily|weekly|monthly)|([\d*,/-]+ +){3}([\d*,/-]|[a-zA-Z]{3})+ +([0-6*,/-]|[a-zA-Z]{3})+)$")]
-    private static partial Regex OfKubernetes();
+    private static partial Regex KubernetesSyntax();
 }

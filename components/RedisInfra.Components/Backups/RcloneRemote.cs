@@ -9,7 +9,7 @@ namespace RedisInfra.Components;
 /// <param name="Location">The bucket or the volume, as messages name it.</param>
 internal sealed record RcloneRemote(Output<string> Root, Output<string> Location)
 {
-    /// <summary>The folder at which a claim is mounted.</summary>
+    /// <summary>The folder at which a PVC is mounted.</summary>
     public const string Mount = "/target";
 
     private const string Option = "RCLONE_CONFIG_TARGET_";
@@ -23,7 +23,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
     /// <summary>Its entries, and the variables that get them.</summary>
     private (string Key, string Variable)[] Entries { get; init; } = [];
 
-    /// <summary>The claim that is mounted; null for a bucket.</summary>
+    /// <summary>The PVC that is mounted; null for a bucket.</summary>
     public Input<string>? Claim { get; private init; }
 
     /// <summary>More labels of the pods.</summary>
@@ -49,7 +49,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
 
     /// <summary>No bucket is ever created, so a misspelled one is an error.</summary>
     /// <param name="target">The declared target.</param>
-    /// <param name="nfsClaim">Declares the claim of an export, and returns its name.</param>
+    /// <param name="nfsClaim">Declares the PVC of an export, and returns its name.</param>
     public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
         target switch
         {

@@ -6,27 +6,27 @@ namespace RedisInfra.Components;
 internal static class RestoreRules
 {
     /// <summary>A label has 63 characters, and the name of a plan's Job has 9 more than this one.</summary>
-    private const int LongestJob = 54;
+    private const int MaxJobNameLength = 54;
     private const int MinMebibytes = 64;
 
     /// <param name="prefix">The text before the argument's name: <c>Pools["alpha"].</c>, or nothing.</param>
     /// <param name="args">The arguments; null if no restore is declared.</param>
     /// <param name="name">The name of the component.</param>
     /// <param name="pool">The name of the pool; null for other topologies.</param>
-    /// <param name="found">Receives the findings.</param>
-    public static void Check(string prefix, RedisRestoreArgs? args, string name, string? pool, Violations found)
+    /// <param name="violations">Receives the findings.</param>
+    public static void Check(string prefix, RedisRestoreArgs? args, string name, string? pool, Violations violations)
     {
         if (args is null)
             return;
         var field = $"{prefix}Restore";
-        Source(field, args, found);
-        BackupRules.Jobs(field, args, found);
-        BackupRules.Target($"{field}.From", args.From, found);
+        Source(field, args, violations);
+        BackupRules.Jobs(field, args, violations);
+        BackupRules.Target($"{field}.From", args.From, violations);
         if (args.ServerImage is { } image)
-            ValueRules.Image($"{field}.ServerImage", image, found);
+            ValueRules.Image($"{field}.ServerImage", image, violations);
         if (args.ServerMemory is { } memory)
-            ValueRules.Memory($"{field}.ServerMemory", "Redis", MinMebibytes, memory, found);
-        ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", LongestJob, found);
+            ValueRules.Memory($"{field}.ServerMemory", "Redis", MinMebibytes, memory, violations);
+        ValueRules.DerivedName(field, "Job", $"{name}-{RestoreJob.RoleOf(pool)}", MaxJobNameLength, violations);
     }
 
     /// <summary>Adds the images and the permissions to a preflight, if a restore is declared.</summary>
@@ -39,21 +39,21 @@ internal static class RestoreRules
             preflight.AddImage($"{prefix}Restore.ServerImage", image);
     }
 
-    private static void Source(string field, RedisRestoreArgs args, Violations found)
+    private static void Source(string field, RedisRestoreArgs args, Violations violations)
     {
         var hasFiles = args.Files.Count > 0;
         if (args.Backup is null && !hasFiles)
         {
-            found.AddMissing(
+            violations.AddMissing(
                 $"{field}.Backup", "A restore needs a backup or files.",
                 $"Set `{field}.Backup` to an id or to latest, or set `{field}.Files`.");
         }
 
         if (args.Backup is not null && hasFiles)
-            found.AddConflict($"{field}.Files", $"`{field}.Backup` is set", "A restore has only one source.");
+            violations.AddConflict($"{field}.Files", $"`{field}.Backup` is set", "A restore has only one source.");
         if (args.EncryptionSecret is not null && hasFiles)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 $"{field}.EncryptionSecret", $"`{field}.Files` is set",
                 "Plain files aren't signed, and a Job that has the key only loads signed backups.",
                 $"If you trust the files, remove `{field}.EncryptionSecret`. The key of the backups can stay.");
@@ -61,14 +61,14 @@ internal static class RestoreRules
 
         if (args.Backup is { } id && id != RestoreRequest.Latest && StoredBackup.TimeOf(id) is null)
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"{field}.Backup", id, "the id of a backup", "Write an id such as 20261227T120000Z-3f9a1c, or latest.");
         }
 
-        found.RequireUnique($"{field}.Files", args.Files);
+        violations.RequireUnique($"{field}.Files", args.Files);
         foreach (var path in args.Files.Where(path => !IsInside(path)))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"{field}.Files", path, "a path inside the folder", "Write a relative path such as shard-0/dump.rdb.");
         }
 

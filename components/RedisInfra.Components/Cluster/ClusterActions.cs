@@ -10,7 +10,7 @@ internal static class ClusterActions
 {
     public static Drain DeclareDrain(ClusterScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("drain"), Args(scope, Output.Create(DeclaredSpec(scope))),
-        scope.Guard([scope.Credentials.Secret, .. dependsOn]));
+        scope.ProtectedChild([scope.Credentials.Secret, .. dependsOn]));
 
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {

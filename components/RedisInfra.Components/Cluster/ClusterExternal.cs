@@ -44,9 +44,9 @@ internal sealed record ClusterExternal(
     private static ClusterExternal WithLoadBalancers(ClusterScope scope, RedisExternalArgs args)
     {
         var services = scope.Layout.Members.ToDictionary(
-            member => member.Pod, member => Client(scope, args, member, PortsOf(scope).OfService()));
+            member => member.Pod, member => Client(scope, args, member, PortsOf(scope).ServicePorts()));
         var addresses = LoadBalancerAddresses.Create(scope, services);
-        var port = PortsOf(scope).ForService(ServerDefaults.Port);
+        var port = PortsOf(scope).ClientPort(ServerDefaults.Port);
 
         var file = addresses.Apply(
             known => MemberLists.Write(known.Select(address => new ExternalAddress(address.Service, address.Host))));
@@ -70,7 +70,7 @@ internal sealed record ClusterExternal(
             var inner = Inner(scope, member, Ports(scope, port));
             addresses.Add(Output.Tuple(host, inner.Spec).Apply(
                 pair => new ExternalAddress(member.Pod, pair.Item1, pair.Item2?.ClusterIP, port, port + 1)));
-            clientPorts.Add(PortsOf(scope).ForService(port));
+            clientPorts.Add(PortsOf(scope).ClientPort(port));
         }
 
         var file = Output.All(addresses).Apply(known => MemberLists.Write(known));
@@ -80,7 +80,7 @@ internal sealed record ClusterExternal(
     }
 
     private static IEnumerable<ServicePortArgs> Ports(ClusterScope scope, int number) =>
-        PortsOf(scope).OfService(number: number, plain: ServerDefaults.Port, secure: ServerDefaults.TlsPort);
+        PortsOf(scope).ServicePorts(number: number, plain: ServerDefaults.Port, secure: ServerDefaults.TlsPort);
 
     private static ServerPorts PortsOf(ClusterScope scope) => ServerPorts.With(scope.Args.Tls);
 

@@ -18,7 +18,7 @@ internal static class ClusterPod
             Folders = ClusterIps.Folders(scope),
         };
         var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
-        spec.Volumes.Add(scope.Credentials.OfMembers(SystemUser.Admin, SystemUser.Replica));
+        spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));
         return PodBuilder.Template(
             args.Pod, Labels.Create(scope.Spec.Name, Labels.NodeComponent, shard), config.Annotations(), spec);
     }

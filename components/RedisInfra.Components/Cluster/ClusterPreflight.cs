@@ -45,7 +45,7 @@ internal static class ClusterPreflight
         foreach (var member in scope.Layout.Members)
         {
             var plainPort = ClusterExternal.NodePortOf(scope.Spec, firstPort, member);
-            preflight.AddNodePort("External.FirstNodePort", ports.ForService(plainPort), member.Pod);
+            preflight.AddNodePort("External.FirstNodePort", ports.ClientPort(plainPort), member.Pod);
         }
     }
 }

@@ -15,10 +15,10 @@ internal static class ClusterServices
     /// </summary>
     public static Service Headless(ClusterScope scope) => new(
         scope.ChildName("nodes"),
-        ServiceBuilder.Names(
+        ServiceBuilder.Headless(
             scope.Meta(scope.Layout.HeadlessName, "nodes"), Labels.Selector(scope.Spec.Name),
             scope.Args.Service.IpFamilyPolicy,
-            [.. scope.Credentials.Ports.OfService(), ServiceBuilder.Port("bus", RedisClusterDefaults.BusPort)]),
+            [.. scope.Credentials.Ports.ServicePorts(), ServiceBuilder.Port("bus", RedisClusterDefaults.BusPort)]),
         scope.Child());
 
     /// <summary>
@@ -28,7 +28,7 @@ internal static class ClusterServices
         scope.ChildName("service"),
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, "service"), Labels.Selector(scope.Spec.Name),
-            scope.Credentials.Ports.OfService()),
+            scope.Credentials.Ports.ServicePorts()),
         scope.ForClients(dependsOn));
 
     public static void DeclarePolicy(ClusterScope scope)

@@ -11,97 +11,98 @@ internal static class RedisClusterValidation
     /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisClusterArgs args)
     {
-        var found = new Violations(Where(name));
+        var violations = new Violations(Where(name));
         ValueRules.ComponentName(
-            name, RedisClusterLayout.LongestWorkloadName(name, args.Shards, args.Workload), found);
-        CheckCounts(args, found);
-        found.Check(args.NodeTimeout, timeout => found.RequireRange(
+            name, RedisClusterLayout.LongestWorkloadName(name, args.Shards, args.Workload), violations);
+        CheckCounts(args, violations);
+        violations.Check(args.NodeTimeout, timeout => violations.RequireRange(
             "NodeTimeout", timeout, RedisClusterDefaults.MinNodeTimeout, RedisClusterDefaults.MaxNodeTimeout,
             "With a shorter timeout, busy members count as failed. With a longer one, a failover takes too long."));
-        ServerRules.Check(args, name, ManagedDirectives.OfCluster, found);
-        CheckMinReplicas(args, found);
-        CheckMaxUnavailable(args, found);
-        ServiceRules.Check("Service", args.Service, found);
-        ServiceRules.External(args.External, found, first =>
+        ServerRules.Check(args, name, ManagedDirectives.OfCluster, violations);
+        CheckMinReplicas(args, violations);
+        CheckMaxUnavailable(args, violations);
+        ServiceRules.Check("Service", args.Service, violations);
+        ServiceRules.External(args.External, violations, first =>
         {
             var spec = RedisClusterSpec.From(name, args);
             return ClusterExternal.NodePortOf(spec, first, RedisClusterLayout.From(spec).Members[^1]) + 1;
         });
-        return found;
+        return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(RedisClusterSpec spec)
     {
-        var found = new Violations(Where(spec.Name));
-        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, found);
+        var violations = new Violations(Where(spec.Name));
+        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, violations);
         if (spec.Storage is RedisStorage.Ephemeral && spec.ReplicasPerShard == 0)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",
                 "The keys of a shard are lost with its only pod.", "Set `ReplicasPerShard` to 1 or more, or use PVCs.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Warns about arguments that open the cluster to attacks: docs/explanation/security.md.</summary>
-    public static Violations WarnOfAttacks(RedisClusterArgs args, Violations found)
+    public static Violations WarnOfAttacks(RedisClusterArgs args, Violations violations)
     {
         if (args is { NetworkPolicy: false, Tls: null })
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the cluster bus.",
                 "Without TLS, the cluster bus has no authentication, so any pod could delete all keys.",
                 "Set `Tls`, or set `NetworkPolicy` to true.");
         }
 
-        return SecurityWarnings.Check(args, found);
+        return SecurityWarnings.Check(args, violations);
     }
 
-    private static void CheckCounts(RedisClusterArgs args, Violations found)
+    private static void CheckCounts(RedisClusterArgs args, Violations violations)
     {
-        found.RequireAtLeast(
+        violations.RequireAtLeast(
             "Shards", args.Shards, RedisClusterDefaults.MinShards,
             $"A Redis Cluster needs {RedisClusterDefaults.MinShards} masters to elect a new one.");
-        found.RequireRange("ReplicasPerShard", args.ReplicasPerShard, 0, RedisClusterDefaults.MaxReplicasPerShard);
+        violations.RequireRange("ReplicasPerShard", args.ReplicasPerShard, 0, RedisClusterDefaults.MaxReplicasPerShard);
 
         var members = (long)args.Shards * (1 + args.ReplicasPerShard);
         var areReplicasValid = args.ReplicasPerShard is >= 0 and <= RedisClusterDefaults.MaxReplicasPerShard;
         if (areReplicasValid && members > RedisClusterDefaults.MaxMembers)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.OutOfRange, "Shards",
                 $"With their replicas, {args.Shards} shards have {members} members.",
                 $"A Redis Cluster can have at most {RedisClusterDefaults.MaxMembers}.", "Use fewer and larger shards.");
         }
     }
 
-    private static void CheckMaxUnavailable(RedisClusterArgs args, Violations found)
+    private static void CheckMaxUnavailable(RedisClusterArgs args, Violations violations)
     {
         if (args.MaxUnavailable is not { } limit)
             return;
         if (args.Workload == RedisWorkload.Single)
         {
-            found.RequireRange(
+            violations.RequireRange(
                 "MaxUnavailable", limit, 1, 1, "The pods of a single StatefulSet restart one after another.");
             return;
         }
 
-        found.RequireRange(
+        violations.RequireRange(
             "MaxUnavailable", limit, 1, Math.Max(1, RolloutPlan.MinorityOf(args.Shards)),
             $"Pods must be able to restart, and more than half of the {args.Shards} masters must stay to elect a new "
             + "one.");
     }
 
-    private static void CheckMinReplicas(RedisClusterArgs args, Violations found) => found.Check(args.Config, config =>
+    private static void CheckMinReplicas(RedisClusterArgs args, Violations violations) =>
+        violations.Check(args.Config, config =>
     {
         foreach (var (name, value) in config)
         {
             var isMinReplicas = ManagedDirectives.MinReplicas.Split(' ').Contains(name.ToLowerInvariant());
             if (isMinReplicas && DeclaredServers.AmountOf(value) > args.ReplicasPerShard)
             {
-                found.Add(
+                violations.Add(
                     ServerErrors.TooFewReplicasToWrite, "Config",
                     $"The directive \"{name}\" is {value}, but `ReplicasPerShard` is {args.ReplicasPerShard}.");
             }

@@ -34,7 +34,7 @@ internal sealed record Exporter(
     public void Declare(RedisScope scope)
     {
         var name = scope.ChildName(Role);
-        var labels = Labels.OfExporter(name);
+        var labels = Labels.ForExporter(name);
         var selector = Labels.ExporterSelector(name);
         // The exporter changes after the StatefulSets, so it knows a leaving server while that server's keys move.
         Resource[] before =

@@ -74,7 +74,7 @@ internal static class MonitoringWatch
     /// </summary>
     private static Service Service(ComponentScope scope, MetricsSource source, Resource[] dependsOn) => new(
         scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),
-        ServiceBuilder.Names(
+        ServiceBuilder.Headless(
             scope.Meta(source.ServiceOf(scope.Name), source.Labels), source.Selector, policy: null,
             ServiceBuilder.Port(MonitoringDefaults.PortName, source.Port)),
         scope.Child(dependsOn));

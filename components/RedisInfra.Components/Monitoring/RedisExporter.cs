@@ -21,7 +21,7 @@ internal static class RedisExporter
     public static ExporterRoute Route(RedisScope scope, Output<string> host, int port = ServerDefaults.Port)
     {
         var ports = scope.Credentials.Ports;
-        var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.ForService(port)}");
+        var address = host.Apply(name => $"{(ports.HasTls ? "rediss" : "redis")}://{name}:{ports.ClientPort(port)}");
         return new ExporterRoute(address) { Pods = [scope.Name] };
     }
 
@@ -38,7 +38,7 @@ internal static class RedisExporter
             ImmutableDictionary<string, string>.Empty.Add(Passwords, PasswordsOf(pair.Item1, pair.Item2)));
         var exporter = new Exporter(scope.Args.Monitoring!.Image, Variables(credentials.Ports), files)
         {
-            Certificates = credentials.Tls is null ? null : credentials.OfExporters(),
+            Certificates = credentials.Tls is null ? null : credentials.VolumeForExporter(),
         };
         exporter.Declare(scope);
     }

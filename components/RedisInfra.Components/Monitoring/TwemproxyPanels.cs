@@ -29,6 +29,6 @@ internal static class TwemproxyPanels
             (ByShard("response_bytes_total", series), Shard + " in")),
     ];
 
-    private static string ByShard(string figure, string series) =>
-        $"sum by (server) (rate(nutcracker_{figure}{series}[5m]))";
+    private static string ByShard(string metric, string series) =>
+        $"sum by (server) (rate(nutcracker_{metric}{series}[5m]))";
 }

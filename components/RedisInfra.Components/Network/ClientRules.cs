@@ -6,44 +6,44 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="INetworkArgs"/>.</summary>
 internal static class ClientRules
 {
-    public static void Check(INetworkArgs args, Violations found)
+    public static void Check(INetworkArgs args, Violations violations)
     {
         if (!args.NetworkPolicy && args.Clients.Count + args.MetricsClients.Count > 0)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 args.Clients.Count > 0 ? nameof(args.Clients) : nameof(args.MetricsClients), "`NetworkPolicy` is false",
                 "Without a NetworkPolicy, everyone can connect.");
         }
 
-        Check(nameof(args.Clients), args.Clients, found);
-        Check(nameof(args.MetricsClients), args.MetricsClients, found);
+        Check(nameof(args.Clients), args.Clients, violations);
+        Check(nameof(args.MetricsClients), args.MetricsClients, violations);
     }
 
     /// <summary>Warns if a Service is there for clients that aren't declared.</summary>
     public static Violations Warn(string where, RedisServiceType service, IReadOnlyList<RedisClientArgs> clients)
     {
-        var found = new Violations(where);
+        var violations = new Violations(where);
         if (service != RedisServiceType.ClusterIP && clients.Count > 0 && clients.All(client => client.Cidr is null))
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.OutsideClientsBlocked, "Clients",
                 $"A Service has the type {service}, but only pods are declared as clients.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Warns if nobody may read the metrics of a component that has some.</summary>
     public static Violations WarnOfClosedMetrics(string where, INetworkArgs args)
     {
-        var found = new Violations(where);
+        var violations = new Violations(where);
         if (args.NetworkPolicy && args.MetricsClients.Count == 0)
-            found.Add(ArgumentErrors.MetricsClosed, nameof(args.MetricsClients));
+            violations.Add(ArgumentErrors.MetricsClosed, nameof(args.MetricsClients));
 
-        return found;
+        return violations;
     }
 
-    private static void Check(string field, IReadOnlyList<RedisClientArgs> clients, Violations found)
+    private static void Check(string field, IReadOnlyList<RedisClientArgs> clients, Violations violations)
     {
         foreach (var (index, client) in clients.Index())
         {
@@ -51,27 +51,28 @@ internal static class ClientRules
             if (client.Cidr is not null
                 && (client.Namespace is not null || client.NamespaceLabels is not null || client.PodLabels is not null))
             {
-                found.AddConflict(
+                violations.AddConflict(
                     $"{name}.Cidr", "the same entry describes pods", "A client is either an address or a pod.",
                     "Split the entry in two.");
             }
 
-            found.Check(client.Cidr, cidr =>
+            violations.Check(client.Cidr, cidr =>
             {
                 if (!IPNetwork.TryParse(cidr, out _))
                 {
-                    found.AddMalformed(
+                    violations.AddMalformed(
                         $"{name}.Cidr", cidr, "a network",
                         "Write a network like 10.0.0.0/8, and a single address like 10.1.2.3/32.");
                 }
             });
-            found.Check(client.Namespace, value =>
+            violations.Check(client.Namespace, value =>
             {
                 if (value != NetworkPolicies.AnyNamespace)
-                    ValueRules.Namespace($"{name}.Namespace", value, found);
+                    ValueRules.Namespace($"{name}.Namespace", value, violations);
             });
-            found.Check(client.NamespaceLabels, labels => ValueRules.Labels($"{name}.NamespaceLabels", labels, found));
-            found.Check(client.PodLabels, labels => ValueRules.Labels($"{name}.PodLabels", labels, found));
+            violations.Check(
+                client.NamespaceLabels, labels => ValueRules.Labels($"{name}.NamespaceLabels", labels, violations));
+            violations.Check(client.PodLabels, labels => ValueRules.Labels($"{name}.PodLabels", labels, violations));
         }
     }
 }

@@ -26,10 +26,10 @@ internal sealed class LoadBalancerAddresses(
         var uids = Output.All(services.Select(service =>
             service.Value.Metadata.Apply(metadata => KeyValuePair.Create(service.Key, metadata?.Uid ?? ""))));
         var spec = uids.Apply(pairs => new LoadBalancerAddressesSpec(pairs.ToDictionary()));
-        var found = new LoadBalancerAddresses(
+        var resource = new LoadBalancerAddresses(
             scope.ChildName("addresses"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Child([.. services.Values]));
         // In unit tests of a program, there are no addresses.
-        return found.Addresses.Apply(all => all.IsDefault ? [] : all);
+        return resource.Addresses.Apply(addresses => addresses.IsDefault ? [] : addresses);
     }
 }

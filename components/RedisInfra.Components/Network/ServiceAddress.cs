@@ -7,7 +7,11 @@ namespace RedisInfra.Components;
 internal sealed class ServiceAddress
 {
     [OutputConstructor]
-    private ServiceAddress(string service, string host) => (Service, Host) = (service, host);
+    private ServiceAddress(string service, string host)
+    {
+        Service = service;
+        Host = host;
+    }
 
     /// <summary>The name of the Service.</summary>
     public string Service { get; }

@@ -25,7 +25,7 @@ internal static class ServiceBuilder
     /// <param name="policy">The policy of the Service whose clients use these names; null for the default of
     /// Kubernetes.</param>
     /// <param name="ports">The ports of the pods.</param>
-    public static ServiceArgs Names(
+    public static ServiceArgs Headless(
         ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, string? policy,
         params IEnumerable<ServicePortArgs> ports)
     {

@@ -6,31 +6,32 @@ namespace RedisInfra.Components;
 internal static class ServiceRules
 {
     /// <summary>The ports that Kubernetes gives to Services, unless the API server has another range.</summary>
-    private const int MinNodePort = 30000, MaxNodePort = 32767;
+    private const int MinNodePort = 30000;
+    private const int MaxNodePort = 32767;
 
     /// <param name="field">The name of the argument.</param>
     /// <param name="service">Its value.</param>
-    /// <param name="found">Receives the findings.</param>
-    public static void Check(string field, RedisServiceArgs service, Violations found)
+    /// <param name="violations">Receives the findings.</param>
+    public static void Check(string field, RedisServiceArgs service, Violations violations)
     {
-        InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, found);
-        ChoicesAttribute.Check<RedisServiceArgs>($"{field}.IpFamilyPolicy", service.IpFamilyPolicy, found);
-        found.Check(service.NodePort, value => NodePort(field, value, service.Type, found));
-        found.Check(service.ClientAffinity, time => found.RequireWholeSeconds(
+        InternalLoadBalancer(field, service.InternalLoadBalancer, service.Type, violations);
+        ChoicesAttribute.Check<RedisServiceArgs>($"{field}.IpFamilyPolicy", service.IpFamilyPolicy, violations);
+        violations.Check(service.NodePort, value => NodePort(field, value, service.Type, violations));
+        violations.Check(service.ClientAffinity, time => violations.RequireWholeSeconds(
             $"{field}.ClientAffinity", time, ServerDefaults.OneSecond, ServerDefaults.MaxAffinity));
     }
 
     /// <param name="external">The access from outside of the Kubernetes cluster; null for none.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     /// <param name="lastNodePort">Returns the last node port that is needed, from the first one.</param>
-    public static void External(RedisExternalArgs? external, Violations found, Func<int, int> lastNodePort)
+    public static void External(RedisExternalArgs? external, Violations violations, Func<int, int> lastNodePort)
     {
         if (external is null)
             return;
-        InternalLoadBalancer("External", external.InternalLoadBalancer, external.Type, found);
+        InternalLoadBalancer("External", external.InternalLoadBalancer, external.Type, violations);
         if (external.Type == RedisServiceType.ClusterIP)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.UnknownChoice, "External.Type",
                 "Clients outside of the Kubernetes cluster can't reach a Service of type ClusterIP.",
                 remedy: "Use LoadBalancer or NodePort.");
@@ -40,7 +41,7 @@ internal static class ServiceRules
         {
             if (external.Host is not null || external.FirstNodePort is not null)
             {
-                found.AddConflict(
+                violations.AddConflict(
                     external.Host is null ? "External.FirstNodePort" : "External.Host",
                     $"`External.Type` is {external.Type}", "Only node ports need a host and a first port.",
                     "Remove `External.Host` and `External.FirstNodePort`, or set `External.Type` to NodePort.");
@@ -51,25 +52,25 @@ internal static class ServiceRules
 
         if (external.Host is null || external.FirstNodePort is not { } first)
         {
-            found.AddMissing(
+            violations.AddMissing(
                 external.Host is null ? "External.Host" : "External.FirstNodePort",
                 "With node ports, clients connect to this address.",
                 "Set `External.Host` and `External.FirstNodePort`, for example to nodes.example.com and 30400.");
             return;
         }
 
-        found.Check(external.Host, host =>
+        violations.Check(external.Host, host =>
         {
             if (Uri.CheckHostName(host) is not (UriHostNameType.Dns or UriHostNameType.IPv4))
             {
-                found.AddMalformed(
+                violations.AddMalformed(
                     "External.Host", host, "a DNS name or an IPv4 address", "Use a name that resolves to all nodes.");
             }
         });
         var last = lastNodePort(first);
         if (!IsNodePort(first) || !IsNodePort(last))
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.OutOfRange, "External.FirstNodePort",
                 $"The deployment needs the ports {first} to {last}.",
                 remedy: $"Choose the first port so that all ports are from {MinNodePort} to {MaxNodePort}.");
@@ -79,29 +80,29 @@ internal static class ServiceRules
     /// <param name="field">The name of the argument.</param>
     /// <param name="who">The controller that creates an internal load balancer.</param>
     /// <param name="type">The type of the Service.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     private static void InternalLoadBalancer(
-        string field, RedisInternalLoadBalancer who, RedisServiceType type, Violations found)
+        string field, RedisInternalLoadBalancer who, RedisServiceType type, Violations violations)
     {
         if (who == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)
             return;
-        found.AddConflict(
+        violations.AddConflict(
             $"{field}.InternalLoadBalancer", $"`{field}.Type` is {type}",
             "Only a Service of type LoadBalancer has a load balancer.",
             $"Set `{field}.Type` to LoadBalancer, or remove `{field}.InternalLoadBalancer`.");
     }
 
-    public static void RequireNodePort(string argument, int port, Violations found) => found.RequireRange(
+    public static void RequireNodePort(string argument, int port, Violations violations) => violations.RequireRange(
         argument, port, MinNodePort, MaxNodePort, "Kubernetes has a range for node ports, and chooses one by default.");
 
     private static bool IsNodePort(int port) => port is >= MinNodePort and <= MaxNodePort;
 
-    private static void NodePort(string field, int value, RedisServiceType type, Violations found)
+    private static void NodePort(string field, int value, RedisServiceType type, Violations violations)
     {
-        RequireNodePort($"{field}.NodePort", value, found);
+        RequireNodePort($"{field}.NodePort", value, violations);
         if (type == RedisServiceType.ClusterIP)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 $"{field}.NodePort", $"`{field}.Type` is ClusterIP", "Such a Service has no node port.",
                 $"Set `{field}.Type` to NodePort, or remove `{field}.NodePort`.");
         }

@@ -62,6 +62,6 @@ internal static class ClusterChecks
         var spec = new ClusterIdentityCheckSpec(scope.Subject);
         _ = new ClusterIdentityCheck(
             scope.ChildName("last-check"), new(spec) { Kubernetes = scope.Kubernetes },
-            scope.Guard([.. scope.Children]));
+            scope.ProtectedChild([.. scope.Children]));
     }
 }

@@ -186,8 +186,8 @@ internal sealed class PreflightBuilder
     private static Input<string> Format(RedisStorage storage) => storage switch
     {
         RedisStorage.Claims => "claims",
-        RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Place(nfs).Apply(location => $"NFS {location}"),
-        RedisStorage.Nfs nfs => NfsExport.Place(nfs).Apply(location => $"NFS {location}, an export each"),
+        RedisStorage.Nfs { ExportPerMember: false } nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}"),
+        RedisStorage.Nfs nfs => NfsExport.Location(nfs).Apply(location => $"NFS {location}, an export each"),
         _ => "ephemeral",
     };
 

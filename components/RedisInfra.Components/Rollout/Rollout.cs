@@ -27,7 +27,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
         };
-        return new Rollout(scope.ChildName(role), args, scope.Guard(declared));
+        return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
     }
 
     internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)

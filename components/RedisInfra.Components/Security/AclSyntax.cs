@@ -21,8 +21,13 @@ internal sealed class AclSyntax
     private readonly string[] _commands;
     private readonly bool _hasModules;
 
-    private AclSyntax(string server, string[] categories, string[] commands, bool hasModules) =>
-        (Server, _categories, _commands, _hasModules) = (server, ["all", .. categories], commands, hasModules);
+    private AclSyntax(string server, string[] categories, string[] commands, bool hasModules)
+    {
+        Server = server;
+        _categories = ["all", .. categories];
+        _commands = commands;
+        _hasModules = hasModules;
+    }
 
     public static AclSyntax Redis { get; } = new(
         "Redis", [.. AclTable.Categories, .. AclTable.ModuleCategories], AclTable.Commands, hasModules: true);
@@ -40,7 +45,7 @@ internal sealed class AclSyntax
         ['%', .. var rest] => IsKeyPermission(rest),
         ['+' or '-', '@', .. var category] => Has(_categories, category),
         ['+' or '-', .. var command] => IsCommand(command, isAllowed: rule[0] == '+'),
-        ['d' or 'D', 'b' or 'B', '=', .. var databases] => databases.Split(',').All(one => ushort.TryParse(one, out _)),
+        ['d' or 'D', 'b' or 'B', '=', .. var databases] => databases.Split(',').All(db => ushort.TryParse(db, out _)),
         _ => Has(s_words, rule) || (!isInSelector && Has(s_userWords, rule)),
     };
 
@@ -56,8 +61,13 @@ internal sealed class AclSyntax
             ]);
     }
 
-    private static bool IsKeyPermission(string rest) => rest.IndexOf('~') is var at and > 0
-        && at < rest.Length - 1 && rest[..at].ToUpperInvariant() is "R" or "W" or "RW" or "WR";
+    /// <summary>Whether the text after "%" is a kind of access and a pattern, as in "R~app:*".</summary>
+    private static bool IsKeyPermission(string text)
+    {
+        if (text.Split('~', 2) is not [var access, var pattern])
+            return false;
+        return pattern.Length > 0 && access.ToUpperInvariant() is "R" or "W" or "RW" or "WR";
+    }
 
     private bool IsCommand(string command, bool isAllowed)
     {

@@ -22,12 +22,12 @@ internal static class CertificateManifest
             (args.IssuerGroup ?? "cert-manager.io").ToOutput(),
             args.ValidityDays?.ToOutput() ?? Output.Create(0)).Apply(parts =>
         {
-            var (ns, all, issuerName, kind, group, days) = parts;
+            var (ns, hosts, issuerName, kind, group, days) = parts;
             var spec = new JsonObject
             {
                 ["secretName"] = name,
-                ["dnsNames"] = Texts(all.Where(one => !IPAddress.TryParse(one, out _))),
-                ["ipAddresses"] = Texts(all.Where(one => IPAddress.TryParse(one, out _))),
+                ["dnsNames"] = Texts(hosts.Where(host => !IPAddress.TryParse(host, out _))),
+                ["ipAddresses"] = Texts(hosts.Where(host => IPAddress.TryParse(host, out _))),
                 // Members are servers and clients of one another.
                 ["usages"] = Texts(["digital signature", "server auth", "client auth"]),
                 ["privateKey"] = new JsonObject

@@ -4,7 +4,7 @@ using RedisInfra.Model.Security;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A certificate for servers, and the certificate authority that signed it. Both are in the state. Updates renew them
+/// A certificate for servers, and the CA that signed it. Both are in the state. Updates renew them
 /// before they expire.
 /// </summary>
 internal sealed class GeneratedCertificate(

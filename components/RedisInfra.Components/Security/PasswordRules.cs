@@ -6,13 +6,14 @@ namespace RedisInfra.Components;
 
 /// <summary>The rules for declared passwords.</summary>
 /// <param name="allowsWeak">The argument AllowWeakPasswords; null if the component doesn't have it.</param>
-/// <param name="found">Receives the findings.</param>
-internal sealed class PasswordRules(bool? allowsWeak, Violations found)
+/// <param name="violations">Receives the findings.</param>
+internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
 {
     private const int MinLength = ServerDefaults.MinPasswordLength;
 
     /// <summary>Checks the password of a default user, which needs no login if it is empty.</summary>
-    public void OfDefaultUser(string field, Input<string>? password) => found.CheckSource(password, (value, isInUse) =>
+    public void OfDefaultUser(string field, Input<string>? password) =>
+        violations.CheckSource(password, (value, isInUse) =>
     {
         if (value.Length > 0)
         {
@@ -21,7 +22,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
         // Also if another resource provides it: an empty value there must not open the servers.
         else if (allowsWeak is not true)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.WeakPassword, field, "The password is empty.",
                 "Every client could connect without a password.",
                 "Leave the password out to generate one. If your clients can't log in, set `AllowWeakPasswords` to "
@@ -30,13 +31,13 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
     });
 
     /// <summary>Checks the previous password of a default user.</summary>
-    public void OfPrevious(Input<string>? password, Input<string>? previous) => found.CheckSource(
+    public void OfPrevious(Input<string>? password, Input<string>? previous) => violations.CheckSource(
         previous, (value, isInUse) =>
         {
             if (value.Length > 0)
             {
                 Check("PreviousPassword", value, isInUse);
-                found.Check(password, current =>
+                violations.Check(password, current =>
                 {
                     if (current.Length == 0)
                         RefusePrevious("A previous password is set, but `Password` is empty.");
@@ -50,7 +51,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
 
     /// <summary>Checks any other password. If another resource provides it, it is in use and may be short.</summary>
     public void Check(string field, Input<string>? password) =>
-        found.CheckSource(password, (value, isInUse) => Check(field, value, isInUse));
+        violations.CheckSource(password, (value, isInUse) => Check(field, value, isInUse));
 
     /// <summary>Warns about the passwords of servers that are only accepted because of AllowWeakPasswords.</summary>
     public void WarnOfServers(Input<string>? password, Input<string>? previous)
@@ -70,24 +71,24 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
     }
 
     /// <summary>The same for one password. <paramref name="ifEmpty"/> is what everybody can do without it.</summary>
-    public void Warn(string field, Input<string>? password, string? ifEmpty = null) => found.CheckSource(
+    public void Warn(string field, Input<string>? password, string? ifEmpty = null) => violations.CheckSource(
         allowsWeak is true ? password : null, (value, isInUse) =>
         {
             if (value.Length == 0 && ifEmpty is not null)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.NoPassword, field, "The password is empty.",
                     $"Everybody who reaches the port can {ifEmpty}.");
             }
             else if (value.Length is > 0 and < MinLength && !isInUse)
             {
-                found.Add(ArgumentErrors.ShortPassword, field, $"The password has only {Length(value)}.");
+                violations.Add(ArgumentErrors.ShortPassword, field, $"The password has only {Length(value)}.");
             }
         });
 
     private static string Length(string password) => Amounts.Count(password.Length, "character");
 
-    private void RefusePrevious(string text) => found.Add(
+    private void RefusePrevious(string text) => violations.Add(
         ArgumentErrors.Conflict, "PreviousPassword", text, "A user can't have a password and none at the same time.",
         "Leave `PreviousPassword` out. To change the password without a gap, see "
         + "docs/how-to/existing-passwords.md#change-it-later.");
@@ -101,12 +102,12 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations found)
             var remedy = $"Use {MinLength} or more characters, or leave the password out to generate one.";
             if (allowsWeak is false && value.Length > 0)
                 remedy += " To keep this password, set `AllowWeakPasswords` to true.";
-            found.Add(ArgumentErrors.WeakPassword, field, $"The password has {Length(value)}.", remedy: remedy);
+            violations.Add(ArgumentErrors.WeakPassword, field, $"The password has {Length(value)}.", remedy: remedy);
         }
 
         if (value.Any(c => c is <= ' ' or > '~' or ','))
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.Malformed, field,
                 "The password contains a space, a comma or a character outside printable ASCII.",
                 "Connection strings and redis.conf can't contain these characters.", "Use other characters.");

@@ -113,40 +113,40 @@ internal sealed record PodCredentials(
 
     public Output<string> PasswordOf(SystemUser user) => Seed.PasswordOf(user);
 
-    /// <summary>The Secret with the certificate authority of the servers; null without TLS.</summary>
+    /// <summary>The Secret with the CA of the servers; null without TLS.</summary>
     public Output<string>? CaSecret => Tls is null ? null : Tls.Secret ?? SecretName;
 
     /// <summary>The ports for clients.</summary>
     public ServerPorts Ports => PortsOf(Tls);
 
     /// <summary>The port for clients of Redis servers.</summary>
-    public int Port => Ports.ForService(ServerDefaults.Port);
+    public int Port => Ports.ClientPort(ServerDefaults.Port);
 
     /// <summary>The connection string for StackExchange.Redis.</summary>
     public Output<string> ConnectionString(RedisAuth auth, Output<string> endpoint) =>
-        auth.ConnectionString(endpoint, OfClients is null ? "" : TlsOptions);
+        auth.ConnectionString(endpoint, ClientTls is null ? "" : TlsOptions);
 
     /// <summary>The volume of a Redis server.</summary>
-    public VolumeArgs OfServers(params SystemUser[] logins) =>
+    public VolumeArgs VolumeForServer(params SystemUser[] logins) =>
         Files([(Users, Users), (SettingsKey, LiveSettings.File), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a member of a Redis Cluster.</summary>
-    public VolumeArgs OfMembers(params SystemUser[] logins) =>
+    public VolumeArgs VolumeForClusterMember(params SystemUser[] logins) =>
         Files([(Users, Users), (SettingsKey, LiveSettings.File), (External, External), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a Sentinel.</summary>
-    public VolumeArgs OfSentinels(params SystemUser[] logins) =>
+    public VolumeArgs VolumeForSentinel(params SystemUser[] logins) =>
         Files([(SentinelUsers, Users), .. PasswordFiles(logins)]);
 
     /// <summary>The volume of a twemproxy.</summary>
-    public VolumeArgs OfProxies() =>
+    public VolumeArgs VolumeForProxy() =>
         Files([(Password, Password), .. PasswordFiles(SystemUser.Admin, SystemUser.Proxy)], ProxyPrefix, Proxies!.Tls);
 
     /// <summary>The volume of a backup or a restore.</summary>
-    public VolumeArgs OfJobs(SystemUser login) => Files(PasswordFiles(login));
+    public VolumeArgs VolumeForJob(SystemUser login) => Files(PasswordFiles(login));
 
     /// <summary>The volume of an exporter with TLS. It only gets the key if servers demand a certificate.</summary>
-    public VolumeArgs OfExporters()
+    public VolumeArgs VolumeForExporter()
     {
         string[] files = Ports.IsMutual
             ? [ServerTls.CaFile, ServerTls.Certificate, ServerTls.Key]
@@ -160,7 +160,7 @@ internal sealed record PodCredentials(
     private static ServerPorts PortsOf(ServerTls? tls) => tls?.Ports ?? ServerPorts.With(null);
 
     /// <summary>The TLS settings for clients; null without TLS.</summary>
-    public ServerTls? OfClients => Proxies is null ? Tls : Proxies.Tls;
+    public ServerTls? ClientTls => Proxies is null ? Tls : Proxies.Tls;
 
     private VolumeArgs Files(IEnumerable<(string Key, string File)> files) => Files(files, "", Tls);
 

@@ -15,7 +15,8 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <summary>The key of the password in the Secret.</summary>
     public const string Key = "password";
 
-    private const int PasswordLength = 32, RevisionLength = 8;
+    private const int PasswordLength = 32;
+    private const int RevisionLength = 8;
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="given">The declared password; null to generate one.</param>

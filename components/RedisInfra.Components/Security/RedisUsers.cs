@@ -32,12 +32,14 @@ internal sealed record RedisUsers(
             scope.ChildName($"{role}s"),
             new SecretArgs { Metadata = scope.Meta(name, labels), Type = "Opaque", StringData = Map(passwords) },
             scope.Child());
-        var lines = Output.All(
-            from user in declared
-            orderby user.Name
-            select Output.Tuple(passwords[user.Name], Inputs.Text(user.PreviousPassword), user.Rules.ToOutput())
-                .Apply(parts => UserLines.Format(user.Name, parts.Item3, parts.Item1, parts.Item2)));
-        return new RedisUsers(passwords, name, lines.Apply(all => string.Concat(all)));
+        var lines = declared.OrderBy(user => user.Name).Select(user => LineOf(user, passwords[user.Name]));
+        return new RedisUsers(passwords, name, Output.All(lines).Apply(known => string.Concat(known)));
+    }
+
+    private static Output<string> LineOf(RedisUserArgs user, Output<string> password)
+    {
+        return Output.Tuple(user.Rules.ToOutput(), password, Inputs.Text(user.PreviousPassword))
+            .Apply(parts => UserLines.Format(user.Name, rules: parts.Item1, parts.Item2, parts.Item3));
     }
 
     private static Output<string> Password(

@@ -29,7 +29,7 @@ internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual
     }
 
     /// <summary>The port for clients of servers that have this port without TLS.</summary>
-    public int ForService(int plain) => HasTls ? plain + 1 : plain;
+    public int ClientPort(int plain) => HasTls ? plain + 1 : plain;
 
     /// <summary>All open ports of servers that have this port without TLS.</summary>
     public IEnumerable<int> Open(int plain)
@@ -45,7 +45,7 @@ internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual
     /// <param name="number">The port of the Service without TLS. With TLS, it is the next one.</param>
     /// <param name="plain">The port of the pods without TLS; the same unless set.</param>
     /// <param name="secure">The port of the pods with TLS; the same unless set.</param>
-    public IEnumerable<ServicePortArgs> OfService(
+    public IEnumerable<ServicePortArgs> ServicePorts(
         string name = "redis", int number = ServerDefaults.Port, int? plain = null, int? secure = null)
     {
         if (HasTls)

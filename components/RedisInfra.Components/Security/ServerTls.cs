@@ -9,14 +9,14 @@ namespace RedisInfra.Components;
 /// <param name="Ports">The ports for clients.</param>
 /// <param name="Secret">The Secret with the certificate; null if the component has its own.</param>
 /// <param name="Own">The component's own certificate; null if it is in a Secret.</param>
-/// <param name="CaCertificate">The certificate authority as PEM; null if only the Secret has it.</param>
+/// <param name="CaCertificate">The CA as PEM; null if only the Secret has it.</param>
 internal sealed record ServerTls(
     ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? Own, Output<string>? CaCertificate)
 {
     /// <summary>The time until a generated certificate expires.</summary>
     private const int ValidityDays = 3650;
 
-    /// <summary>The file with the certificate authority.</summary>
+    /// <summary>The file with the CA.</summary>
     public const string CaFile = "ca.crt";
 
     /// <summary>The file with the certificate.</summary>
@@ -70,7 +70,8 @@ internal sealed record ServerTls(
     }
 
     /// <summary>A certificate from cert-manager.</summary>
-    private static ServerTls RequestFromIssuer(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
+    private static ServerTls RequestFromIssuer(
+        ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
         var name = $"{scope.Name}-certificate";
         var spec = Output.Tuple(CertificateManifest.Create(scope, args, name, names), names)
@@ -82,10 +83,10 @@ internal sealed record ServerTls(
             ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), Own: null, issued.CaCertificate);
     }
 
-    /// <summary>The certificate authority as PEM; null without TLS, or if only the Secret has it.</summary>
+    /// <summary>The CA as PEM; null without TLS, or if only the Secret has it.</summary>
     /// <param name="tls">The TLS settings; null without TLS.</param>
     /// <param name="known">An output that the result waits for.</param>
-    public static Output<string?> AuthorityOf(ServerTls? tls, Output<string> known) =>
+    public static Output<string?> CaCertificateOf(ServerTls? tls, Output<string> known) =>
         Inputs.OrNull(tls?.CaCertificate?.After(known));
 
     /// <summary>All names of a Service that the search list of a pod completes.</summary>

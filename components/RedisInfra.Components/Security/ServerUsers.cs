@@ -52,7 +52,13 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
     /// <param name="ofSentinels">Whether the lines are for Sentinels.</param>
     public static Output<string> LinesOf(
         Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false) =>
-        Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(parts =>
-            (parts.Item1 is "" ? UserLines.Open(Default, ofSentinels ? OpenSentinelRules : OpenRules)
-                : UserLines.Format(Default, "~* &* +@all", parts.Item1, parts.Item2)) + parts.Item3);
+        Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(values =>
+        {
+            var (current, old, declaredLines) = values;
+            var openRules = ofSentinels ? OpenSentinelRules : OpenRules;
+            var defaultLine = current is ""
+                ? UserLines.Open(Default, openRules)
+                : UserLines.Format(Default, "~* &* +@all", current, old);
+            return defaultLine + declaredLines;
+        });
 }

@@ -23,17 +23,29 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     public bool HasSecret { get; init; } = true;
 
     /// <summary>The name may have characters that Kubernetes refuses; a digest then keeps names apart.</summary>
-    private string Role => Name is null ? "binding"
-        : Naming.IsLabel(Name) ? $"binding-{Name}"
-        : $"binding-{Name.ToLowerInvariant().Replace('.', '-').Replace('_', '-')}-{Naming.Digest(Name, DigestLength)}";
+    private string Role
+    {
+        get
+        {
+            if (Name is null)
+                return "binding";
+            if (Naming.IsLabel(Name))
+                return $"binding-{Name}";
+
+            var label = Name.ToLowerInvariant().Replace('.', '-').Replace('_', '-');
+            return $"binding-{label}-{Naming.Digest(Name, DigestLength)}";
+        }
+    }
 
     /// <summary>The bindings of the connection string's user, and of each declared user.</summary>
-    public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port) =>
-    [
-        new(null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password),
-        .. users.Declared?.Passwords.Select(user => new ServiceBinding(user.Key, service, port, user.Key, user.Value))
-            ?? [],
-    ];
+    public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port)
+    {
+        yield return new(Name: null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password);
+        if (users.Declared is null)
+            yield break;
+        foreach (var (user, password) in users.Declared.Passwords)
+            yield return new(Name: user, service, port, user, password);
+    }
 
     public Output<string> HostIn(Output<string> ns) => ns.Apply(name => $"{Service}.{name}.svc");
 
@@ -52,7 +64,7 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
         var name = scope.ChildName(Role);
         if (!HasSecret)
             return Output.Create(name);
-        var tls = scope.Credentials.OfClients;
+        var tls = scope.Credentials.ClientTls;
         var data = new InputMap<string>
         {
             ["type"] = "redis",
@@ -65,8 +77,8 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
         };
         if (User is not null)
             data.Add("username", User);
-        if (tls?.CaCertificate is { } authority)
-            data.Add("certificates", authority);
+        if (tls?.CaCertificate is { } ca)
+            data.Add("certificates", ca);
         foreach (var (key, value) in ExtraKeys)
             data.Add(key, value);
         var spec = new PodFilesSpec(name, Labels.Create(scope.Name, "binding")) { Type = "servicebinding.io/redis" };

@@ -5,16 +5,20 @@ namespace RedisInfra.Components;
 /// <summary>The random secret from which the passwords of a component's own users are derived.</summary>
 internal sealed record SystemSeed(Output<string> Secret)
 {
-    private const int Length = 64, RevisionLength = 16;
+    private const int Length = 64;
+    private const int RevisionLength = 16;
 
     /// <summary>
     /// Each revision has a resource of its own, not a replacement of the same one. Pulumi deletes the old one only at
-    /// the end of a successful update, so a change that failed can be set back to the passwords that pods still have.
+    /// the end of a successful update, so a change that failed can be reverted to the passwords that pods still have.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="revision">The declared revision; null for none.</param>
-    public static SystemSeed Create(ComponentScope scope, string? revision) => new(Output.CreateSecret(RedisAuth.Generated(
-        scope, string.IsNullOrEmpty(revision) ? "own" : $"own-{Naming.Digest(revision, RevisionLength)}")));
+    public static SystemSeed Create(ComponentScope scope, string? revision)
+    {
+        var role = string.IsNullOrEmpty(revision) ? "own" : $"own-{Naming.Digest(revision, RevisionLength)}";
+        return new SystemSeed(Output.CreateSecret(RedisAuth.Generated(scope, role)));
+    }
 
     /// <summary>A text that differs between deployments and revisions, and reveals nothing.</summary>
     public Output<string> Deployment => Secret.Apply(secret => Naming.Digest($"deployment\n{secret}", Length));

@@ -5,44 +5,45 @@ internal static class TlsRules
 {
     private const int MaxDays = 36_500;
 
-    public static void Check(RedisTlsArgs? tls, Violations found)
+    public static void Check(RedisTlsArgs? tls, Violations violations)
     {
         if (tls is null)
             return;
-        found.Check(tls.Names, names =>
+        violations.Check(tls.Names, names =>
         {
             foreach (var name in names.Where(name => !IsHost(name)))
             {
-                found.AddMalformed(
+                violations.AddMalformed(
                     "Tls.Names", name, "a DNS name or an IP address",
                     "Write it like redis.example.com, *.example.com or 10.1.2.3.");
             }
 
             if (tls.Secret is not null && names.Length > 0)
-                AddIdle("Names", "Tls.Secret", found);
+                AddIdle("Names", "Tls.Secret", violations);
         });
         if (tls.ValidityDays is { } validity)
         {
-            found.RequireRange("Tls.ValidityDays", validity, 1, MaxDays);
+            violations.RequireRange("Tls.ValidityDays", validity, 1, MaxDays);
             if (tls.Secret is not null)
-                AddIdle("ValidityDays", "Tls.Secret", found);
+                AddIdle("ValidityDays", "Tls.Secret", violations);
         }
 
         if (tls is { Revision: not null, Secret: not null } or { Revision: not null, Issuer: not null })
-            AddIdle("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", found);
+            AddIdle("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", violations);
         if (tls is { ClientCertificates: true, Secret: null, Issuer: null })
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "Tls.ClientCertificates", "neither `Tls.Secret` nor `Tls.Issuer` is set",
                 "The component's own CA signs no certificates for clients.",
                 "Use a Secret or an issuer whose CA also signs the certificates of your applications.");
         }
 
         if (tls is { Issuer: not null, Secret: not null })
-            found.AddConflict("Tls.Secret", "`Tls.Issuer` is set", "There can only be one certificate.");
+            violations.AddConflict("Tls.Secret", "`Tls.Issuer` is set", "There can only be one certificate.");
 
         if (tls.Issuer is null && (tls.IssuerKind ?? tls.IssuerGroup) is not null)
-            found.AddMissing("Tls.Issuer", "The issuer has a kind or a group, but cert-manager also needs its name.");
+            violations.AddMissing(
+                "Tls.Issuer", "The issuer has a kind or a group, but cert-manager also needs its name.");
     }
 
     private static bool IsHost(string name) =>
@@ -50,7 +51,7 @@ internal static class TlsRules
         && Uri.CheckHostName(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name)
             != UriHostNameType.Unknown;
 
-    private static void AddIdle(string name, string by, Violations found) => found.AddConflict(
+    private static void AddIdle(string name, string by, Violations violations) => violations.AddConflict(
         $"Tls.{name}", $"`{by}` is set", "The component doesn't create the certificate, so the setting has no effect.",
         $"Remove `Tls.{name}`.");
 }

@@ -23,52 +23,53 @@ internal static class UserRules
     /// <param name="users">Its value.</param>
     /// <param name="syntax">The rules that the servers accept.</param>
     /// <param name="passwords">The rules for their passwords.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     public static void Check(
-        string field, IReadOnlyList<RedisUserArgs> users, AclSyntax syntax, PasswordRules passwords, Violations found)
+        string field, IReadOnlyList<RedisUserArgs> users, AclSyntax syntax, PasswordRules passwords,
+        Violations violations)
     {
-        CheckNames(field, users, found);
+        CheckNames(field, users, violations);
         foreach (var user in users)
         {
-            var place = $"{field}[\"{user.Name}\"]";
-            passwords.Check($"{place}.Password", user.Password);
-            passwords.Check($"{place}.PreviousPassword", user.PreviousPassword);
-            found.Check(user.Rules, rules => CheckRules($"{place}.Rules", rules, syntax, found));
+            var argument = $"{field}[\"{user.Name}\"]";
+            passwords.Check($"{argument}.Password", user.Password);
+            passwords.Check($"{argument}.PreviousPassword", user.PreviousPassword);
+            violations.Check(user.Rules, rules => CheckRules($"{argument}.Rules", rules, syntax, violations));
         }
     }
 
-    private static void CheckNames(string field, IReadOnlyList<RedisUserArgs> users, Violations found)
+    private static void CheckNames(string field, IReadOnlyList<RedisUserArgs> users, Violations violations)
     {
         foreach (var user in users)
         {
             if (!IsName(user.Name))
             {
-                found.AddInvalidName(
+                violations.AddInvalidName(
                     field, user.Name,
                     $"The name of a user has up to {Naming.MaxLabelLength} letters, digits, hyphens, dots and "
                     + "underscores, and starts with a letter or a digit.");
             }
             else if (user.Name == "default" || user.Name.StartsWith(SystemUser.Prefix, StringComparison.Ordinal))
             {
-                found.AddReservedName(field, user.Name);
+                violations.AddReservedName(field, user.Name);
             }
         }
 
-        found.RequireUnique(field, users.Select(user => user.Name));
+        violations.RequireUnique(field, users.Select(user => user.Name));
         if (users.Count > MaxUsers)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.OutOfRange, field, $"There are {users.Count} users.",
                 $"The pods only have memory for {MaxUsers}.", "Use one user for several applications.");
         }
     }
 
-    private static void CheckRules(string place, string rules, AclSyntax syntax, Violations found)
+    private static void CheckRules(string argument, string rules, AclSyntax syntax, Violations violations)
     {
         if (rules.Length > MaxRulesLength || rules.Any(c => char.IsControl(c) || c is '"' or '\''))
         {
-            found.Add(
-                ArgumentErrors.InvalidAclRules, place,
+            violations.Add(
+                ArgumentErrors.InvalidAclRules, argument,
                 $"The rules have more than {MaxRulesLength} characters, a line break or a quote.",
                 remedy: "Write the rules on one line, without quotes.");
             return;
@@ -76,63 +77,78 @@ internal static class UserRules
 
         var words = UserLines.Words(rules);
         if (words.Length == 0)
-            found.AddMissing(place, "A user without ACL rules has no permissions.", "Add rules.");
-        CheckWords(place, words, syntax, found);
+            violations.AddMissing(argument, "A user without ACL rules has no permissions.", "Add rules.");
+        CheckWords(argument, words, syntax, violations);
     }
 
-    private static void CheckWords(string place, string[] words, AclSyntax syntax, Violations found)
+    private static void CheckWords(string argument, string[] words, AclSyntax syntax, Violations violations)
     {
         var isInSelector = false;
-        List<string> open = [], wrong = [], late = [], ofUser = [], ofSelector = [];
+        List<string> aboutPasswords = [];
+        List<string> unknown = [];
+        List<string> late = [];
+        List<string> userRules = [];
+        List<string> selectorRules = [];
         foreach (var word in words)
         {
             var rule = word;
             if (!isInSelector && rule[0] == '(')
-                (isInSelector, rule, ofSelector) = (true, rule[1..], []);
-            var isLast = isInSelector && rule.EndsWith(')');
-            if (isLast)
+            {
+                isInSelector = true;
+                selectorRules = [];
+                rule = rule[1..];
+            }
+
+            var closesSelector = isInSelector && rule.EndsWith(')');
+            if (closesSelector)
                 rule = rule[..^1];
-            var earlier = isInSelector ? ofSelector : ofUser;
+            var earlier = isInSelector ? selectorRules : userRules;
+            var isAccepted = syntax.Accepts(rule, isInSelector);
             if (IsAboutPasswords(rule))
-                open.Add(Shown(rule));
-            else if (syntax.Accepts(rule, isInSelector))
-                (IsLate(rule, earlier) ? late : earlier).Add(rule);
+                aboutPasswords.Add(Shown(rule));
+            else if (isAccepted && IsLate(rule, earlier))
+                late.Add(rule);
+            else if (isAccepted)
+                earlier.Add(rule);
             else if (syntax.Nearest(rule, isInSelector) is { } near)
-                AddMisspelled(place, word, near, syntax, found);
+                AddMisspelled(argument, word, near, syntax, violations);
             else
-                wrong.Add(word);
-            isInSelector &= !isLast;
+                unknown.Add(word);
+            if (closesSelector)
+                isInSelector = false;
         }
 
-        if (open.Count > 0)
+        if (aboutPasswords.Count > 0)
         {
-            found.Add(
-                ArgumentErrors.PasswordInAclRules, place,
-                $"The rules contain {string.Join(", ", open.Distinct(StringComparer.Ordinal))}.");
+            violations.Add(
+                ArgumentErrors.PasswordInAclRules, argument,
+                $"The rules contain {string.Join(", ", aboutPasswords.Distinct(StringComparer.Ordinal))}.");
         }
 
-        if (wrong.Count > 0)
+        if (unknown.Count > 0)
         {
-            found.Add(
-                ArgumentErrors.InvalidAclRules, place,
-                $"{syntax.Server} doesn't know these ACL rules, or they permit nothing: {Quoted(wrong)}.");
+            violations.Add(
+                ArgumentErrors.InvalidAclRules, argument,
+                $"{syntax.Server} doesn't know these ACL rules, or they permit nothing: {Quoted(unknown)}.");
         }
 
         if (late.Count > 0)
         {
-            found.Add(
-                ArgumentErrors.InvalidAclRules, place,
+            violations.Add(
+                ArgumentErrors.InvalidAclRules, argument,
                 $"{syntax.Server} doesn't accept {Quoted(late)} after a rule for all keys or channels.",
                 remedy: "Remove one of the two rules.");
         }
 
         if (isInSelector)
-            found.Add(ArgumentErrors.InvalidAclRules, place, "A selector isn't closed.", remedy: "Add the \")\".");
+            violations.Add(
+                ArgumentErrors.InvalidAclRules, argument, "A selector isn't closed.", remedy: "Add the \")\".");
     }
 
-    private static void AddMisspelled(string place, string word, string near, AclSyntax syntax, Violations found) =>
-        found.Add(
-            ArgumentErrors.InvalidAclRules, place, $"{syntax.Server} has no ACL rule \"{word}\".",
+    private static void AddMisspelled(
+        string argument, string word, string near, AclSyntax syntax, Violations violations) =>
+        violations.Add(
+            ArgumentErrors.InvalidAclRules, argument, $"{syntax.Server} has no ACL rule \"{word}\".",
             remedy: $"Did you mean \"{near}\"?");
 
     private static string Quoted(IEnumerable<string> words) =>
@@ -143,9 +159,9 @@ internal static class UserRules
     {
         if (rule is "~*" or "&*" or not ['~' or '%' or '&', ..])
             return false;
-        string[] all = rule[0] == '&' ? ["&*", "allchannels"] : ["~*", "allkeys"];
+        string[] wildcards = rule[0] == '&' ? ["&*", "allchannels"] : ["~*", "allkeys"];
         var reset = rule[0] == '&' ? "resetchannels" : "resetkeys";
-        var last = earlier.FindLast(one => Is(one, reset) || all.Any(any => Is(one, any)));
+        var last = earlier.FindLast(other => Is(other, reset) || wildcards.Any(wildcard => Is(other, wildcard)));
         return last is not null && !Is(last, reset);
 
         static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);

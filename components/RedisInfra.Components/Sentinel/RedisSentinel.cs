@@ -152,7 +152,7 @@ public sealed class RedisSentinel : RedisComponent
     private static string ServiceNameOption(RedisSentinelScope scope) => $",serviceName={scope.Layout.MasterName}";
 
     private static int SentinelPortOf(RedisSentinelScope scope) =>
-        scope.Credentials.Ports.ForService(SentinelDefaults.Port);
+        scope.Credentials.Ports.ClientPort(SentinelDefaults.Port);
 
     private static Output<ImmutableArray<string>> SentinelAddressesOf(RedisSentinelScope scope) =>
         Addresses(scope.SentinelDomain, scope.Layout.SentinelPods, SentinelPortOf(scope));

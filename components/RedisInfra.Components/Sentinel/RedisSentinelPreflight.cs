@@ -26,7 +26,7 @@ internal static class RedisSentinelPreflight
             AddProxies(preflight, scope, proxy);
         if (args.External is { FirstNodePort: { } firstPort })
         {
-            var port = ServerPorts.With(args.Tls).ForService(firstPort);
+            var port = ServerPorts.With(args.Tls).ClientPort(firstPort);
             preflight.AddNodePort("External.FirstNodePort", port, layout.ExternalName);
         }
 

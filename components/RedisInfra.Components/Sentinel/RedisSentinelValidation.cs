@@ -23,42 +23,42 @@ internal static class RedisSentinelValidation
     /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisSentinelArgs args)
     {
-        var found = new Violations(Where(name));
-        ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), found);
-        CheckMasterName(args.MasterName, found);
-        CheckCounts(args, found);
-        CheckTimes(args, found);
-        ServerRules.Check(args, name, s_managed, found);
+        var violations = new Violations(Where(name));
+        ValueRules.ComponentName(name, RedisSentinelLayout.SentinelWorkload(name), violations);
+        CheckMasterName(args.MasterName, violations);
+        CheckCounts(args, violations);
+        CheckTimes(args, violations);
+        ServerRules.Check(args, name, s_managed, violations);
         ValueRules.Memory(
             "SentinelResources.Memory", "a Sentinel", SentinelDefaults.MinSentinelMebibytes,
-            args.SentinelResources.Memory, found);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
+            args.SentinelResources.Memory, violations);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser(nameof(args.SentinelPassword), args.SentinelPassword);
-        UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, found);
-        CheckFirstUserAtSentinels(args, found);
-        ServiceRules.Check(nameof(args.SentinelService), args.SentinelService, found);
+        UserRules.Check(nameof(args.SentinelUsers), args.SentinelUsers, AclSyntax.Sentinel, passwords, violations);
+        CheckFirstUserAtSentinels(args, violations);
+        ServiceRules.Check(nameof(args.SentinelService), args.SentinelService, violations);
         if (args.Proxy is { } proxy)
-            CheckProxy(proxy, found);
-        ServiceRules.External(args.External, found, first => first + 1);
+            CheckProxy(proxy, violations);
+        ServiceRules.External(args.External, violations, first => first + 1);
         if (args is { Proxy: null, External: not null })
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "External", "there are no proxies",
                 "Sentinels report names that only resolve inside the Kubernetes cluster.",
                 "Keep the proxies, or remove `External`.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(RedisSentinelSpec spec)
     {
-        var found = new Violations(Where(spec.Name));
-        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, found);
+        var violations = new Violations(Where(spec.Name));
+        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, violations);
         if (spec.MinReplicasToWrite == spec.Members - 1 && spec.MinReplicasToWrite > 0)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.NoFailureTolerated, "MinReplicasToWrite",
                 $"The master needs all of its replicas ({spec.MinReplicasToWrite}) to accept writes.",
                 remedy: "Add a replica, or decrease `MinReplicasToWrite`.");
@@ -66,16 +66,16 @@ internal static class RedisSentinelValidation
 
         if (spec.Storage is RedisStorage.Ephemeral || spec.Persistence.IsNone)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.DataOnlyInPods, argument: null, "The members keep their data only in their pods.",
                 "All data is lost when all pods are unavailable at once.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Without the default user, the connection string has the first declared user.</summary>
-    private static void CheckFirstUserAtSentinels(RedisSentinelArgs args, Violations found)
+    private static void CheckFirstUserAtSentinels(RedisSentinelArgs args, Violations violations)
     {
         var asksSentinelsAsDeclaredUser = !args.DefaultUser && args.Proxy is null;
         if (!asksSentinelsAsDeclaredUser || args.Users.Count == 0)
@@ -85,7 +85,7 @@ internal static class RedisSentinelValidation
         if (args.SentinelUsers.Any(user => user.Name == firstUser))
             return;
 
-        found.Add(
+        violations.Add(
             ArgumentErrors.Missing, "SentinelUsers",
             $"The user \"{firstUser}\" is missing, and `DefaultUser` is false.",
             "Without proxies, clients ask the Sentinels for the master, as the same user.",
@@ -96,42 +96,43 @@ internal static class RedisSentinelValidation
         name.Length is > 0 and <= SentinelDefaults.MaxMasterNameLength
         && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_');
 
-    private static void CheckProxy(RedisSentinelProxyArgs proxy, Violations found)
+    private static void CheckProxy(RedisSentinelProxyArgs proxy, Violations violations)
     {
-        found.RequireRange(
+        violations.RequireRange(
             "Proxy.Replicas", proxy.Replicas, SentinelDefaults.MinProxies, SentinelDefaults.MaxProxies,
             "A single proxy is a single point of failure. To run without proxies, write Proxy = null, or "
             + "`proxy: none` in a stack file.");
-        ValueRules.Image("Proxy.Image", proxy.Image, found);
+        ValueRules.Image("Proxy.Image", proxy.Image, violations);
         ValueRules.Memory(
-            "Proxy.Resources.Memory", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources.Memory, found);
-        ServiceRules.Check("Proxy.WriteService", proxy.WriteService, found);
-        ServiceRules.Check("Proxy.ReadService", proxy.ReadService, found);
+            "Proxy.Resources.Memory", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources.Memory,
+            violations);
+        ServiceRules.Check("Proxy.WriteService", proxy.WriteService, violations);
+        ServiceRules.Check("Proxy.ReadService", proxy.ReadService, violations);
     }
 
-    private static void CheckMasterName(string? name, Violations found)
+    private static void CheckMasterName(string? name, Violations violations)
     {
         if (name is not null && !IsMasterName(name))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 "MasterName", name,
                 $"A master name has 1 to {SentinelDefaults.MaxMasterNameLength} letters, digits, dots, hyphens and "
                 + "underscores.");
         }
     }
 
-    private static void CheckCounts(RedisSentinelArgs args, Violations found)
+    private static void CheckCounts(RedisSentinelArgs args, Violations violations)
     {
-        found.RequireRange(
+        violations.RequireRange(
             "ReplicasPerShard", args.ReplicasPerShard, SentinelDefaults.MinMembers - 1, SentinelDefaults.MaxMembers - 1,
             "A failover needs a replica, and each replica copies all data. A single server is a RedisStandalone.");
-        found.RequireOdd(
+        violations.RequireOdd(
             "Sentinels", args.Sentinels, SentinelDefaults.MinSentinels, SentinelDefaults.MaxSentinels,
             "A failover needs a majority of the Sentinels, and an even number tolerates no more failures than the odd "
             + "number below it.");
         if (args.Quorum is { } quorum)
         {
-            found.RequireRange(
+            violations.RequireRange(
                 "Quorum", quorum, SentinelDefaults.MinQuorum, args.Sentinels - 1,
                 "A single Sentinel can be wrong, and a Sentinel can fail together with the master. The default is a "
                 + "majority.");
@@ -139,18 +140,18 @@ internal static class RedisSentinelValidation
 
         if (args.MinReplicasToWrite is { } replicas)
         {
-            found.RequireRange(
+            violations.RequireRange(
                 "MinReplicasToWrite", replicas, 0, args.ReplicasPerShard,
                 "A master that needs more replicas than `ReplicasPerShard` never accepts writes.");
         }
     }
 
-    private static void CheckTimes(RedisSentinelArgs args, Violations found)
+    private static void CheckTimes(RedisSentinelArgs args, Violations violations)
     {
-        found.RequireRange(
+        violations.RequireRange(
             "DownAfter", args.DownAfter, SentinelDefaults.MinDownAfter, SentinelDefaults.MaxDownAfter,
             "With a shorter time, slow commands cause failovers. With a longer one, writes fail for too long.");
-        found.RequireRange(
+        violations.RequireRange(
             "FailoverTimeout", args.FailoverTimeout, SentinelDefaults.MinFailoverTimeout,
             SentinelDefaults.MaxFailoverTimeout,
             "Replicas need time to connect to the new master, and a retry only starts after twice this time.");

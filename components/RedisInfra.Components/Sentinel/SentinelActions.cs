@@ -21,7 +21,7 @@ internal static class SentinelActions
         var layout = scope.Layout;
         var members = Members(layout.MemberPods, layout.NodesName, scope.Credentials.Port);
         var sentinels = Members(
-            layout.SentinelPods, layout.SentinelNodesName, scope.Credentials.Ports.ForService(SentinelDefaults.Port));
+            layout.SentinelPods, layout.SentinelNodesName, scope.Credentials.Ports.ClientPort(SentinelDefaults.Port));
         return new DeclaredSet(layout.MasterName, members, sentinels, spec.Quorum)
         {
             DownAfterMs = (int)spec.DownAfter.TotalMilliseconds,

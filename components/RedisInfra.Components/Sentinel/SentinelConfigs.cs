@@ -66,13 +66,13 @@ internal static class SentinelConfigs
     }
 
     public static VersionedConfig OfSentinels(RedisSentinelScope scope) => VersionedConfig.Create(
-        scope, "sentinel-config", scope.Layout.SentinelName, Labels.OfSentinel(scope.Name), "sentinel.conf",
+        scope, "sentinel-config", scope.Layout.SentinelName, Labels.ForSentinels(scope.Name), "sentinel.conf",
         scope.Namespace.Apply(_ => Sentinel(
             scope.Layout.MasterName, scope.Spec.Quorum, scope.Spec.DownAfter, scope.Spec.FailoverTimeout)),
         SentinelScripts);
 
     public static VersionedConfig OfProxies(RedisSentinelScope scope) => VersionedConfig.Create(
-        scope, "proxy-config", scope.Layout.ProxyName, Labels.OfHaProxy(scope.Name), "haproxy.cfg",
+        scope, "proxy-config", scope.Layout.ProxyName, Labels.ForHaProxy(scope.Name), "haproxy.cfg",
         scope.Domain.Apply(domain => HaProxyConfig.Render(
             scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),
         HaProxyConfig.Scripts);

@@ -23,14 +23,14 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
         var name = scope.Layout.ExternalName;
         var openPorts = ServerPorts.With(scope.Args.Tls);
         var plainPort = args.FirstNodePort ?? ServerDefaults.Port;
-        var ports = openPorts.OfService(
+        var ports = openPorts.ServicePorts(
             number: plainPort, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
         var serviceArgs = ServiceBuilder.Client(
             args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
-            scope.Meta(name, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name), args.Published(ports));
+            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name), args.Published(ports));
         var service = new Service(scope.ChildName("external"), serviceArgs, scope.Child());
 
-        var clientPort = openPorts.ForService(plainPort);
+        var clientPort = openPorts.ClientPort(plainPort);
         if (args.Host is { } declaredHost)
         {
             var host = scope.Namespace.Apply(_ => declaredHost.ToOutput());

@@ -20,7 +20,7 @@ internal static class SentinelMonitoring
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)
     {
-        var labels = Labels.OfSentinel(scope.Name);
+        var labels = Labels.ForSentinels(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
         var source = new MetricsSource("sentinel", labels, Labels.SentinelSelector(scope.Name), MonitoringDefaults.Port)
         {

@@ -25,7 +25,7 @@ internal static class SentinelProxies
     private static Resource DeclareDeployment(
         RedisSentinelScope scope, RedisSentinelProxyArgs proxy, Resource[] dependsOn)
     {
-        var labels = Labels.OfHaProxy(scope.Name);
+        var labels = Labels.ForHaProxy(scope.Name);
         var selector = Labels.HaProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
         var config = SentinelConfigs.OfProxies(scope);
@@ -53,10 +53,13 @@ internal static class SentinelProxies
         Resources = ContainerBuilder.Resources(proxy.Resources),
         VolumeMounts = PodBuilder.Mounts(),
         SecurityContext = ContainerBuilder.Restricted(),
-        StartupProbe = ContainerBuilder.Probe("/live", periodSeconds: 1, failureThreshold: 60, SentinelDefaults.LivePort),
-        LivenessProbe = ContainerBuilder.Probe("/live", periodSeconds: 10, failureThreshold: 6, SentinelDefaults.LivePort),
+        StartupProbe = ContainerBuilder.Probe(
+            "/live", periodSeconds: 1, failureThreshold: 60, SentinelDefaults.LivePort),
+        LivenessProbe = ContainerBuilder.Probe(
+            "/live", periodSeconds: 10, failureThreshold: 6, SentinelDefaults.LivePort),
         // Longer than the longest DownAfter and a failover: clients would only be refused meanwhile.
-        ReadinessProbe = ContainerBuilder.Probe("/ready", periodSeconds: 2, failureThreshold: 40, SentinelDefaults.ReadyPort),
+        ReadinessProbe = ContainerBuilder.Probe(
+            "/ready", periodSeconds: 2, failureThreshold: 40, SentinelDefaults.ReadyPort),
         Lifecycle = new LifecycleArgs
         {
             PreStop = new LifecycleHandlerArgs

@@ -9,23 +9,23 @@ internal static class SentinelSecurity
     /// <summary>The channel on which Sentinels find one another.</summary>
     private const string HelloChannel = "__sentinel__:hello";
 
-    public static Violations WarnOfAttacks(RedisSentinelArgs args, Violations found)
+    public static Violations WarnOfAttacks(RedisSentinelArgs args, Violations violations)
     {
         foreach (var user in args.Users)
         {
-            found.Check(user.Rules, rules =>
+            violations.Check(user.Rules, rules =>
             {
                 if (MayPublishHello(rules))
-                    found.Add(ArgumentErrors.UserMayPublishToSentinels, $"Users[\"{user.Name}\"].Rules");
+                    violations.Add(ArgumentErrors.UserMayPublishToSentinels, $"Users[\"{user.Name}\"].Rules");
             });
         }
 
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.Warn(nameof(args.SentinelPassword), args.SentinelPassword, ifEmpty: "see the servers' addresses");
         passwords.WarnOfUsers(nameof(args.SentinelUsers), args.SentinelUsers);
-        SecurityWarnings.OfImage("Proxy.Image", args.Proxy?.Image, found);
+        SecurityWarnings.OfImage("Proxy.Image", args.Proxy?.Image, violations);
         // The shards of a twemproxy pool have the pool's image, and the pool warns about that image once.
-        return SecurityWarnings.Check(args, found, checksImage: args.Pool is null);
+        return SecurityWarnings.Check(args, violations, checksImage: args.Pool is null);
     }
 
     /// <summary>Whether a user's own ACL rules, or one of its selectors, allow publishing to the Sentinels.</summary>

@@ -16,12 +16,12 @@ internal static class SentinelServices
     /// </summary>
     public static Service MemberNames(RedisSentinelScope scope) => Headless(
         scope, "nodes", scope.Layout.NodesName, Labels.Create(scope.Name, "nodes"), Labels.Selector(scope.Name),
-        scope.Credentials.Ports.OfService());
+        scope.Credentials.Ports.ServicePorts());
 
     /// <summary>The headless Service of the Sentinels.</summary>
     public static Service SentinelNames(RedisSentinelScope scope) => Headless(
-        scope, "sentinel-nodes", scope.Layout.SentinelNodesName, Labels.OfSentinel(scope.Name),
-        Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port));
+        scope, "sentinel-nodes", scope.Layout.SentinelNodesName, Labels.ForSentinels(scope.Name),
+        Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.ServicePorts("sentinel", SentinelDefaults.Port));
 
     /// <summary>
     /// The Service for clients that support Sentinel. It depends on the Sentinels, because a Service is only ready when
@@ -30,25 +30,27 @@ internal static class SentinelServices
     public static Service Sentinels(RedisSentinelScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("sentinel-service"),
         ServiceBuilder.Client(
-            scope.Args.SentinelService, scope.Meta(scope.Layout.SentinelName, Labels.OfSentinel(scope.Name)),
-            Labels.SentinelSelector(scope.Name), scope.Credentials.Ports.OfService("sentinel", SentinelDefaults.Port)),
+            scope.Args.SentinelService, scope.Meta(scope.Layout.SentinelName, Labels.ForSentinels(scope.Name)),
+            Labels.SentinelSelector(scope.Name),
+            scope.Credentials.Ports.ServicePorts("sentinel", SentinelDefaults.Port)),
         scope.ForClients(dependsOn));
 
     /// <summary>The Service that leads to the master.</summary>
     public static Service Write(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            args, scope.Meta(scope.Layout.WriteName, Labels.OfHaProxy(scope.Name)),
+            args, scope.Meta(scope.Layout.WriteName, Labels.ForHaProxy(scope.Name)),
             Labels.HaProxySelector(scope.Name),
-            scope.Credentials.Ports.OfService(secure: SentinelDefaults.WriteTlsPort)),
+            scope.Credentials.Ports.ServicePorts(secure: SentinelDefaults.WriteTlsPort)),
         scope.ForClients(dependsOn));
 
     /// <summary>The Service that leads to the replicas.</summary>
     public static Service Read(RedisSentinelScope scope, RedisServiceArgs args, params Resource[] dependsOn) => new(
         scope.ChildName("read-service"),
         ServiceBuilder.Client(
-            args, scope.Meta(scope.Layout.ReadName, Labels.OfHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
-            scope.Credentials.Ports.OfService(plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
+            args, scope.Meta(scope.Layout.ReadName, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
+            scope.Credentials.Ports.ServicePorts(
+                plain: SentinelDefaults.ReadPort, secure: SentinelDefaults.ReadTlsPort)),
         scope.ForClients(dependsOn));
 
     /// <summary>
@@ -70,14 +72,14 @@ internal static class SentinelServices
             NetworkPolicies.Pods([proxies], PodLayout.ProbePort),
             network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
         network.Declare(
-            "sentinel-policy", layout.SentinelName, Labels.OfSentinel(name), sentinels,
+            "sentinel-policy", layout.SentinelName, Labels.ForSentinels(name), sentinels,
             NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),
             network.Clients([scope.Args.SentinelService.Type], SentinelDefaults.Ports),
             scope.FromExporter(SentinelDefaults.Ports));
         if (scope.Args.Proxy is { } proxy)
         {
             network.Declare(
-                "proxy-policy", layout.ProxyName, Labels.OfHaProxy(name), proxies,
+                "proxy-policy", layout.ProxyName, Labels.ForHaProxy(name), proxies,
                 network.Clients(
                     [proxy.WriteService.Type, scope.Args.External?.Type ?? RedisServiceType.ClusterIP],
                     ServerDefaults.Port, SentinelDefaults.WriteTlsPort),
@@ -90,6 +92,6 @@ internal static class SentinelServices
         RedisSentinelScope scope, string role, string name, Dictionary<string, string> labels,
         Dictionary<string, string> selector, IEnumerable<ServicePortArgs> ports) => new(
         scope.ChildName(role),
-        ServiceBuilder.Names(scope.Meta(name, labels), selector, scope.Args.SentinelService.IpFamilyPolicy, ports),
+        ServiceBuilder.Headless(scope.Meta(name, labels), selector, scope.Args.SentinelService.IpFamilyPolicy, ports),
         scope.Child());
 }

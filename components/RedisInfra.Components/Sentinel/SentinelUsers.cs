@@ -22,7 +22,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         }
 
         var layout = scope.Layout;
-        var labels = Labels.OfSentinel(scope.Name);
+        var labels = Labels.ForSentinels(scope.Name);
         var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
         var sentinels = RedisUsers.Create(
             scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.Declared);

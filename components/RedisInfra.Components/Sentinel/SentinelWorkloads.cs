@@ -17,7 +17,7 @@ internal static class SentinelWorkloads
         var memberSet = Members(scope, memberConfig);
         var sentinelSet = Sentinels(scope, sentinelConfig);
         var drain = new Drain(
-            scope.ChildName("drain"), SentinelActions.Args(scope), scope.Guard(scope.Credentials.Secret));
+            scope.ChildName("drain"), SentinelActions.Args(scope), scope.ProtectedChild(scope.Credentials.Secret));
 
         var memberLists = SentinelConfigs.DeclareMemberLists(scope);
         var sentinelNames = SentinelServices.SentinelNames(scope);
@@ -46,7 +46,7 @@ internal static class SentinelWorkloads
         var layout = scope.Layout;
         Workloads.Budget(scope, "budget", layout.WorkloadName, Labels.Create(name, "budget"), Labels.Selector(name));
         Workloads.Budget(
-            scope, "sentinel-budget", layout.SentinelName, Labels.OfSentinel(name), Labels.SentinelSelector(name));
+            scope, "sentinel-budget", layout.SentinelName, Labels.ForSentinels(name), Labels.SentinelSelector(name));
     }
 
     private static ServerSet Members(RedisSentinelScope scope, VersionedConfig config)
@@ -57,7 +57,7 @@ internal static class SentinelWorkloads
         var selector = Labels.Selector(scope.Name);
         var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain);
         var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args, scope.Data);
-        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin, SystemUser.Replica));
+        spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin, SystemUser.Replica));
         var template = PodBuilder.Template(args.Pod, labels, config.Annotations(), spec);
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods, template)
@@ -72,7 +72,7 @@ internal static class SentinelWorkloads
     {
         var args = scope.Args;
         var layout = scope.Layout;
-        var labels = Labels.OfSentinel(scope.Name);
+        var labels = Labels.ForSentinels(scope.Name);
         var selector = Labels.SentinelSelector(scope.Name);
         var id = new EnvVarArgs
         {
@@ -94,7 +94,7 @@ internal static class SentinelWorkloads
         };
         var pod = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
         var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
-        spec.Volumes.Add(scope.Credentials.OfSentinels(SystemUser.Admin, SystemUser.Sentinel));
+        spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,
             PodBuilder.Template(args.Pod, labels, config.Annotations(), spec));

@@ -17,13 +17,18 @@ internal static class LiveSettings
     /// <param name="scope">Its namespace is known when all inputs are accepted, so refused ones aren't used.</param>
     /// <param name="server">The server's arguments.</param>
     public static Output<string> Render(RedisScope scope, IRedisServer server) =>
-        Output.Tuple(scope.Namespace, server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).Apply(values =>
-            $"maxmemory-policy {values.Item2}\n" + string.Concat(
-                (scope.HasBackups ? values.Item3.SetItem(BackupRules.SyncDelay, "0") : values.Item3)
-                    .Where(directive => LiveDirectives.Contains(directive.Key))
-                    .OrderBy(directive => directive.Key, StringComparer.Ordinal)
-                    // As Redis reports them, because the agent compares names.
-                    .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n")));
+        Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).After(scope.Namespace).Apply(values =>
+        {
+            var (policy, config) = values;
+            if (scope.HasBackups)
+                config = config.SetItem(BackupRules.SyncDelay, "0");
+            var lines = config
+                .Where(directive => LiveDirectives.Contains(directive.Key))
+                .OrderBy(directive => directive.Key, StringComparer.Ordinal)
+                // In lower case, as Redis reports them, because the agent compares names.
+                .Select(directive => $"{directive.Key.ToLowerInvariant()} {directive.Value}\n");
+            return $"maxmemory-policy {policy}\n{string.Concat(lines)}";
+        });
 
     /// <summary>The declared directives that only change with a restart.</summary>
     public static ImmutableDictionary<string, string> Others(ImmutableDictionary<string, string> declared) =>

@@ -41,27 +41,27 @@ internal sealed class ManagedDirectives
         ("shutdown-on-sigterm", "a pod must save its data when it stops", LeaveOut),
     ];
 
-    private readonly FrozenDictionary<string, (string Why, string Fix)> _all;
+    private readonly FrozenDictionary<string, (string Why, string Fix)> _reasons;
 
     /// <param name="groups">Names separated by spaces, with the reason and what to do. A later group overrides an
     /// earlier one.</param>
     public ManagedDirectives(params IEnumerable<(string Names, string Why, string Fix)> groups)
     {
-        var all = new Dictionary<string, (string Why, string Fix)>(StringComparer.OrdinalIgnoreCase);
+        var reasons = new Dictionary<string, (string Why, string Fix)>(StringComparer.OrdinalIgnoreCase);
         foreach (var (names, why, fix) in groups)
         {
             foreach (var name in names.Split(' '))
-                all[name] = (why, fix);
+                reasons[name] = (why, fix);
         }
 
-        _all = all.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
+        _reasons = reasons.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
     }
 
     /// <summary>The directives for servers outside a Redis Cluster, and those of the component.</summary>
-    public static ManagedDirectives Create(params IEnumerable<(string Names, string Why, string Fix)> own) => new(
+    public static ManagedDirectives Create(params IEnumerable<(string Names, string Why, string Fix)> more) => new(
     [
         .. s_always, (OfClusters, "only a Redis Cluster uses it", LeaveOut),
-        (MinReplicas, "without these replicas, all writes would be refused", LeaveOut), .. own,
+        (MinReplicas, "without these replicas, all writes would be refused", LeaveOut), .. more,
     ]);
 
     /// <summary>The directives for a Redis Cluster.</summary>
@@ -81,12 +81,13 @@ internal sealed class ManagedDirectives
     ]);
 
     /// <summary>Refuses a directive for a reason that <see cref="Find"/> has returned.</summary>
-    public static void Refuse(string argument, string directive, (string Why, string Fix) reason, Violations found) =>
-        found.Add(
+    public static void Refuse(
+        string argument, string directive, (string Why, string Fix) reason, Violations violations) =>
+        violations.Add(
             ArgumentErrors.ManagedDirective, argument,
             $"The directive \"{directive}\" isn't allowed, because {reason.Why}.", remedy: reason.Fix);
 
     /// <summary>The reason why a directive can't be declared, and what to do; null if it can.</summary>
     public (string Why, string Fix)? Find(string directive) =>
-        _all.TryGetValue(directive, out var found) ? found : null;
+        _reasons.TryGetValue(directive, out var reason) ? reason : null;
 }

@@ -88,7 +88,7 @@ public abstract class RedisComponent : ComponentResource
         params Resource[] lastSteps)
     {
         var first = bindings[0];
-        var tls = scope.Credentials.OfClients;
+        var tls = scope.Credentials.ClientTls;
         Namespace = scope.Namespace.After(Output.All(lastSteps.Select(resource => resource.Urn)));
         Host = first.HostIn(Namespace);
         Port = Namespace.Apply(_ => first.Port);
@@ -97,7 +97,7 @@ public abstract class RedisComponent : ComponentResource
         Password = first.Password.After(Namespace).Apply(text => text is "" ? null : text);
         Uri = first.UriIn(Namespace, tls is not null);
         ConnectionString = scope.Credentials.ConnectionString(auth, Endpoint.Apply(endpoint => endpoint + options));
-        CaCertificate = ServerTls.AuthorityOf(tls, Namespace);
+        CaCertificate = ServerTls.CaCertificateOf(tls, Namespace);
         AuthSecretName = Namespace.Apply(_ => auth.SecretName);
 
         var secrets = Output.All(bindings.Select(binding => binding.Declare(scope, lastSteps)).ToList());

@@ -70,7 +70,7 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
         var roles = HasBackups ? [BackupLayout.Role, .. RestoreRoles] : RestoreRoles;
         if (roles.Count == 0)
             return null;
-        return NetworkPolicies.Pods(roles.Select(role => Labels.OfJobs(Name, role)), ServerDefaults.Ports);
+        return NetworkPolicies.Pods(roles.Select(role => Labels.ForJobs(Name, role)), ServerDefaults.Ports);
     }
 
     /// <summary>The arguments of a drain or a topology that logs in at the servers as the provider's user.</summary>

@@ -16,39 +16,39 @@ internal static class SecurityWarnings
     ];
 
     /// <summary>Adds the warnings that apply to Redis servers in any topology.</summary>
-    public static Violations Check(RedisServerArgs args, Violations found, bool checksImage = true)
+    public static Violations Check(RedisServerArgs args, Violations violations, bool checksImage = true)
     {
-        OfConfig("", args, found);
-        OfIssuer(args.Tls, found);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
+        OfConfig("", args, violations);
+        OfIssuer(args.Tls, violations);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.WarnOfServers(args.Password, args.PreviousPassword);
         passwords.WarnOfUsers(nameof(args.Users), args.Users);
         if (checksImage)
-            OfImage("Image", args.Image, found);
-        return found;
+            OfImage("Image", args.Image, violations);
+        return violations;
     }
 
-    public static void OfImage(string field, Input<string>? image, Violations found) =>
-        found.Check(image, name => Vulnerabilities.Check(field, name, found));
+    public static void OfImage(string field, Input<string>? image, Violations violations) =>
+        violations.Check(image, name => Vulnerabilities.Check(field, name, violations));
 
-    public static void OfConfig(string prefix, IRedisServer server, Violations found) => found.Check(
+    public static void OfConfig(string prefix, IRedisServer server, Violations violations) => violations.Check(
         server.Config, config =>
         {
             foreach (var (name, safe, risk) in s_directives)
             {
                 if (config.Any(pair => Is(pair.Key, name) && !Is(pair.Value.Trim(' ', '"', '\''), safe)))
                 {
-                    found.Add(
+                    violations.Add(
                         ArgumentErrors.ProtectionDisabled, $"{prefix}Config",
                         $"The directive \"{name}\" turns a protection of Redis off.", risk);
                 }
             }
         });
 
-    public static void OfIssuer(RedisTlsArgs? tls, Violations found) => found.Check(tls?.IssuerKind, kind =>
+    public static void OfIssuer(RedisTlsArgs? tls, Violations violations) => violations.Check(tls?.IssuerKind, kind =>
     {
         if (kind == "ClusterIssuer")
-            found.Add(ArgumentErrors.SharedCa, "Tls.IssuerKind");
+            violations.Add(ArgumentErrors.SharedCa, "Tls.IssuerKind");
     });
 
     private static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);

@@ -6,65 +6,66 @@ namespace RedisInfra.Components;
 internal static class ServerRules
 {
     /// <summary>Checks the arguments of a component whose servers all have the same settings.</summary>
-    public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations found)
+    public static void Check(RedisServerArgs args, string name, ManagedDirectives managed, Violations violations)
     {
-        PodRules.Check(args, found);
-        BindingRules.Check(name, args.Pod, found);
-        Engines.CheckImage(args, found);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
+        PodRules.Check(args, violations);
+        BindingRules.Check(name, args.Pod, violations);
+        Engines.CheckImage(args, violations);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.OfPrevious(args.Password, args.PreviousPassword);
-        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, found);
-        DefaultUser(args, found);
-        TlsRules.Check(args.Tls, found);
-        Check("", args, managed, found);
-        MonitoringRules.Check(args.Monitoring, found);
-        BackupRules.Check(args.Backups, name, found, (null, args.Config));
-        RestoreRules.Check("", args.Restore, name, pool: null, found);
-        TakeOverRules.Check(args, name, [args], found);
+        UserRules.Check(nameof(args.Users), args.Users, AclSyntax.Redis, passwords, violations);
+        DefaultUser(args, violations);
+        TlsRules.Check(args.Tls, violations);
+        Check("", args, managed, violations);
+        MonitoringRules.Check(args.Monitoring, violations);
+        BackupRules.Check(args.Backups, name, violations, (null, args.Config));
+        RestoreRules.Check("", args.Restore, name, pool: null, violations);
+        TakeOverRules.Check(args, name, [args], violations);
     }
 
     /// <param name="prefix">The text before the arguments' names: <c>Pools["alpha"].</c>, or nothing.</param>
     /// <param name="server">The server's arguments.</param>
     /// <param name="managed">The directives that the component sets itself.</param>
-    /// <param name="found">Receives the findings.</param>
-    public static void Check(string prefix, IRedisServer server, ManagedDirectives managed, Violations found)
+    /// <param name="violations">Receives the findings.</param>
+    public static void Check(string prefix, IRedisServer server, ManagedDirectives managed, Violations violations)
     {
-        Persistence(prefix, server.Persistence, found);
-        Modules(prefix, server.Modules, found);
-        ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, found);
+        Persistence(prefix, server.Persistence, violations);
+        Modules(prefix, server.Modules, violations);
+        ValueRules.AllowDataLoss($"{prefix}AllowDataLoss", server.AllowDataLoss, violations);
         ValueRules.Memory(
-            $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory, found);
-        found.RequireRange(
+            $"{prefix}Resources.Memory", "Redis", ServerDefaults.MinMemoryMebibytes, server.Resources.Memory,
+            violations);
+        violations.RequireRange(
             $"{prefix}MaxMemoryPercent", server.MaxMemoryPercent, 10, 90,
             "Redis needs the rest of the memory limit for buffers and copies.");
-        found.Check(
+        violations.Check(
             server.MaxMemoryPolicy,
-            policy => found.RequireOneOf($"{prefix}MaxMemoryPolicy", policy, ServerDefaults.MaxMemoryPolicies));
-        found.Check(server.Config, config =>
+            policy => violations.RequireOneOf($"{prefix}MaxMemoryPolicy", policy, ServerDefaults.MaxMemoryPolicies));
+        violations.Check(server.Config, config =>
         {
             foreach (var (directive, value) in config.OrderBy(pair => pair.Key, StringComparer.Ordinal))
-                Directive(prefix, directive, value, managed, found);
+                Directive(prefix, directive, value, managed, violations);
         });
-        StorageRules.Check(prefix, server.Storage, found);
+        StorageRules.Check(prefix, server.Storage, violations);
     }
 
-    private static void DefaultUser(RedisServerArgs args, Violations found)
+    private static void DefaultUser(RedisServerArgs args, Violations violations)
     {
         if (args.DefaultUser)
             return;
         if (args.Users.Count == 0)
-            found.AddMissing("Users", "`DefaultUser` is false, so no application could log in.", "Add a user.");
+            violations.AddMissing("Users", "`DefaultUser` is false, so no application could log in.", "Add a user.");
 
         if (args.Password is not null)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "Password", "`DefaultUser` is false", "Only the default user has this password.",
                 "Remove `Password`, and set the passwords of `Users`.");
         }
     }
 
-    private static void Persistence(string prefix, RedisPersistence persistence, Violations found)
+    private static void Persistence(string prefix, RedisPersistence persistence, Violations violations)
     {
         if (!persistence.Snapshots)
             return;
@@ -72,7 +73,7 @@ internal static class ServerRules
         var rules = persistence.SnapshotRules;
         if (rules.Count is < 1 or > ServerDefaults.MaxSnapshotRules)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.OutOfRange, argument, $"There are {rules.Count} rules for snapshots.",
                 remedy: $"Use 1 to {ServerDefaults.MaxSnapshotRules} rules, or set `{prefix}Persistence.Snapshots` to "
                     + "false.");
@@ -80,78 +81,78 @@ internal static class ServerRules
 
         foreach (var (index, rule) in rules.Index())
         {
-            found.RequireWholeSeconds(
+            violations.RequireWholeSeconds(
                 $"{argument}[{index}].After", rule.After, ServerDefaults.OneSecond, ServerDefaults.MaxSnapshotTime);
-            found.RequireAtLeast($"{argument}[{index}].Changes", rule.Changes, 1);
+            violations.RequireAtLeast($"{argument}[{index}].Changes", rule.Changes, 1);
         }
     }
 
     /// <summary>Warns if writes wait for an NFS server.</summary>
     public static void WarnOfSlowSync(
-        string prefix, RedisStorage storage, RedisPersistence persistence, Violations found)
+        string prefix, RedisStorage storage, RedisPersistence persistence, Violations violations)
     {
         if (storage is not RedisStorage.Nfs || persistence.AppendOnly == AofSync.Off)
             return;
         var argument = $"{prefix}Persistence.AppendOnly";
         if (persistence.AppendOnly == AofSync.Always)
         {
-            found.Add(
+            violations.Add(
                 NfsErrors.AofOnNfs, argument, "The AOF is on NFS, and is synced after every write.",
                 "Every write waits for the NFS server.", "Use `EverySecond`, or PVCs of a block storage class.");
             return;
         }
 
-        found.Add(NfsErrors.AofOnNfs, argument);
+        violations.Add(NfsErrors.AofOnNfs, argument);
     }
 
-    private static void Modules(string prefix, IReadOnlyList<RedisModule> modules, Violations found)
+    private static void Modules(string prefix, IReadOnlyList<RedisModule> modules, Violations violations)
     {
         foreach (var (path, args) in modules)
         {
             if (!path.StartsWith('/') || path.Any(c => c is <= ' ' or '"' or '\'' or '\\'))
             {
-                found.AddMalformed(
+                violations.AddMalformed(
                     $"{prefix}Modules", path, "an absolute path without spaces or quotes",
                     "Use the path of the module's file in the image.");
             }
 
             if (args.AsSpan().IndexOfAny('\r', '\n') >= 0)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.Malformed, $"{prefix}Modules[\"{path}\"].Args", "The value has several lines.",
                     remedy: "Write the module's arguments on one line.");
             }
         }
 
-        found.RequireUnique(
+        violations.RequireUnique(
             $"{prefix}Modules", modules.Select(module => module.Path),
             "A server doesn't start if it has to load a module twice.");
     }
 
     private static void Directive(
         string prefix, string directive, string value, ManagedDirectives managed,
-        Violations found)
+        Violations violations)
     {
         if (directive.Length == 0 || !directive.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_'))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 $"{prefix}Config", directive, "A directive is one word of letters, digits and hyphens.",
                 "Use the name from redis.conf.");
         }
         else if (managed.Find(directive) is { } reason)
         {
-            ManagedDirectives.Refuse($"{prefix}Config", directive, reason, found);
+            ManagedDirectives.Refuse($"{prefix}Config", directive, reason, violations);
         }
         else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n') >= 0)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.Malformed, $"{prefix}Config[\"{directive}\"]",
                 "The value is empty or has several lines.",
                 remedy: "Write the value on one line. Write two quotes, \"\", for an empty value.");
         }
         else if (IsValidityFactor(directive) && !IsLimit(value))
         {
-            found.Add(
+            violations.Add(
                 ClusterErrors.UnlimitedReplicaValidity, $"{prefix}Config",
                 $"The directive \"{directive}\" is {value}, which is no usable limit.");
         }

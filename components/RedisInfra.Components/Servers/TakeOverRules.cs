@@ -6,67 +6,71 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisTakeOverArgs"/> and aliases.</summary>
 internal static class TakeOverRules
 {
-    private static readonly TimeSpan s_shortest = TimeSpan.FromSeconds(1), s_longest = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(60);
 
     /// <param name="args">The arguments of the component.</param>
     /// <param name="name">Its name.</param>
     /// <param name="servers">Those of its servers: one, or one for each pool.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     public static void Check(
-        RedisComponentArgs args, string name, IReadOnlyList<IRedisServer> servers, Violations found)
+        RedisComponentArgs args, string name, IReadOnlyList<IRedisServer> servers, Violations violations)
     {
         foreach (var alias in args.Aliases)
-            CheckAlias(alias, name, found);
+            CheckAlias(alias, name, violations);
         if (args.TakeOver is not { } source)
             return;
-        CheckOneSource(source, found);
-        foreach (var node in source.Nodes.Where(node => ServerLocation.Parse(node) is null))
+        CheckOneSource(source, violations);
+        foreach (var address in source.Nodes.Where(text => ServerLocation.Parse(text) is null))
         {
             // A URL may contain a password.
-            found.AddMalformed("TakeOver.Nodes", node.Split('@')[^1], "an address", "Write host:port.");
+            violations.AddMalformed("TakeOver.Nodes", address.Split('@')[^1], "an address", "Write host:port.");
         }
 
-        if (source.Namespace is { } place)
-            ValueRules.Namespace("TakeOver.Namespace", place, found);
-        found.RequireRange(
-            "TakeOver.MaxPause", source.MaxPause, s_shortest, s_longest,
+        if (source.Namespace is { } ns)
+            ValueRules.Namespace("TakeOver.Namespace", ns, violations);
+        violations.RequireRange(
+            "TakeOver.MaxPause", source.MaxPause, s_minPause, s_maxPause,
             "The pause must be shorter than the timeout of the clients.");
         if (servers is not [{ Restore: null }])
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "TakeOver", servers.Count > 1 ? "there are several pools" : "a restore is declared",
                 "A takeover fills a whole deployment.",
                 "Declare only one of the two. More pools can follow afterwards.");
         }
     }
 
-    private static void CheckAlias(string alias, string deployment, Violations found)
+    private static void CheckAlias(string alias, string deployment, Violations violations)
     {
         if (alias == deployment)
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 "Aliases", alias, "An alias can't have the name of its deployment.",
                 "To take over a Service, give the deployment another name than that Service.");
         }
         else if (!IsAlias(alias))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 "Aliases", alias, "An alias is the name of a Service.", "Write name or namespace/name.");
         }
     }
 
-    private static void CheckOneSource(RedisTakeOverArgs source, Violations found)
+    private static void CheckOneSource(RedisTakeOverArgs source, Violations violations)
     {
         const string Remedy = "Set exactly one of `Service`, `Nodes`, `NutcrackerFile` and `Deployment`.";
         object?[] sources =
             [source.Service, source.Nodes is [] ? null : source.Nodes, source.NutcrackerFile, source.Deployment];
         var count = sources.Count(declared => declared is not null);
         if (count == 0)
-            found.Add(ArgumentErrors.Missing, "TakeOver", "The takeover has no source.", remedy: Remedy);
+            violations.Add(ArgumentErrors.Missing, "TakeOver", "The takeover has no source.", remedy: Remedy);
         if (count > 1)
-            found.Add(ArgumentErrors.Conflict, "TakeOver", $"The takeover has {count} sources.", remedy: Remedy);
+            violations.Add(ArgumentErrors.Conflict, "TakeOver", $"The takeover has {count} sources.", remedy: Remedy);
     }
 
-    private static bool IsAlias(string alias) => AliasRoutes.PlaceOf(alias, "default") is var (place, service)
-        && Naming.IsLabel(place) && Naming.IsServiceName(service);
+    private static bool IsAlias(string alias)
+    {
+        var (ns, service) = AliasRoutes.PlaceOf(alias, "default");
+        return Naming.IsLabel(ns) && Naming.IsServiceName(service);
+    }
 }

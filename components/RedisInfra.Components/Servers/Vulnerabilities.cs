@@ -24,8 +24,8 @@ internal static partial class Vulnerabilities
     /// <summary>Checks an image by its tag. A tag such as 8.8 counts as the newest patch of that version.</summary>
     /// <param name="field">The name of the argument.</param>
     /// <param name="image">The image, from any registry.</param>
-    /// <param name="found">Receives the finding.</param>
-    public static void Check(string field, string image, Violations found)
+    /// <param name="violations">Receives the finding.</param>
+    public static void Check(string field, string image, Violations violations)
     {
         var match = ProductAndVersion().Match(image);
         if (!s_newest.TryGetValue(match.Groups["product"].Value, out var known))
@@ -37,7 +37,7 @@ internal static partial class Vulnerabilities
         var newestPatch = new Version(version.Major, version.Minor, int.MaxValue);
         if (next is null || (version == minor ? newestPatch : version) >= next)
             return;
-        found.Add(
+        violations.Add(
             ArgumentErrors.VulnerableImage, field,
             $"The image \"{image}\" has {known.Product} {version}, which has known vulnerabilities.",
             $"With {known.Id}, for example, {known.Harm}.",
@@ -45,9 +45,11 @@ internal static partial class Vulnerabilities
     }
 
     /// <summary>The version in the tag of an image of a known product; null for other images.</summary>
-    public static Version? VersionOf(string image) =>
-        ProductAndVersion().Match(image).Groups is var parts && s_newest.ContainsKey(parts["product"].Value)
-            ? Version.Parse(parts["version"].Value) : null;
+    public static Version? VersionOf(string image)
+    {
+        var parts = ProductAndVersion().Match(image).Groups;
+        return s_newest.ContainsKey(parts["product"].Value) ? Version.Parse(parts["version"].Value) : null;
+    }
 
     [GeneratedRegex(@"(?:^|/)(?<product>[a-z]+):v?(?<version>[0-9]{1,4}(?:\.[0-9]{1,4}){1,2})(?:[-@][^/]*)?$")]
     private static partial Regex ProductAndVersion();

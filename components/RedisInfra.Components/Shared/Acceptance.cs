@@ -38,9 +38,9 @@ internal static class Acceptance
             return true;
         }
 
-        void Show(IEnumerable<Diagnostic> found)
+        void Show(IEnumerable<Diagnostic> diagnostics)
         {
-            foreach (var warning in found)
+            foreach (var warning in diagnostics)
                 Log.Warn(warning.ToString(), component);
         }
     }

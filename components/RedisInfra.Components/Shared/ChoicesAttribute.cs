@@ -2,20 +2,20 @@ using System.Reflection;
 
 namespace RedisInfra.Components;
 
-/// <summary>The values of an argument that takes words of Kubernetes. They are texts, as in its own types.</summary>
+/// <summary>The values of an argument that takes words of Kubernetes. They are strings, as in its own types.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ChoicesAttribute(params string[] words) : Attribute
 {
     public IReadOnlyList<string> Words => words;
 
     /// <summary>Refuses another value of an argument of <typeparamref name="T"/>.</summary>
-    /// <param name="place">The argument in messages; its last name is that of the property.</param>
+    /// <param name="argument">The argument in messages; its last name is that of the property.</param>
     /// <param name="value">The value; null if it isn't set.</param>
-    /// <param name="found">Receives the finding.</param>
-    public static void Check<T>(string place, string? value, Violations found)
+    /// <param name="violations">Receives the finding.</param>
+    public static void Check<T>(string argument, string? value, Violations violations)
     {
-        var words = typeof(T).GetProperty(place.Split('.')[^1])!.GetCustomAttribute<ChoicesAttribute>()!.Words;
+        var words = typeof(T).GetProperty(argument.Split('.')[^1])!.GetCustomAttribute<ChoicesAttribute>()!.Words;
         if (value is not null)
-            found.RequireOneOf(place, value, words);
+            violations.RequireOneOf(argument, value, words);
     }
 }

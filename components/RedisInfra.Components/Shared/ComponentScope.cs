@@ -103,7 +103,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// what it depends on. No ordinary change may replace or delete such a child. There are several, because an update
     /// that fails only protects those that it has reached.
     /// </summary>
-    public CustomResourceOptions Guard(params Resource[] dependsOn)
+    public CustomResourceOptions ProtectedChild(params Resource[] dependsOn)
     {
         var options = Child(dependsOn);
         options.Protect = null;

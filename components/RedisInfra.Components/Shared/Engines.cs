@@ -17,16 +17,16 @@ internal static class Engines
         engine == RedisEngine.Valkey ? ServerProgram.Valkey : ServerProgram.Redis;
 
     /// <summary>Checks the servers' image. If its name doesn't tell the engine, it is accepted.</summary>
-    public static void CheckImage(RedisComponentArgs args, Violations found)
+    public static void CheckImage(RedisComponentArgs args, Violations violations)
     {
         var engine = args.Engine;
-        ValueRules.Image("Image", args.Image, found);
+        ValueRules.Image("Image", args.Image, violations);
         var other = engine == RedisEngine.Valkey ? RedisEngine.Redis : RedisEngine.Valkey;
-        found.Check(args.Image, name =>
+        violations.Check(args.Image, name =>
         {
             if (ServerProgram.FromImage(name) == other.Program())
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.Conflict, "Image",
                     $"The image \"{name}\" is an image of {other}, but `Engine` is `{engine}`.",
                     remedy: $"Set `Engine` to `{other}`, or use an image of {engine}. See docs/how-to/valkey.md.");

@@ -61,7 +61,7 @@ internal static class Labels
     }
 
     /// <summary>The labels of an object of the twemproxy pods of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> OfProxy(string instance)
+    internal static Dictionary<string, string> ForTwemproxy(string instance)
     {
         var labels = ProxySelector(instance);
         labels[ManagedBy] = "redisinfra";
@@ -77,7 +77,7 @@ internal static class Labels
     };
 
     /// <summary>The labels of an object of the Sentinels of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> OfSentinel(string instance)
+    internal static Dictionary<string, string> ForSentinels(string instance)
     {
         var labels = SentinelSelector(instance);
         labels[ManagedBy] = "redisinfra";
@@ -93,7 +93,7 @@ internal static class Labels
     };
 
     /// <summary>The labels of an object of the HAProxy pods of <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> OfHaProxy(string instance)
+    internal static Dictionary<string, string> ForHaProxy(string instance)
     {
         var labels = HaProxySelector(instance);
         labels[ManagedBy] = "redisinfra";
@@ -113,7 +113,7 @@ internal static class Labels
     };
 
     /// <summary>The labels of the objects of an exporter.</summary>
-    internal static Dictionary<string, string> OfExporter(string exporter) =>
+    internal static Dictionary<string, string> ForExporter(string exporter) =>
         new(ExporterSelector(exporter), StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
 
     /// <summary>
@@ -131,7 +131,7 @@ internal static class Labels
     /// The labels and the selector of the Jobs of <paramref name="instance"/> with a role: "backup", "restore" or
     /// "POOL-restore". Like an exporter, they are an instance of their own.
     /// </summary>
-    internal static Dictionary<string, string> OfJobs(string instance, string role) => new(StringComparer.Ordinal)
+    internal static Dictionary<string, string> ForJobs(string instance, string role) => new(StringComparer.Ordinal)
     {
         [Name] = "backup",
         [Instance] = $"{instance}-{role}",
@@ -143,7 +143,7 @@ internal static class Labels
     internal const string ZookeeperComponent = "server";
 
     /// <summary>The labels of an object of the ZooKeeper ensemble <paramref name="instance"/>.</summary>
-    internal static Dictionary<string, string> OfZookeeper(string instance, string component)
+    internal static Dictionary<string, string> ForZookeeper(string instance, string component)
     {
         var labels = ZookeeperSelector(instance);
         labels[Component] = component;
@@ -181,7 +181,7 @@ internal static class Labels
         $"{Instance} in ({string.Join(',', instances)}),{Component} in ({string.Join(',', components)}),"
         + Format(OwnSelector());
 
-    /// <summary>The label selector of claims with these labels, in the notation of <c>kubectl -l</c>.</summary>
+    /// <summary>The label selector of PVCs with these labels, in the notation of <c>kubectl -l</c>.</summary>
     internal static string ClaimSelector(IReadOnlyDictionary<string, string> labels) => string.Join(
         ',', s_ofClaims.Where(labels.ContainsKey).Select(key => $"{key}={labels[key]}"));
 }

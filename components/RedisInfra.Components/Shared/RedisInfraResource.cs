@@ -17,9 +17,9 @@ internal abstract class RedisInfraResource<TSelf, TArgs>(string name, TArgs args
         {
             AdditionalSecretOutputs =
             [
-                .. from property in typeof(TArgs).GetProperties().Concat(typeof(TSelf).GetProperties())
-                where property.IsDefined(typeof(SecretAttribute))
-                select JsonNamingPolicy.CamelCase.ConvertName(property.Name),
+                .. typeof(TArgs).GetProperties().Concat(typeof(TSelf).GetProperties())
+                    .Where(property => property.IsDefined(typeof(SecretAttribute)))
+                    .Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name)),
             ],
         },
         options ?? new CustomResourceOptions());

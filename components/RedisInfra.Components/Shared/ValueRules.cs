@@ -11,18 +11,18 @@ internal static class ValueRules
 {
     /// <param name="name">The name of the component.</param>
     /// <param name="workload">The longest name among its workloads.</param>
-    /// <param name="found">Receives the findings.</param>
-    public static void ComponentName(string name, string workload, Violations found)
+    /// <param name="violations">Receives the findings.</param>
+    public static void ComponentName(string name, string workload, Violations violations)
     {
         if (!Naming.IsServiceName(name))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 argument: null, name,
                 "The name of a Service has only lower-case letters, digits and inner hyphens, and starts with a "
                 + "letter.");
         }
 
-        DerivedName(argument: null, "StatefulSet", workload, Naming.MaxStatefulSetLength, found);
+        DerivedName(argument: null, "StatefulSet", workload, Naming.MaxStatefulSetLength, violations);
     }
 
     /// <summary>Checks the length of an object's name, which is derived from the name of the component.</summary>
@@ -30,59 +30,59 @@ internal static class ValueRules
     /// <param name="kind">The kind of the object.</param>
     /// <param name="name">The name of the object.</param>
     /// <param name="maxLength">The longest name with which the names and labels of its pods are valid.</param>
-    /// <param name="found">Receives the finding.</param>
-    public static void DerivedName(string? argument, string kind, string name, int maxLength, Violations found)
+    /// <param name="violations">Receives the finding.</param>
+    public static void DerivedName(string? argument, string kind, string name, int maxLength, Violations violations)
     {
         if (name.Length <= maxLength)
             return;
-        found.Add(
+        violations.Add(
             ArgumentErrors.NameTooLong, argument, $"The name of the {kind} \"{name}\" has {name.Length} characters.",
             $"The limit is {maxLength}, because Kubernetes puts the name into labels.",
             $"Shorten the name by {Amounts.Count(name.Length - maxLength, "character")}.");
     }
 
-    public static void AllowDataLoss(string field, string? value, Violations found)
+    public static void AllowDataLoss(string field, string? value, Violations violations)
     {
         foreach (var word in Consent.Invalid(value ?? ""))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 field, word, $"the code of a change or \"{Consent.Always}\"",
                 "Remove this value, and run a preview. If the change would lose data, the refusal names its code. See "
                 + "docs/reference/changes.md#allow-a-change.");
         }
     }
 
-    public static void Namespace(string field, string value, Violations found)
+    public static void Namespace(string field, string value, Violations violations)
     {
         if (!Naming.IsLabel(value))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 field, value, "The name of a namespace has up to 63 lower-case letters, digits and inner hyphens.",
                 "Name an existing namespace.");
         }
     }
 
     /// <summary>Checks labels of objects (Kubernetes, "Labels and Selectors").</summary>
-    public static void Labels(string field, ImmutableDictionary<string, string> labels, Violations found)
+    public static void Labels(string field, ImmutableDictionary<string, string> labels, Violations violations)
     {
         foreach (var (key, value) in labels.OrderBy(label => label.Key, StringComparer.Ordinal))
         {
             if (IsLabelText(key[(key.LastIndexOf('/') + 1)..]) && (value.Length == 0 || IsLabelText(value)))
                 continue;
-            found.Add(
+            violations.Add(
                 ArgumentErrors.InvalidName, field, $"The label \"{key}\" with the value \"{value}\" isn't valid.",
                 remedy: $"Use up to {Naming.MaxLabelLength} letters, digits, and inner hyphens, dots and underscores.");
         }
     }
 
-    public static void Image(string field, Input<string>? image, Violations found) =>
-        found.Check(image, value => Pinned(field, value, found));
+    public static void Image(string field, Input<string>? image, Violations violations) =>
+        violations.Check(image, value => Pinned(field, value, violations));
 
-    public static void Pinned(string field, string image, Violations found)
+    public static void Pinned(string field, string image, Violations violations)
     {
         if (!IsPinned(image))
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.UnpinnedImage, field, $"The image \"{image}\" has no tag, or the tag \"latest\".");
         }
     }
@@ -100,14 +100,14 @@ internal static class ValueRules
     /// <param name="who">The process that needs the memory, for the message.</param>
     /// <param name="minMebibytes">The minimum.</param>
     /// <param name="memory">The declared memory.</param>
-    /// <param name="found">Receives the findings.</param>
+    /// <param name="violations">Receives the findings.</param>
     public static void Memory(
-        string field, string who, int minMebibytes, Input<Quantity>? memory, Violations found) =>
-        found.Check(memory, value =>
+        string field, string who, int minMebibytes, Input<Quantity>? memory, Violations violations) =>
+        violations.Check(memory, value =>
         {
             if (value.CompareTo(Quantity.Mebibytes(minMebibytes)) < 0)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.OutOfRange, field, $"The amount {value} is too small for {who}.",
                     remedy: $"Use {minMebibytes}Mi or more. Write the unit as in 512Mi, because 512m is half a byte.");
             }

@@ -12,40 +12,42 @@ namespace RedisInfra.Components;
 internal static class ViolationKinds
 {
     public static void RequireRange(
-        this Violations found, string argument, int value, int min, int max, string? reason = null)
+        this Violations violations, string argument, int value, int min, int max, string? reason = null)
     {
         if (value >= min && value <= max)
             return;
         var remedy = min == max ? $"Use {min}." : $"Use a value from {min} to {max}.";
-        found.AddOutOfRange(argument, value, isTooSmall: value < min, reason, remedy);
+        violations.AddOutOfRange(argument, value, isTooSmall: value < min, reason, remedy);
     }
 
     public static void RequireRange(
-        this Violations found, string argument, Input<int>? input, int min, int max, string? reason = null) =>
-        found.Check(input, value => found.RequireRange(argument, value, min, max, reason));
+        this Violations violations, string argument, Input<int>? input, int min, int max, string? reason = null) =>
+        violations.Check(input, value => violations.RequireRange(argument, value, min, max, reason));
 
-    public static void RequireAtLeast(this Violations found, string argument, int value, int min, string? reason = null)
+    public static void RequireAtLeast(
+        this Violations violations, string argument, int value, int min, string? reason = null)
     {
         if (value < min)
-            found.AddOutOfRange(argument, value, isTooSmall: true, reason, $"Use {min} or more.");
+            violations.AddOutOfRange(argument, value, isTooSmall: true, reason, $"Use {min} or more.");
     }
 
     /// <summary>Checks the size of a group that decides by majority.</summary>
-    public static void RequireOdd(this Violations found, string argument, int value, int min, int max, string reason)
+    public static void RequireOdd(
+        this Violations violations, string argument, int value, int min, int max, string reason)
     {
         if (value >= min && value <= max && int.IsOddInteger(value))
             return;
-        found.Add(
+        violations.Add(
             ArgumentErrors.OutOfRange, argument, $"The value {value} isn't allowed.", reason,
             $"Use an odd number from {min} to {max}.");
     }
 
     public static void RequireRange(
-        this Violations found, string argument, TimeSpan value, TimeSpan min, TimeSpan max, string? reason = null)
+        this Violations violations, string argument, TimeSpan value, TimeSpan min, TimeSpan max, string? reason = null)
     {
         if (value >= min && value <= max)
             return;
-        found.Add(
+        violations.Add(
             ArgumentErrors.OutOfRange, argument,
             $"The duration {Format(value)} is too {(value < min ? "short" : "long")}.", reason,
             $"Use a duration from {Format(min)} to {Format(max)}.");
@@ -53,66 +55,67 @@ internal static class ViolationKinds
 
     /// <summary>Checks the range of a duration that ends up in a setting whose unit is seconds.</summary>
     public static void RequireWholeSeconds(
-        this Violations found, string argument, TimeSpan value, TimeSpan min, TimeSpan max, string? reason = null)
+        this Violations violations, string argument, TimeSpan value, TimeSpan min, TimeSpan max, string? reason = null)
     {
         if (value.Ticks % TimeSpan.TicksPerSecond == 0)
         {
-            found.RequireRange(argument, value, min, max, reason);
+            violations.RequireRange(argument, value, min, max, reason);
             return;
         }
 
-        found.Add(
+        violations.Add(
             ArgumentErrors.OutOfRange, argument, $"The duration {Format(value)} has a fraction of a second.",
             remedy: $"Use whole seconds from {Format(min)} to {Format(max)}.");
     }
 
     public static void RequireOneOf(
-        this Violations found, string argument, string value, IReadOnlyCollection<string> choices)
+        this Violations violations, string argument, string value, IReadOnlyCollection<string> choices)
     {
         if (choices.Contains(value))
             return;
         var nearest = Spelling.Nearest(value, choices);
-        found.Add(
+        violations.Add(
             ArgumentErrors.UnknownChoice, argument,
             $"The value \"{value}\" isn't one of the choices: {string.Join(", ", choices)}.",
             remedy: nearest is null ? "Use one of these." : $"Did you mean \"{nearest}\"?");
     }
 
     public static void RequireUnique(
-        this Violations found, string argument, IEnumerable<string> values, string? reason = null)
+        this Violations violations, string argument, IEnumerable<string> values, string? reason = null)
     {
         var repeated = values.CountBy(value => value, StringComparer.Ordinal).Where(entry => entry.Value > 1);
         foreach (var (value, count) in repeated)
-            found.Add(ArgumentErrors.Duplicate, argument, $"The entry \"{value}\" appears {count} times.", reason);
+            violations.Add(ArgumentErrors.Duplicate, argument, $"The entry \"{value}\" appears {count} times.", reason);
     }
 
     /// <summary>Reports a name that breaks <paramref name="rule"/>, which says what valid names look like.</summary>
     public static void AddInvalidName(
-        this Violations found, string? argument, string name, string rule, string? remedy = null) =>
-        found.Add(ArgumentErrors.InvalidName, argument, $"The name \"{name}\" isn't valid.", rule, remedy);
+        this Violations violations, string? argument, string name, string rule, string? remedy = null) =>
+        violations.Add(ArgumentErrors.InvalidName, argument, $"The name \"{name}\" isn't valid.", rule, remedy);
 
-    public static void AddReservedName(this Violations found, string argument, string name) =>
-        found.Add(ArgumentErrors.InvalidName, argument, $"The component uses the name \"{name}\" itself.");
+    public static void AddReservedName(this Violations violations, string argument, string name) =>
+        violations.Add(ArgumentErrors.InvalidName, argument, $"The component uses the name \"{name}\" itself.");
 
     /// <summary>
     /// Reports a value that isn't what was <paramref name="expected"/>, such as "an absolute path". The value is shown,
     /// so it must not be a password.
     /// </summary>
     public static void AddMalformed(
-        this Violations found, string argument, string value, string expected, string remedy) =>
-        found.Add(ArgumentErrors.Malformed, argument, $"The value \"{value}\" isn't {expected}.", remedy: remedy);
+        this Violations violations, string argument, string value, string expected, string remedy) =>
+        violations.Add(ArgumentErrors.Malformed, argument, $"The value \"{value}\" isn't {expected}.", remedy: remedy);
 
-    public static void AddMissing(this Violations found, string argument, string reason, string? remedy = null) =>
-        found.Add(ArgumentErrors.Missing, argument, "A value is required.", reason, remedy);
+    public static void AddMissing(this Violations violations, string argument, string reason, string? remedy = null) =>
+        violations.Add(ArgumentErrors.Missing, argument, "A value is required.", reason, remedy);
 
     /// <summary>Reports an argument that can't be set under a <paramref name="condition"/>: "`Tls` is set".</summary>
     public static void AddConflict(
-        this Violations found, string argument, string condition, string reason, string? remedy = null) =>
-        found.Add(ArgumentErrors.Conflict, argument, $"This setting can't be used when {condition}.", reason, remedy);
+        this Violations violations, string argument, string condition, string reason, string? remedy = null) =>
+        violations.Add(
+            ArgumentErrors.Conflict, argument, $"This setting can't be used when {condition}.", reason, remedy);
 
     private static void AddOutOfRange(
-        this Violations found, string argument, int value, bool isTooSmall, string? reason, string remedy) =>
-        found.Add(
+        this Violations violations, string argument, int value, bool isTooSmall, string? reason, string remedy) =>
+        violations.Add(
             ArgumentErrors.OutOfRange, argument, $"The value {value} is too {(isTooSmall ? "small" : "large")}.",
             reason, remedy);
 

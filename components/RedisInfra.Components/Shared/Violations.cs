@@ -12,7 +12,7 @@ namespace RedisInfra.Components;
 /// <param name="where">The component or the file in messages: <c>RedisCluster "cache"</c>.</param>
 internal sealed class Violations(string where) : IEnumerable<Diagnostic>
 {
-    private readonly List<Diagnostic> _found = [];
+    private readonly List<Diagnostic> _findings = [];
     private readonly List<Func<Task>> _waiting = [];
 
     /// <summary>
@@ -27,10 +27,10 @@ internal sealed class Violations(string where) : IEnumerable<Diagnostic>
     public void Add(
         DiagnosticDescriptor descriptor, string? argument, string? text = null, string? cause = null,
         string? remedy = null) =>
-        _found.Add(descriptor.At(where, text, cause, remedy) with { Argument = argument });
+        _findings.Add(descriptor.At(where, text, cause, remedy) with { Argument = argument });
 
-    /// <summary>Adds a finding of another collector, with the place of this one.</summary>
-    public void Add(Diagnostic finding) => _found.Add(finding with { Where = where });
+    /// <summary>Adds a finding of another collector, with the subject of this collector.</summary>
+    public void Add(Diagnostic finding) => _findings.Add(finding with { Where = where });
 
     /// <summary>
     /// Checks an input when its value is known. Inputs that aren't set, or are unknown in a preview, aren't checked.
@@ -61,11 +61,11 @@ internal sealed class Violations(string where) : IEnumerable<Diagnostic>
         for (var i = 0; i < _waiting.Count; i++)
             await _waiting[i]().ConfigureAwait(false);
         _waiting.Clear();
-        return _found;
+        return _findings;
     }
 
     /// <summary>The findings so far.</summary>
-    public IEnumerator<Diagnostic> GetEnumerator() => _found.GetEnumerator();
+    public IEnumerator<Diagnostic> GetEnumerator() => _findings.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 }

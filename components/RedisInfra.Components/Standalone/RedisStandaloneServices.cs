@@ -13,7 +13,7 @@ internal static class RedisStandaloneServices
         var spec = scope.Spec;
         var args = ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Create(scope.Name, "service")), spec.ServerSelector,
-            scope.Credentials.Ports.OfService(),
+            scope.Credentials.Ports.ServicePorts(),
             // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
         return new Service(scope.ChildName("service"), args, scope.ForClients(server));
@@ -29,7 +29,7 @@ internal static class RedisStandaloneServices
         var args = ServiceBuilder.Client(
             new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy },
             scope.Meta(name, Labels.Create(scope.Name, "restore")), scope.Spec.ServerSelector,
-            scope.Credentials.Ports.OfService());
+            scope.Credentials.Ports.ServicePorts());
         var service = new Service($"{name}-service", args, scope.Child(server));
         // Mocks of users' tests may return no spec.
         var ip = service.Spec.Apply(spec => spec?.ClusterIP ?? "");

@@ -13,37 +13,37 @@ internal static class RedisStandaloneValidation
     /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisStandaloneArgs args)
     {
-        var found = new Violations(Where(name));
-        ValueRules.ComponentName(name, name, found);
-        ServerRules.Check(args, name, s_managed, found);
-        ServiceRules.Check("Service", args.Service, found);
+        var violations = new Violations(Where(name));
+        ValueRules.ComponentName(name, name, violations);
+        ServerRules.Check(args, name, s_managed, violations);
+        ServiceRules.Check("Service", args.Service, violations);
         if (args.Workload == RedisStandaloneWorkload.Deployment
             && args.Storage is RedisStorage.Nfs { ExportPerMember: true })
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "Storage.ExportPerMember", "`Workload` is `Deployment`",
                 "The names of a Deployment's pods change, so exports can't be named after them.",
                 "Set `Workload` to `StatefulSet`, or `Storage.ExportPerMember` to false.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(RedisStandaloneSpec spec)
     {
-        var found = new Violations(Where(spec.Name));
-        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, found);
+        var violations = new Violations(Where(spec.Name));
+        ServerRules.WarnOfSlowSync("", spec.Storage, spec.Persistence, violations);
         if (spec.Storage is RedisStorage.Ephemeral && !spec.Persistence.IsNone)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The server saves its data to ephemeral storage.",
                 "The data is lost with the pod.", "Use PVCs or NFS, or turn persistence off for a cache.");
         }
 
         if (spec.Storage is not RedisStorage.Ephemeral && spec.Persistence.IsNone)
-            found.Add(ArgumentErrors.UnusedVolume, "Persistence");
+            violations.Add(ArgumentErrors.UnusedVolume, "Persistence");
 
-        return found;
+        return violations;
     }
 }

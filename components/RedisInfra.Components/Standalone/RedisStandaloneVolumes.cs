@@ -5,7 +5,7 @@ using RedisInfra.Model.Storage;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Declares the storage: a claim, an NFS export with its claim, or a folder of the pod. The claim is a separate object
+/// Declares the storage: a PVC, an NFS export with its PVC, or a folder of the pod. The PVC is a separate object
 /// and not the template of a StatefulSet, because a Deployment has no templates.
 /// </summary>
 internal static class RedisStandaloneVolumes
@@ -43,6 +43,6 @@ internal static class RedisStandaloneVolumes
         var spec = GrowingVolumes.Claim(scope.Spec.ClaimName, claims)
             .Apply(claim => new VolumesSpec(scope.Name, Pods: [], [claim]) { Labels = labels });
         var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, claims) };
-        return new Volumes(scope.ChildName("volumes"), args, scope.Guard());
+        return new Volumes(scope.ChildName("volumes"), args, scope.ProtectedChild());
     }
 }

@@ -33,7 +33,7 @@ internal static class RedisStandaloneWorkloads
             Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
         };
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
-        var options = scope.Guard([dataCheck, .. neededByPod]);
+        var options = scope.ProtectedChild([dataCheck, .. neededByPod]);
         return spec.Workload == RedisStandaloneWorkload.Deployment
             ? DeclareDeployment(scope, set, options)
             : DeclareStatefulSet(scope, set, options);
@@ -82,9 +82,9 @@ internal static class RedisStandaloneWorkloads
     /// <summary>The headless Service for the pod's DNS name.</summary>
     private static KubernetesService HeadlessService(RedisStandaloneScope scope) => new(
         scope.ChildName("nodes"),
-        ServiceBuilder.Names(
+        ServiceBuilder.Headless(
             scope.Meta(scope.Spec.NodesName, Labels.Create(scope.Name, "nodes")), scope.Spec.Selector,
-            scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.OfService()),
+            scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()),
         scope.Child());
 
     private static LabelSelectorArgs Selector(RedisStandaloneScope scope) =>
@@ -99,7 +99,7 @@ internal static class RedisStandaloneWorkloads
         var pod = new AgentPod(scope, args.Resources) { Guard = guard };
         var data = new DataMount(args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder);
         var spec = pod.RedisSpec(args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args, data);
-        spec.Volumes.Add(scope.Credentials.OfServers(SystemUser.Admin));
+        spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin));
         spec.Volumes.Add(RedisStandaloneVolumes.PodVolume(scope));
         return PodBuilder.Template(args.Pod, scope.Spec.PodLabels, config.Annotations(), spec);
     }

@@ -3,7 +3,7 @@ using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the resource that enlarges the claims of a workload, for all components.</summary>
+/// <summary>Declares the resource that enlarges the PVCs of a workload, for all components.</summary>
 internal static class GrowingVolumes
 {
     /// <summary>Adds the <see cref="Volumes"/>, which grow before the StatefulSet is updated.</summary>
@@ -14,7 +14,7 @@ internal static class GrowingVolumes
     /// <param name="workload">The name of the StatefulSet.</param>
     /// <param name="pods">The names of its pods.</param>
     /// <param name="drain">The resource that removes members before their pods are deleted.</param>
-    /// <param name="templates">The storage for each claim template. Storage without claims is ignored.</param>
+    /// <param name="templates">The storage for each PVC template. Storage without PVCs is ignored.</param>
     public static void GrowBefore(
         this CustomResourceOptions options, ComponentScope scope, string role, string workload,
         IEnumerable<string> pods, Resource drain,
@@ -26,10 +26,10 @@ internal static class GrowingVolumes
             return;
         var spec = Output.All(claims).Apply(declared => new VolumesSpec(workload, [.. pods], declared));
         var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = scope.Kubernetes };
-        var own = new CustomResourceOptions { Parent = scope.Parent, Protect = false };
-        own.DependsOn.AddRange(options.DependsOn);
-        own.DependsOn.Add(drain);
-        options.DependsOn.Add(new Volumes(scope.ChildName($"{role}-volumes"), args, own));
+        var volumeOptions = new CustomResourceOptions { Parent = scope.Parent, Protect = false };
+        volumeOptions.DependsOn.AddRange(options.DependsOn);
+        volumeOptions.DependsOn.Add(drain);
+        options.DependsOn.Add(new Volumes(scope.ChildName($"{role}-volumes"), args, volumeOptions));
     }
 
     public static Output<DeclaredClaim> Claim(string name, RedisStorage.Claims claims) => Output

@@ -5,11 +5,11 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Declares an NFS export as a volume with its claim. Each names the other, so nothing else can bind them.
+/// Declares an NFS export as a volume with its PVC. Each names the other, so nothing else can bind them.
 /// </summary>
 internal static class NfsExport
 {
-    /// <summary>Declares the volume and its claim. When both are deleted, the files stay on the server.</summary>
+    /// <summary>Declares the volume and its PVC. When both are deleted, the files stay on the server.</summary>
     public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
         // Volumes have no namespace, so it is part of their names.
@@ -22,11 +22,11 @@ internal static class NfsExport
                 Spec = VolumeSpec(nfs, scope.Namespace, pair),
             },
             scope.Child());
-        // With an empty class, the provisioner of the default class ignores the claim.
+        // With an empty class, the provisioner of the default class ignores the PVC.
         var spec = VolumeBuilder.ClaimSpec(AccessMode, nfs.Size, "");
         spec.VolumeName = name;
         var options = scope.Child(volume);
-        // The size of a bound claim without a class can't change. Only the volume shows the new size; NFS doesn't
+        // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.
         options.IgnoreChanges.Add("spec.resources");
         return
@@ -40,20 +40,20 @@ internal static class NfsExport
     }
 
     /// <summary>
-    /// A claim template for a StatefulSet whose claims are declared separately: the StatefulSet finds them by their
-    /// names. It never changes, because no claim is created from it.
+    /// A PVC template for a StatefulSet whose PVCs are declared separately: the StatefulSet finds them by their
+    /// names. It never changes, because no PVC is created from it.
     /// </summary>
     public static PersistentVolumeClaimArgs ClaimTemplate(
         string name, IEnumerable<KeyValuePair<string, string>> labels) =>
         VolumeBuilder.ClaimTemplate(name, labels, AccessMode, Quantity.Gibibytes(1), "");
 
-    /// <summary>The place of the members' folders: "server:/path".</summary>
-    public static Output<string> Place(RedisStorage.Nfs nfs) =>
+    /// <summary>The location of the members' folders: "server:/path".</summary>
+    public static Output<string> Location(RedisStorage.Nfs nfs) =>
         Output.Tuple(nfs.Server.ToOutput(), nfs.Path.ToOutput()).Apply(parts => $"{parts.Item1}:{parts.Item2}");
 
-    /// <summary>The place of a member's files: "server:/path/member".</summary>
-    public static Output<string> Place(RedisStorage.Nfs nfs, string member) =>
-        Place(nfs).Apply(place => Below(place, member));
+    /// <summary>The location of a member's files: "server:/path/member".</summary>
+    public static Output<string> Location(RedisStorage.Nfs nfs, string member) =>
+        Location(nfs).Apply(export => Below(export, member));
 
     private const string AccessMode = "ReadWriteMany";
 

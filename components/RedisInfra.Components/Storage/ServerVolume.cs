@@ -4,12 +4,12 @@ using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
-/// <summary>A volume of each server of a StatefulSet: a claim, an NFS export or a folder of the pod.</summary>
+/// <summary>A volume of each server of a StatefulSet: a PVC, an NFS export or a folder of the pod.</summary>
 /// <param name="Storage">The declared storage.</param>
-/// <param name="ClaimLabels">The labels of the servers' claims.</param>
+/// <param name="ClaimLabels">The labels of the servers' PVCs.</param>
 internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> ClaimLabels)
 {
-    /// <summary>The name of the volume and of the claim template. The volume is mounted at /NAME.</summary>
+    /// <summary>The name of the volume and of the PVC template. The volume is mounted at /NAME.</summary>
     public string Name { get; init; } = VolumeBuilder.DataVolume;
 
     /// <summary>The PVC of a shared NFS export or of a single server; null if each pod has its own PVC.</summary>
@@ -25,7 +25,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public string Folder => FolderOf("$(POD_NAME)");
 
     /// <summary>
-    /// The claim template of the StatefulSet; null if there is none. NFS claims are declared separately, and the
+    /// The PVC template of the StatefulSet; null if there is none. NFS PVCs are declared separately, and the
     /// StatefulSet finds them by their names, so only the name of such a template matters.
     /// </summary>
     public PersistentVolumeClaimArgs? ClaimTemplate => Storage switch
@@ -36,7 +36,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         _ => null,
     };
 
-    /// <summary>The volume of the pod; null if it comes from the claim template.</summary>
+    /// <summary>The volume of the pod; null if it comes from the PVC template.</summary>
     public VolumeArgs? PodVolume => Storage switch
     {
         RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
@@ -66,7 +66,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         return ephemeral.SizeLimit?.Apply(limit => folder with { SizeLimit = limit.Bytes }) ?? Output.Create(folder);
     }
 
-    /// <summary>Declares the NFS volumes with their claims: one for all servers, or one for each server.</summary>
+    /// <summary>Declares the NFS volumes with their PVCs: one for all servers, or one for each server.</summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="volumeLabels">The labels of the volumes.</param>
     /// <param name="workload">The first part of the pods' names.</param>

@@ -7,28 +7,28 @@ internal static class StorageRules
 {
     /// <param name="prefix">The text before "Storage" in the argument's name.</param>
     /// <param name="storage">The storage.</param>
-    /// <param name="found">Receives the findings.</param>
-    public static void Check(string prefix, RedisStorage storage, Violations found)
+    /// <param name="violations">Receives the findings.</param>
+    public static void Check(string prefix, RedisStorage storage, Violations violations)
     {
-        found.Check(VolumeBuilder.SizeOf(storage), size =>
+        violations.Check(VolumeBuilder.SizeOf(storage), size =>
         {
             if (size.CompareTo(Quantity.Mebibytes(16)) < 0)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.OutOfRange, $"{prefix}Storage.Size", $"The size {size} is too small.",
                     remedy: "Use 16Mi or more, for example 8Gi.");
             }
         });
         ChoicesAttribute.Check<RedisStorage.Claims>(
-            $"{prefix}Storage.RetentionPolicy", (storage as RedisStorage.Claims)?.RetentionPolicy, found);
+            $"{prefix}Storage.RetentionPolicy", (storage as RedisStorage.Claims)?.RetentionPolicy, violations);
         if (storage is not RedisStorage.Nfs nfs)
             return;
-        found.Check(nfs.Server, server => CheckServer(prefix, server, found));
-        found.Check(nfs.Path, path => CheckPath(prefix, path, found));
-        found.Check(nfs.MountOptions, options =>
+        violations.Check(nfs.Server, server => CheckServer(prefix, server, violations));
+        violations.Check(nfs.Path, path => CheckPath(prefix, path, violations));
+        violations.Check(nfs.MountOptions, options =>
         {
             foreach (var option in options)
-                CheckOption(prefix, option, found);
+                CheckOption(prefix, option, violations);
         });
     }
 
@@ -50,50 +50,50 @@ internal static class StorageRules
     public static bool IsPath(string path) =>
         !path.Split('/').Contains("..") && !path.Any(char.IsControl) && path.Trim() == path;
 
-    private static void CheckServer(string prefix, string server, Violations found)
+    private static void CheckServer(string prefix, string server, Violations violations)
     {
         if (string.IsNullOrWhiteSpace(server))
         {
-            found.AddMissing(
+            violations.AddMissing(
                 $"{prefix}Storage.Server", "The volumes need an NFS server.", "Set its host name or address.");
         }
         else if (!IsServer(server))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"{prefix}Storage.Server", server, "a host name or an address",
                 $"Put the exported folder into `{prefix}Storage.Path`.");
         }
     }
 
-    private static void CheckPath(string prefix, string path, Violations found)
+    private static void CheckPath(string prefix, string path, Violations violations)
     {
         if (!path.StartsWith('/'))
         {
-            found.AddMalformed($"{prefix}Storage.Path", path, "an absolute path", "Start the path with a slash.");
+            violations.AddMalformed($"{prefix}Storage.Path", path, "an absolute path", "Start the path with a slash.");
         }
         else if (!IsPath(path))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"{prefix}Storage.Path", path, "a plain path",
                 "Write the path as the server exports it, without \"..\", outer spaces or invisible characters.");
         }
     }
 
-    private static void CheckOption(string prefix, string option, Violations found)
+    private static void CheckOption(string prefix, string option, Violations violations)
     {
         var argument = $"{prefix}Storage.MountOptions";
         if (IsSoft(option))
         {
-            found.Add(NfsErrors.SoftMount, argument, $"The option \"{option}\" isn't safe.");
+            violations.Add(NfsErrors.SoftMount, argument, $"The option \"{option}\" isn't safe.");
         }
         else if (option == "ro")
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 argument, option, "allowed", "Remove this option, because the server must write to its volume.");
         }
         else if (!IsOption(option))
         {
-            found.AddMalformed(argument, option, "a single option", "Write each option as a separate item.");
+            violations.AddMalformed(argument, option, "a single option", "Write each option as a separate item.");
         }
     }
 }

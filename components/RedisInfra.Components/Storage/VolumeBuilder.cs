@@ -4,13 +4,13 @@ using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>Creates the arguments of volumes and claims for all components.</summary>
+/// <summary>Creates the arguments of volumes and PVCs for all components.</summary>
 internal static class VolumeBuilder
 {
     /// <summary>The name of the volume with a server's data.</summary>
     public const string DataVolume = "data";
 
-    /// <summary>A claim template of a StatefulSet.</summary>
+    /// <summary>A PVC template of a StatefulSet.</summary>
     public static PersistentVolumeClaimArgs ClaimTemplate(
         string name, IEnumerable<KeyValuePair<string, string>> labels, string accessMode, Input<Quantity> size,
         Input<string>? storageClass) => new()
@@ -19,7 +19,7 @@ internal static class VolumeBuilder
             Spec = ClaimSpec(accessMode, size, storageClass),
         };
 
-    /// <summary>The spec of a claim.</summary>
+    /// <summary>The spec of a PVC.</summary>
     public static PersistentVolumeClaimSpecArgs ClaimSpec(
         string accessMode, Input<Quantity> size, Input<string>? storageClass)
     {
@@ -42,7 +42,7 @@ internal static class VolumeBuilder
         return new VolumeArgs { Name = name, EmptyDir = folder };
     }
 
-    /// <summary>The volume of a claim.</summary>
+    /// <summary>The volume of a PVC.</summary>
     public static VolumeArgs Claimed(string name, Input<string> claim) => new()
     {
         Name = name,
@@ -50,31 +50,31 @@ internal static class VolumeBuilder
     };
 
     /// <summary>
-    /// The Kubernetes cluster and namespace of the pods, and what the provider does with the claims of removed members.
-    /// NFS claims are declared one by one and deleted with their members; their files stay, and messages name the
+    /// The Kubernetes cluster and namespace of the pods, and what the provider does with the PVCs of removed members.
+    /// NFS PVCs are declared one by one and deleted with their members; their files stay, and messages name the
     /// place.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
-    /// <param name="claimLabels">The labels of the members' claims.</param>
+    /// <param name="claimLabels">The labels of the members' PVCs.</param>
     /// <param name="storage">The storage of the members.</param>
     /// <param name="second">The storage of the members' second volumes. Messages don't name its NFS folders.</param>
-    /// <param name="caSecret">The Secret with the members' certificate authority; null without TLS.</param>
+    /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
         ComponentScope scope, Dictionary<string, string> claimLabels, RedisStorage storage,
         RedisStorage? second = null, Output<string>? caSecret = null)
     {
-        var reach = scope.Kubernetes;
+        var target = scope.Kubernetes;
         if (caSecret is not null)
-            reach.CaSecret = caSecret;
+            target.CaSecret = caSecret;
         if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } claims)
         {
-            reach.ClaimPolicy = claims.RetentionPolicy == "Delete" ? "delete" : "retain";
-            reach.ClaimSelector = Labels.ClaimSelector(claimLabels);
+            target.ClaimPolicy = claims.RetentionPolicy == "Delete" ? "delete" : "retain";
+            target.ClaimSelector = Labels.ClaimSelector(claimLabels);
         }
 
         if (storage is RedisStorage.Nfs nfs)
-            reach.FilesAt = NfsExport.Place(nfs);
-        return reach;
+            target.FilesAt = NfsExport.Location(nfs);
+        return target;
     }
 
     /// <summary>The declared size; null if none is declared.</summary>

@@ -37,7 +37,7 @@ internal sealed class TakeoverSteps
         return steps;
     }
 
-    /// <summary>A Service as an alias copies it. Its ports are those of <see cref="ServerPorts.OfService"/>.</summary>
+    /// <summary>A Service as an alias copies it, with its <see cref="ServerPorts.ServicePorts"/>.</summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="service">The name of the Service.</param>
     /// <param name="selector">The selector of its pods.</param>

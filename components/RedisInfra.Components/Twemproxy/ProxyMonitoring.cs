@@ -30,7 +30,7 @@ internal static class ProxyMonitoring
 
     private static MonitoringSpec Proxies(TwemproxyScope scope)
     {
-        var labels = Labels.OfProxy(scope.Name);
+        var labels = Labels.ForTwemproxy(scope.Name);
         labels["app.kubernetes.io/component"] = MetricsSource.MetricsComponent;
         var source = new MetricsSource("proxy", labels, Labels.ProxySelector(scope.Name), PodLayout.ProbePort);
         var ejects = scope.Spec.Rings.Any(ring => ring.Ejection is not null);

@@ -17,7 +17,7 @@ internal static class ProxyServices
     /// </summary>
     public static Service Shards(TwemproxyScope scope) => new(
         scope.ChildName("shards"),
-        ServiceBuilder.Names(
+        ServiceBuilder.Headless(
             scope.Meta(scope.Layout.ShardsName, Labels.Create(scope.Name, "shards")), Labels.Selector(scope.Name),
             policy: null, ServiceBuilder.Port("redis", ServerDefaults.Port)),
         scope.Child());
@@ -28,7 +28,7 @@ internal static class ProxyServices
     public static Service Client(TwemproxyScope scope, params Resource[] dependsOn) => new(
         scope.ChildName("service"),
         ServiceBuilder.Client(
-            scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.OfProxy(scope.Name)),
+            scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.ForTwemproxy(scope.Name)),
             Labels.ProxySelector(scope.Name),
             scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port))),
         scope.ForClients(dependsOn));
@@ -39,8 +39,8 @@ internal static class ProxyServices
     /// </summary>
     public static Service Stats(TwemproxyScope scope) => new(
         scope.ChildName("stats"),
-        ServiceBuilder.Names(
-            scope.Meta(scope.Layout.StatsName, Labels.OfProxy(scope.Name)), Labels.ProxySelector(scope.Name),
+        ServiceBuilder.Headless(
+            scope.Meta(scope.Layout.StatsName, Labels.ForTwemproxy(scope.Name)), Labels.ProxySelector(scope.Name),
             policy: null, ServiceBuilder.Port(StatsPortName, scope.Spec.StatsPort)),
         scope.Child());
 
@@ -60,7 +60,7 @@ internal static class ProxyServices
             scope.FromJobs());
         int[] agentMetricsPorts = scope.Args.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
-            "proxy-policy", layout.ProxyName, Labels.OfProxy(name), proxies,
+            "proxy-policy", layout.ProxyName, Labels.ForTwemproxy(name), proxies,
             network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.Port)),
             network.Metrics([scope.Spec.StatsPort, .. agentMetricsPorts]));
     }

@@ -12,7 +12,7 @@ internal static class ProxyWorkload
     public static Resource Declare(TwemproxyScope scope, Resource[] dependsOn)
     {
         var config = TwemproxyConfiguration.OfProxies(scope);
-        var labels = Labels.OfProxy(scope.Name);
+        var labels = Labels.ForTwemproxy(scope.Name);
         var selector = Labels.ProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
         var pod = new AgentPod(scope, scope.Args.Proxy.Resources, ServerKind.Proxy)
@@ -20,7 +20,7 @@ internal static class ProxyWorkload
             Env = [.. AgentVariables(scope)],
         };
         var spec = pod.Spec(TwemproxyDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Proxy(scope));
-        spec.Volumes.Add(scope.Credentials.OfProxies());
+        spec.Volumes.Add(scope.Credentials.VolumeForProxy());
         // nutcracker blocks all requests while it resolves a name. By default, an unavailable DNS server would block it
         // for 10 s.
         spec.DnsConfig = new PodDNSConfigArgs

@@ -91,9 +91,9 @@ internal static class ReplicatedShards
         // Shards copy keys to one another when the ring changes.
         selectors.AddRange(ring.Shards.Select(shard => Labels.Selector(shard.Pod)));
         // The first backup comes before any change of a shard, so its pod is always allowed.
-        selectors.Add(Labels.OfJobs(scope.Name, BackupLayout.Role));
+        selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
         if (scope.ArgsOf(ring).Restore is not null)
-            selectors.Add(Labels.OfJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));
+            selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));
         return [.. selectors.Select(selector => new RedisClientArgs { PodLabels = Inputs.Map(selector) })];
     }
 

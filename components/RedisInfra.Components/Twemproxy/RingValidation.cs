@@ -22,55 +22,55 @@ internal static class RingValidation
     /// <summary>Whether the text is a valid hash tag: two printable characters without a space.</summary>
     public static bool IsHashTag(string tag) => tag.Length == 2 && tag.All(c => c is > ' ' and <= '~');
 
-    public static void Check(TwemproxyRingArgs pool, Violations found)
+    public static void Check(TwemproxyRingArgs pool, Violations violations)
     {
         var prefix = Prefix(pool.Name);
         if (!IsPoolName(pool.Name))
         {
-            found.AddInvalidName(
+            violations.AddInvalidName(
                 "Pools", pool.Name,
                 $"The name of a pool has 1 to {TwemproxyDefaults.MaxPoolNameLength} lower-case letters and digits, "
                 + $"starts with a letter, and isn't {TwemproxyLayout.ReservedPoolName} or "
                 + $"{ProxyServices.StatsPortName}.");
         }
 
-        found.RequireRange($"{prefix}Shards", pool.Shards, 1, TwemproxyDefaults.MaxShards);
+        violations.RequireRange($"{prefix}Shards", pool.Shards, 1, TwemproxyDefaults.MaxShards);
         if (pool.Shards is >= 1 and <= TwemproxyDefaults.MaxShards)
-            CheckWeights(prefix, pool, found);
-        found.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
+            CheckWeights(prefix, pool, violations);
+        violations.RequireRange($"{prefix}ReplicasPerShard", pool.ReplicasPerShard, 0, TwemproxyDefaults.MaxReplicas);
         if (pool.HashTag is { } tag && !IsHashTag(tag))
         {
-            found.AddMalformed(
+            violations.AddMalformed(
                 $"{prefix}HashTag", tag, "a hash tag",
                 "Write the two characters that enclose the hashed part of a key, such as {}, or leave the tag out.");
         }
 
-        CheckTimes(prefix, pool, found);
-        ServerRules.Check(prefix, pool, s_managed, found);
+        CheckTimes(prefix, pool, violations);
+        ServerRules.Check(prefix, pool, s_managed, violations);
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
-    public static void Warn(TwemproxyRingArgs pool, Violations found)
+    public static void Warn(TwemproxyRingArgs pool, Violations violations)
     {
         var prefix = Prefix(pool.Name);
         var keepsData = RingSpec.From(pool).KeepsData;
-        ServerRules.WarnOfSlowSync(prefix, pool.Storage, pool.Persistence, found);
+        ServerRules.WarnOfSlowSync(prefix, pool.Storage, pool.Persistence, violations);
         if (pool.Timeout is null)
-            found.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");
+            violations.Add(ArgumentErrors.PoolWithoutTimeout, $"{prefix}Timeout");
 
         if (pool.Ejection is not null && keepsData)
-            found.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
+            violations.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
 
         if (pool.Distribution == TwemproxyDistribution.Random && (keepsData || pool.Shards > 1))
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.PoorDistribution, $"{prefix}Distribution", "The distribution is `Random`.",
                 "Each request goes to a random shard, so written keys aren't found.", "Use `Ketama`.");
         }
 
         if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.PoorDistribution, $"{prefix}Hash", "The pool uses `Crc32` with `Ketama`.",
                 "The values of this hash cover only a small part of the ring, so nearly all keys are on one shard.",
                 "For a new pool, use `Murmur` or `Crc32a`.");
@@ -80,42 +80,42 @@ internal static class RingValidation
             .Where(command => !ProxyCommands.CanDo(command)).ToList();
         if (unsupported.Count > 0)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.UnsupportedCommands, $"{prefix}ClientCommands",
                 $"Clients use commands that twemproxy doesn't support: {string.Join(", ", unsupported)}.");
         }
     }
 
     private static void CheckWeights(
-        string prefix, TwemproxyRingArgs pool, Violations found)
+        string prefix, TwemproxyRingArgs pool, Violations violations)
     {
         foreach (var (shard, weight) in pool.Weights.OrderBy(pair => pair.Key))
         {
             if (shard < 0 || shard >= pool.Shards)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.OutOfRange, $"{prefix}Weights", $"There is no shard {shard}.",
                     remedy: $"Name shards from 0 to {pool.Shards - 1}.");
             }
 
-            found.RequireRange($"{prefix}Weights[{shard}]", weight, 1, TwemproxyDefaults.MaxWeight);
+            violations.RequireRange($"{prefix}Weights[{shard}]", weight, 1, TwemproxyDefaults.MaxWeight);
         }
     }
 
     private static void CheckTimes(
-        string prefix, TwemproxyRingArgs pool, Violations found)
+        string prefix, TwemproxyRingArgs pool, Violations violations)
     {
         if (pool.Timeout is { } timeout)
         {
-            found.RequireRange(
+            violations.RequireRange(
                 $"{prefix}Timeout", timeout, TwemproxyDefaults.MinTimeout, TwemproxyDefaults.MaxTimeout,
                 "With a timeout of 0, all requests fail, and clients don't wait longer than a minute.");
         }
 
         if (pool.Ejection is not { } ejection)
             return;
-        found.RequireRange($"{prefix}EjectAfterFailures", ejection.FailureLimit, 1, 1000);
-        found.RequireRange(
+        violations.RequireRange($"{prefix}EjectAfterFailures", ejection.FailureLimit, 1, 1000);
+        violations.RequireRange(
             $"{prefix}EjectFor", ejection.RetryTimeout, TwemproxyDefaults.MinRetryTimeout,
             TwemproxyDefaults.MaxRetryTimeout);
     }

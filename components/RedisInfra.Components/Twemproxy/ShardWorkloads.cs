@@ -28,7 +28,7 @@ internal static class ShardWorkloads
     {
         var drain = new Drain(
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
-            scope.Guard(scope.Credentials.Secret));
+            scope.ProtectedChild(scope.Credentials.Secret));
         var topologyArgs = RingActions.Args(scope, ring);
         IEnumerable<Resource> shards;
         if (ring.HasReplicas)
@@ -45,7 +45,8 @@ internal static class ShardWorkloads
         }
 
         // The topology is protected with the component, because a pool can be removed while its component stays.
-        return new Topology(scope.ChildName($"{ring.Spec.Name}-topology"), topologyArgs, scope.Guard([.. shards]));
+        return new Topology(
+            scope.ChildName($"{ring.Spec.Name}-topology"), topologyArgs, scope.ProtectedChild([.. shards]));
     }
 
     /// <summary>Declares the shards of a ring without replicas, with their data check and their rollout.</summary>
@@ -72,7 +73,7 @@ internal static class ShardWorkloads
         var pod = new AgentPod(scope, scope.ArgsOf(ring).Resources) { Guard = new FolderGuard(ring.WorkloadName) };
         var spec = pod.RedisSpec(
             TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(selector), config, scope.Args, data);
-        spec.Volumes.Add(TwemproxyUsers.ForRing(scope, ring).OfServers(SystemUser.Admin));
+        spec.Volumes.Add(TwemproxyUsers.ForRing(scope, ring).VolumeForServer(SystemUser.Admin));
         var template = PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec);
         var pods = ring.Shards.Select(shard => shard.Pod).ToList();
         return new ServerSet(

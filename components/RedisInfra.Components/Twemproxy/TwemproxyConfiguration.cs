@@ -5,7 +5,7 @@ internal static class TwemproxyConfiguration
 {
     /// <summary>The files of the proxies: nutcracker.yml without the password, and scripts.</summary>
     public static VersionedConfig OfProxies(TwemproxyScope scope) => VersionedConfig.Create(
-        scope, "proxy-config", scope.Layout.ProxyName, Labels.OfProxy(scope.Name), "nutcracker.yml",
+        scope, "proxy-config", scope.Layout.ProxyName, Labels.ForTwemproxy(scope.Name), "nutcracker.yml",
         scope.Domain.Apply(domain => NutcrackerConfig.Render(scope.Layout, domain)), NutcrackerConfig.Scripts);
 
     /// <summary>The files of a ring's shards: redis.conf.</summary>

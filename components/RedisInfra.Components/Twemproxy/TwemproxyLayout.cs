@@ -13,7 +13,7 @@ internal sealed record RingLayout(RingSpec Spec, string WorkloadName, ImmutableA
     /// </summary>
     public bool HasReplicas => Spec.Replicas > 0;
 
-    /// <summary>The claim that all shards share; null if each has its own, or none.</summary>
+    /// <summary>The PVC that all shards share; null if each has its own, or none.</summary>
     public string? SharedClaim => Spec.Storage is RedisStorage.Nfs { ExportPerMember: false } && !HasReplicas
         ? $"{WorkloadName}-data"
         : null;

@@ -11,63 +11,63 @@ internal static class TwemproxyValidation
     /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, TwemproxyPoolArgs args)
     {
-        var found = new Violations(Where(name));
-        CheckName(name, args, found);
+        var violations = new Violations(Where(name));
+        CheckName(name, args, violations);
         if (args.Pools.Count == 0)
-            found.AddMissing("Pools", "The proxies need at least one pool.", "Add a pool.");
+            violations.AddMissing("Pools", "The proxies need at least one pool.", "Add a pool.");
         foreach (var pool in args.Pools)
-            RingValidation.Check(pool, found);
-        found.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
-        CheckPorts(args, found);
-        CheckProxy(args.Proxy, found);
-        PodRules.Check(args, found);
-        BindingRules.Check(name, args.Pod, found);
-        Engines.CheckImage(args, found);
-        var passwords = new PasswordRules(args.AllowWeakPasswords, found);
+            RingValidation.Check(pool, violations);
+        violations.RequireUnique("Pools", args.Pools.Select(pool => pool.Name));
+        CheckPorts(args, violations);
+        CheckProxy(args.Proxy, violations);
+        PodRules.Check(args, violations);
+        BindingRules.Check(name, args.Pod, violations);
+        Engines.CheckImage(args, violations);
+        var passwords = new PasswordRules(args.AllowWeakPasswords, violations);
         passwords.OfDefaultUser("Password", args.Password);
         passwords.OfPrevious(args.Password, args.PreviousPassword);
-        TlsRules.Check(args.Tls, found);
-        ServiceRules.Check("Service", args.Service, found);
+        TlsRules.Check(args.Tls, violations);
+        ServiceRules.Check("Service", args.Service, violations);
         if (args.Service.NodePort is not null && args.Pools.Count > 1)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "Service.NodePort", $"there are {args.Pools.Count} pools", "A node port only leads to one pool.",
                 "Remove `Service.NodePort`, and Kubernetes chooses a port for each pool.");
         }
 
-        MonitoringRules.Check(args.Monitoring, found);
-        BackupRules.Check(args.Backups, name, found, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
+        MonitoringRules.Check(args.Monitoring, violations);
+        BackupRules.Check(args.Backups, name, violations, args.Pools.Select(pool => ((string?)pool.Name, pool.Config)));
         foreach (var pool in args.Pools)
-            RestoreRules.Check(RingValidation.Prefix(pool.Name), pool.Restore, name, pool.Name, found);
-        TakeOverRules.Check(args, name, args.Pools, found);
-        return found;
+            RestoreRules.Check(RingValidation.Prefix(pool.Name), pool.Restore, name, pool.Name, violations);
+        TakeOverRules.Check(args, name, args.Pools, violations);
+        return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(string name, TwemproxyPoolArgs args)
     {
-        var found = new Violations(Where(name));
+        var violations = new Violations(Where(name));
         foreach (var pool in args.Pools)
         {
-            RingValidation.Warn(pool, found);
+            RingValidation.Warn(pool, violations);
             // Shards with replicas are components that warn themselves.
             if (pool.ReplicasPerShard == 0)
-                SecurityWarnings.OfConfig(RingValidation.Prefix(pool.Name), pool, found);
+                SecurityWarnings.OfConfig(RingValidation.Prefix(pool.Name), pool, violations);
         }
 
-        new PasswordRules(args.AllowWeakPasswords, found).WarnOfServers(args.Password, args.PreviousPassword);
-        SecurityWarnings.OfImage("Image", args.Image, found);
-        SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, found);
+        new PasswordRules(args.AllowWeakPasswords, violations).WarnOfServers(args.Password, args.PreviousPassword);
+        SecurityWarnings.OfImage("Image", args.Image, violations);
+        SecurityWarnings.OfImage("Proxy.Image", args.Proxy.Image, violations);
         if (args.Tls is not null)
-            found.Add(ArgumentErrors.ShardsWithoutTls, "Tls");
+            violations.Add(ArgumentErrors.ShardsWithoutTls, "Tls");
 
-        return found;
+        return violations;
     }
 
-    private static void CheckName(string name, TwemproxyPoolArgs args, Violations found)
+    private static void CheckName(string name, TwemproxyPoolArgs args, Violations violations)
     {
         var longest = args.Pools.Select(pool => LongestName(name, pool)).MaxBy(workload => workload.Length) ?? "";
-        ValueRules.ComponentName(name, longest, found);
+        ValueRules.ComponentName(name, longest, violations);
     }
 
     private static string LongestName(string name, TwemproxyRingArgs pool)
@@ -80,7 +80,7 @@ internal static class TwemproxyValidation
         return RedisSentinelLayout.SentinelWorkload($"{workload}-{lastShard}");
     }
 
-    private static void CheckPorts(TwemproxyPoolArgs args, Violations found)
+    private static void CheckPorts(TwemproxyPoolArgs args, Violations violations)
     {
         var owners = new Dictionary<int, string>
         {
@@ -93,34 +93,35 @@ internal static class TwemproxyValidation
 
         void CheckPort(string argument, int port)
         {
-            found.RequireRange(
+            violations.RequireRange(
                 argument, port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort,
                 $"Only root can use ports below {TwemproxyDefaults.MinPort}, and the proxies don't run as root.");
             if (owners.TryAdd(port, $"`{argument}`"))
                 return;
-            found.Add(
+            violations.Add(
                 ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owners[port]}.",
                 remedy: "Choose another port.");
         }
     }
 
-    private static void CheckProxy(TwemproxyProxyArgs proxy, Violations found)
+    private static void CheckProxy(TwemproxyProxyArgs proxy, Violations violations)
     {
-        found.RequireRange(
+        violations.RequireRange(
             "Proxy.Replicas", proxy.Replicas, TwemproxyDefaults.MinProxies, TwemproxyDefaults.MaxProxies,
             "A single proxy is a single point of failure for all shards.");
-        ValueRules.Image("Proxy.Image", proxy.Image, found);
+        ValueRules.Image("Proxy.Image", proxy.Image, violations);
         ValueRules.Memory(
-            "Proxy.Resources.Memory", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources.Memory, found);
+            "Proxy.Resources.Memory", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources.Memory,
+            violations);
         if (proxy.Image is null)
         {
-            found.AddMissing(
+            violations.AddMissing(
                 "Proxy.Image", "No suitable image of twemproxy is published.",
                 "Build an image from infra/images/twemproxy/Dockerfile. Set it here, or in redis-infra:images for all "
                 + "deployments of a stack file.");
         }
 
-        found.RequireRange(
+        violations.RequireRange(
             "Proxy.MbufBytes", proxy.MbufBytes, TwemproxyDefaults.MinMbufBytes, TwemproxyDefaults.MaxMbufBytes);
     }
 }

@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 internal static class ZookeeperActions
 {
     public static Drain DeclareDrain(ZookeeperScope scope, RedisAuth auth) =>
-        new(scope.ChildName("drain"), Args(scope, auth), scope.Guard());
+        new(scope.ChildName("drain"), Args(scope, auth), scope.ProtectedChild());
 
     public static Topology DeclareTopology(
         ZookeeperScope scope, RedisAuth auth, ServerSet set, params Resource[] dependsOn)

@@ -87,14 +87,14 @@ public sealed class ZookeeperEnsemble : ComponentResource
     private void SetOutputs(ZookeeperScope scope, ServerTls? tls, Resource service)
     {
         var spec = scope.Spec;
-        var port = scope.Ports.ForService(ZookeeperDefaults.ClientPort);
+        var port = scope.Ports.ClientPort(ZookeeperDefaults.ClientPort);
         Namespace = scope.Namespace.After(service.Urn);
         Host = Namespace.Apply(ns => $"{spec.ServiceName}.{ns}.svc");
         Port = Namespace.Apply(_ => port);
         Endpoint = Host.Apply(host => $"{host}:{port}");
         ConnectionString = scope.Domain.After(service.Urn)
             .Apply(domain => string.Join(',', spec.Pods.Select(pod => $"{pod}.{domain}:{port}")));
-        CaCertificate = ServerTls.AuthorityOf(tls, Namespace);
+        CaCertificate = ServerTls.CaCertificateOf(tls, Namespace);
         AuthSecretName = Namespace.Apply(_ => spec.AuthSecretName);
     }
 }

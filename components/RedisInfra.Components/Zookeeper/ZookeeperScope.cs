@@ -26,7 +26,7 @@ internal sealed class ZookeeperScope(
 
     public Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
-    public Dictionary<string, string> LabelsOf(string role) => Labels.OfZookeeper(Name, role);
+    public Dictionary<string, string> LabelsOf(string role) => Labels.ForZookeeper(Name, role);
 
     private ServerVolume VolumeOf(string name, RedisStorage storage, string folderSuffix) =>
         new(storage, LabelsOf(Labels.ZookeeperComponent))

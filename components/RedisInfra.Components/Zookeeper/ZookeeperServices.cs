@@ -27,7 +27,7 @@ internal static class ZookeeperServices
             ports.Add(ServiceBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return new Service(
             scope.ChildName("servers"),
-            ServiceBuilder.Names(
+            ServiceBuilder.Headless(
                 scope.Meta(scope.Spec.ServersName, scope.LabelsOf("servers")), scope.Selector,
                 scope.Args.Service.IpFamilyPolicy, ports),
             scope.Child());
@@ -88,7 +88,7 @@ internal static class ZookeeperServices
     }
 
     private static IEnumerable<ServicePortArgs> ClientPorts(ZookeeperScope scope) =>
-        scope.Ports.OfService("client", ZookeeperDefaults.ClientPort);
+        scope.Ports.ServicePorts("client", ZookeeperDefaults.ClientPort);
 
     private static void DeclareForServer(ZookeeperScope scope, int ordinal, RedisServiceType type, Topology topology)
     {

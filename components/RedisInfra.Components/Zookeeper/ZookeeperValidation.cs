@@ -37,87 +37,87 @@ internal static class ZookeeperValidation
     /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, ZookeeperEnsembleArgs args)
     {
-        var found = new Violations(Where(name));
-        ValueRules.ComponentName(name, name, found);
-        found.RequireOdd(
+        var violations = new Violations(Where(name));
+        ValueRules.ComponentName(name, name, violations);
+        violations.RequireOdd(
             "Servers", args.Servers, 1, ZookeeperDefaults.MaxServers,
             "An even number tolerates no more failures than the odd number below it, and more than "
             + $"{ZookeeperDefaults.MaxServers} servers make writes slow.");
         if (args is { Storage: RedisStorage.Claims data, LogStorage: RedisStorage.Claims log }
             && data.RetentionPolicy != log.RetentionPolicy)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.Conflict, "LogStorage.RetentionPolicy",
                 $"The policy is {log.RetentionPolicy}, but `Storage.RetentionPolicy` is {data.RetentionPolicy}.",
                 "A server can only use both of its volumes together.", "Use the same policy for both.");
         }
 
-        CheckServerServices(args, found);
-        ServiceRules.Check("Service", args.Service, found);
-        PodRules.Check(args, found);
-        ValueRules.Image("Image", args.Image, found);
-        ValueRules.AllowDataLoss("AllowDataLoss", args.AllowDataLoss, found);
+        CheckServerServices(args, violations);
+        ServiceRules.Check("Service", args.Service, violations);
+        PodRules.Check(args, violations);
+        ValueRules.Image("Image", args.Image, violations);
+        ValueRules.AllowDataLoss("AllowDataLoss", args.AllowDataLoss, violations);
         ValueRules.Memory(
-            "Resources.Memory", "ZooKeeper", ZookeeperDefaults.MinMemoryMebibytes, args.Resources.Memory, found);
-        found.RequireRange(
+            "Resources.Memory", "ZooKeeper", ZookeeperDefaults.MinMemoryMebibytes, args.Resources.Memory, violations);
+        violations.RequireRange(
             "HeapPercent", args.HeapPercent, ZookeeperDefaults.MinHeapPercent, ZookeeperDefaults.MaxHeapPercent,
             "The heap contains all znodes, and Java also needs other memory.");
-        new PasswordRules(allowsWeak: null, found).Check("Password", args.Password);
-        TlsRules.Check(args.Tls, found);
-        found.Check(args.Config, config => CheckConfig(config, found));
-        StorageRules.Check("", args.Storage, found);
+        new PasswordRules(allowsWeak: null, violations).Check("Password", args.Password);
+        TlsRules.Check(args.Tls, violations);
+        violations.Check(args.Config, config => CheckConfig(config, violations));
+        StorageRules.Check("", args.Storage, violations);
         if (args.LogStorage is not null)
-            StorageRules.Check("Log", args.LogStorage, found);
-        MonitoringRules.Check(args.Monitoring, found);
-        return found;
+            StorageRules.Check("Log", args.LogStorage, violations);
+        MonitoringRules.Check(args.Monitoring, violations);
+        return violations;
     }
 
     /// <summary>Warns about allowed arguments that are probably mistakes.</summary>
     public static Violations Warn(ZookeeperSpec spec)
     {
-        var found = new Violations(Where(spec.Name));
+        var violations = new Violations(Where(spec.Name));
         if (spec.Servers == 1)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.NoFailureTolerated, "Servers", "The ensemble has only one server.",
                 "ZooKeeper is unavailable while this server restarts.", "Use 3 servers to tolerate a failure.");
         }
 
         if (spec.Storage is RedisStorage.Ephemeral || spec.LogStorage is RedisStorage.Ephemeral)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.DataOnlyInPods, spec.Storage is RedisStorage.Ephemeral ? "Storage" : "LogStorage",
                 "The storage is ephemeral.", "All data is lost if a majority of the pods is deleted.",
                 "Use PVCs or NFS.");
         }
 
-        return found;
+        return violations;
     }
 
     /// <summary>Warns about arguments that open the ensemble to attacks: docs/explanation/security.md.</summary>
-    public static Violations WarnOfAttacks(ZookeeperEnsembleArgs args, Violations found)
+    public static Violations WarnOfAttacks(ZookeeperEnsembleArgs args, Violations violations)
     {
         if (args is { NetworkPolicy: false, Tls.PlainText: false })
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.UnprotectedPorts, "NetworkPolicy", "Any pod can reach the ports 2181, 2888 and 3888.",
                 "ZooKeeper keeps accepting plain text on these ports, without a certificate.",
                 "Set `NetworkPolicy` to true, or close these ports to other pods in another way.");
         }
 
-        SecurityWarnings.OfIssuer(args.Tls, found);
-        SecurityWarnings.OfImage("Image", args.Image, found);
-        return found;
+        SecurityWarnings.OfIssuer(args.Tls, violations);
+        SecurityWarnings.OfImage("Image", args.Image, violations);
+        return violations;
     }
 
-    private static void CheckServerServices(ZookeeperEnsembleArgs args, Violations found)
+    private static void CheckServerServices(ZookeeperEnsembleArgs args, Violations violations)
     {
         var ports = args.ServerNodePorts;
         if (ports.Count == 0)
             return;
         if (args.ServerServices is null or RedisServiceType.ClusterIP)
         {
-            found.AddConflict(
+            violations.AddConflict(
                 "ServerNodePorts", "`ServerServices` is neither NodePort nor LoadBalancer",
                 "Only such Services have node ports.",
                 "Set `ServerServices` to NodePort, or remove `ServerNodePorts`.");
@@ -125,35 +125,35 @@ internal static class ZookeeperValidation
 
         if (ports.Count != args.Servers)
         {
-            found.Add(
+            violations.Add(
                 ArgumentErrors.Conflict, "ServerNodePorts",
                 $"The list has {Amounts.Count(ports.Count, "port")}, but `Servers` is {args.Servers}.",
                 remedy: "List one port for each server, or none to let Kubernetes choose them.");
         }
 
-        found.RequireUnique("ServerNodePorts", ports.Select(port => $"{port}"));
+        violations.RequireUnique("ServerNodePorts", ports.Select(port => $"{port}"));
         foreach (var port in ports)
-            ServiceRules.RequireNodePort("ServerNodePorts", port, found);
+            ServiceRules.RequireNodePort("ServerNodePorts", port, violations);
     }
 
-    private static void CheckConfig(ImmutableDictionary<string, string> config, Violations found)
+    private static void CheckConfig(ImmutableDictionary<string, string> config, Violations violations)
     {
         foreach (var (key, value) in config.OrderBy(pair => pair.Key, StringComparer.Ordinal))
         {
             var managedName = key.StartsWith(Server, StringComparison.OrdinalIgnoreCase) ? Server : key;
             if (key.Length == 0 || !key.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-'))
             {
-                found.AddInvalidName(
+                violations.AddInvalidName(
                     "Config", key, "A directive of zoo.cfg is one word of letters, digits and dots.",
                     "Use the name from ZooKeeper's administrator's guide.");
             }
             else if (s_managed.Find(managedName) is { } reason)
             {
-                ManagedDirectives.Refuse("Config", key, reason, found);
+                ManagedDirectives.Refuse("Config", key, reason, violations);
             }
             else if (value.Length == 0 || value.AsSpan().IndexOfAny('\r', '\n', '\\') >= 0)
             {
-                found.Add(
+                violations.Add(
                     ArgumentErrors.Malformed, $"Config[\"{key}\"]",
                     "The value is empty, or has a backslash or several lines.",
                     remedy: "Write the value on one line, without a backslash.");

@@ -45,7 +45,8 @@ public sealed class DataLossTests
         foreach (var sync in new[] { AofSync.EverySecond, AofSync.Always, AofSync.BySystem })
         {
             Assert.Equal(
-                DataLoss.From(s_claims, RedisPersistence.Aof(sync)), DataLoss.From(s_claims, RedisPersistence.Both(sync)));
+                DataLoss.From(s_claims, RedisPersistence.Aof(sync)),
+                DataLoss.From(s_claims, RedisPersistence.Both(sync)));
         }
     }
 }
