@@ -16,25 +16,25 @@ internal static class Passwords
     {
         if (deployment.PasswordSecret is not { } source)
             return null;
-        var place = $"{deployment.Namespace ?? "default"}/{source.Name}";
-        var secret = Secret.Get($"{deployment.Name}-password", place);
+        var secretId = $"{deployment.Namespace ?? "default"}/{source.Name}";
+        var secret = Secret.Get($"{deployment.Name}-password", secretId);
         var path = $"redis-infra:redis.{deployment.Name}.passwordSecret";
         return Output.CreateSecret(secret.Data.Apply(
-            data => Refusal.ThrowOnce(ReadAsync(secret, path, place, source.Key, data))));
+            data => Refusal.ThrowOnce(ReadAsync(secret, path, secretId, source.Key, data))));
     }
 
     /// <summary>
     /// Reads the password. One that is in use already may be short; the component checks its characters.
     /// </summary>
     private static Task<string> ReadAsync(
-        Secret secret, string path, string place, string key, ImmutableDictionary<string, string>? data)
+        Secret secret, string path, string secretId, string key, ImmutableDictionary<string, string>? data)
     {
         data ??= ImmutableDictionary<string, string>.Empty;
         if (!data.TryGetValue(key, out var encoded))
         {
             var keys = string.Join(", ", data.Keys.Order(StringComparer.Ordinal));
             var refusal = StackFileErrors.PasswordNotInSecret.At(
-                path, $"The Secret {place} has no key \"{key}\".", remedy: $"Name one of its keys: {keys}.");
+                path, $"The Secret {secretId} has no key \"{key}\".", remedy: $"Name one of its keys: {keys}.");
             return Task.FromException<string>(new ResourceException(refusal.ToString(), secret, hideStack: true));
         }
 

@@ -16,14 +16,14 @@ internal static class RedisProgram
         try
         {
             var deployments = await StackFile.ReadAsync(Deployment.Instance.StackName, await ReadConfigAsync());
-            var ways = deployments.SelectMany(deployment => deployment.Declare()).ToList();
+            var endpoints = deployments.SelectMany(deployment => deployment.Declare()).ToList();
             var outputs = new Dictionary<string, object?>
             {
-                ["endpoints"] = ways.ToDictionary(way => way.Name, way => way.Endpoint),
-                ["connectionStrings"] = Declared(ways, way => way.ConnectionString),
+                ["endpoints"] = endpoints.ToDictionary(entry => entry.Name, entry => entry.Endpoint),
+                ["connectionStrings"] = Declared(endpoints, entry => entry.ConnectionString),
             };
-            if (Declared(ways, way => way.CaCertificate) is { Count: > 0 } authorities)
-                outputs["caCertificates"] = authorities;
+            if (Declared(endpoints, entry => entry.CaCertificate) is { Count: > 0 } caCertificates)
+                outputs["caCertificates"] = caCertificates;
             return outputs;
         }
         catch (DiagnosticException refused)
@@ -34,8 +34,8 @@ internal static class RedisProgram
     }
 
     private static Dictionary<string, Output<string>> Declared(
-        IEnumerable<StackEndpoint> ways, Func<StackEndpoint, Output<string>?> output) =>
-        ways.Where(way => output(way) is not null).ToDictionary(way => way.Name, way => output(way)!);
+        IEnumerable<StackEndpoint> endpoints, Func<StackEndpoint, Output<string>?> output) =>
+        endpoints.Where(entry => output(entry) is not null).ToDictionary(entry => entry.Name, entry => output(entry)!);
 
     private static async Task<RawConfig> ReadConfigAsync()
     {

@@ -21,13 +21,13 @@ internal sealed class StackFile
     private const string RedisKey = "redis-infra:redis";
     private const string ImagesKey = "redis-infra:images";
 
-    private readonly Violations _found;
+    private readonly Violations _violations;
     private readonly RawConfig _config;
     private readonly SiteSettings _site;
 
     private StackFile(string stack, RawConfig config)
     {
-        _found = new Violations($"Pulumi.{stack}.yaml");
+        _violations = new Violations($"Pulumi.{stack}.yaml");
         _config = config;
         _site = new SiteSettings(ReadImages(), config.Namespace);
     }
@@ -38,15 +38,17 @@ internal sealed class StackFile
     {
         var file = new StackFile(stack, config);
         var deployments = await file.ReadDeploymentsAsync();
-        return file._found.Any() ? throw new DiagnosticException([.. file._found]) : deployments;
+        if (file._violations.Any())
+            throw new DiagnosticException([.. file._violations]);
+        return deployments;
     }
 
     private async Task<ImmutableArray<StackDeployment>> ReadDeploymentsAsync()
     {
         if (_config.Redis is null)
-            _found.Add(StackFileErrors.NoDeployments, RedisKey, "This key is missing.");
+            _violations.Add(StackFileErrors.NoDeployments, RedisKey, "This key is missing.");
 
-        var reader = new ObjectReader(_found, RedisKey, _config.Redis);
+        var reader = new ObjectReader(_violations, RedisKey, _config.Redis);
         var deployments = ImmutableArray.CreateBuilder<StackDeployment>();
         foreach (var name in reader.Keys.Order(StringComparer.Ordinal))
         {
@@ -154,14 +156,7 @@ internal sealed class StackFile
     /// </summary>
     private static void CheckNodePorts(ObjectReader reader, JsonElement redis)
     {
-        var ports =
-            from deployment in KeysOf(redis)
-            from service in KeysOf(deployment.Value)
-            from key in KeysOf(service.Value)
-            where key.Name is "nodePort" or "nodePorts"
-            from port in key.Value.ValueKind == JsonValueKind.Array ? key.Value.EnumerateArray().ToArray() : [key.Value]
-            where port.ValueKind == JsonValueKind.Number
-            select (Deployment: deployment.Name, Key: $"{service.Name}.{key.Name}", Port: port.GetRawText());
+        var ports = NodePortsIn(redis);
         foreach (var sharing in ports.Distinct().GroupBy(entry => entry.Port))
         {
             foreach (var second in sharing.Skip(1))
@@ -173,21 +168,42 @@ internal sealed class StackFile
                     remedy: "Choose another port, or leave it out to get a free one.");
             }
         }
+    }
 
-        static IEnumerable<JsonProperty> KeysOf(JsonElement value) =>
-            value.ValueKind == JsonValueKind.Object ? value.EnumerateObject() : [];
+    private static IEnumerable<(string Deployment, string Key, string Port)> NodePortsIn(JsonElement redis)
+    {
+        foreach (var deployment in KeysOf(redis))
+        {
+            foreach (var service in KeysOf(deployment.Value))
+            {
+                foreach (var key in KeysOf(service.Value).Where(key => key.Name is "nodePort" or "nodePorts"))
+                {
+                    foreach (var port in NumbersIn(key.Value))
+                        yield return (deployment.Name, $"{service.Name}.{key.Name}", port.GetRawText());
+                }
+            }
+        }
+    }
+
+    private static IEnumerable<JsonProperty> KeysOf(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Object ? value.EnumerateObject() : [];
+
+    private static IEnumerable<JsonElement> NumbersIn(JsonElement value)
+    {
+        var items = value.ValueKind == JsonValueKind.Array ? value.EnumerateArray().ToArray() : [value];
+        return items.Where(item => item.ValueKind == JsonValueKind.Number);
     }
 
     private Dictionary<string, string?> ReadImages()
     {
-        var reader = new ObjectReader(_found, ImagesKey, _config.Images);
+        var reader = new ObjectReader(_violations, ImagesKey, _config.Images);
         var images = SiteSettings.ImageKeys.ToDictionary(key => key, reader.Text);
         reader.Finish();
         foreach (var (key, image) in images)
         {
             if (image is not null && !ValueRules.IsPinned(image))
             {
-                ValueRules.Pinned(reader.PathOf(key), image, _found);
+                ValueRules.Pinned(reader.PathOf(key), image, _violations);
                 // The error is reported once, not again for each deployment with this image.
                 images[key] = key == "valkey" ? Images.Valkey : Images.Redis;
             }

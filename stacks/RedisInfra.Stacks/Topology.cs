@@ -23,9 +23,9 @@ internal sealed record Topology(
                 return
                 [
                     new StackEndpoint(
-                        name, cluster.Endpoint, cluster.ConnectionString, Own(args.Tls, cluster.CaCertificate)),
-                    .. Outside(
-                        name, args.External, cluster.ExternalMembers.Apply(string? (all) => string.Join(',', all)),
+                        name, cluster.Endpoint, cluster.ConnectionString, KnownCa(args.Tls, cluster.CaCertificate)),
+                    .. External(
+                        name, args.External, cluster.ExternalMembers.Apply(string? (list) => string.Join(',', list)),
                         cluster.ExternalConnectionString),
                 ];
             }),
@@ -35,9 +35,9 @@ internal sealed record Topology(
             {
                 var proxies = new TwemproxyPool(name, args, options);
                 return args.Pools.Select(pool => new StackEndpoint(
-                    $"{name}/{pool.Name}", proxies.Endpoints.Apply(all => all[pool.Name]),
-                    proxies.ConnectionStrings.Apply(all => all[pool.Name]),
-                    Own(args.Tls, proxies.CaCertificate)));
+                    $"{name}/{pool.Name}", proxies.Endpoints.Apply(pools => pools[pool.Name]),
+                    proxies.ConnectionStrings.Apply(pools => pools[pool.Name]),
+                    KnownCa(args.Tls, proxies.CaCertificate)));
             }),
         Create<RedisStandaloneArgs>(
             "standalone", RedisStandaloneValidation.Check,
@@ -45,7 +45,7 @@ internal sealed record Topology(
             {
                 var server = new RedisStandalone(name, args, options);
                 return [new StackEndpoint(
-                    name, server.Endpoint, server.ConnectionString, Own(args.Tls, server.CaCertificate))];
+                    name, server.Endpoint, server.ConnectionString, KnownCa(args.Tls, server.CaCertificate))];
             }),
         Create<RedisSentinelArgs>(
             "sentinel", RedisSentinelValidation.Check,
@@ -54,10 +54,10 @@ internal sealed record Topology(
                 var set = new RedisSentinel(name, args, options);
                 return
                 [
-                    new StackEndpoint(name, set.Endpoint, set.ConnectionString, Own(args.Tls, set.CaCertificate)),
+                    new StackEndpoint(name, set.Endpoint, set.ConnectionString, KnownCa(args.Tls, set.CaCertificate)),
                     new StackEndpoint($"{name}/read", set.ReadEndpoint, null),
                     new StackEndpoint($"{name}/sentinel", set.SentinelEndpoint, set.SentinelConnectionString),
-                    .. Outside(name, args.External, set.ExternalEndpoint, set.ExternalConnectionString),
+                    .. External(name, args.External, set.ExternalEndpoint, set.ExternalConnectionString),
                 ];
             }),
         Create<ZookeeperEnsembleArgs>(
@@ -68,16 +68,16 @@ internal sealed record Topology(
                 return
                 [
                     new StackEndpoint(
-                        name, ensemble.Endpoint, ensemble.ConnectionString, Own(args.Tls, ensemble.CaCertificate)),
+                        name, ensemble.Endpoint, ensemble.ConnectionString, KnownCa(args.Tls, ensemble.CaCertificate)),
                 ];
             }),
     ];
 
-    private static IEnumerable<StackEndpoint> Outside(
+    private static IEnumerable<StackEndpoint> External(
         string name, RedisExternalArgs? external, Output<string?> endpoint, Output<string?> connectionString) =>
         external is null ? [] : [new StackEndpoint($"{name}/external", endpoint!, connectionString!)];
 
-    private static Output<string>? Own(RedisTlsArgs? tls, Output<string?> caCertificate) =>
+    private static Output<string>? KnownCa(RedisTlsArgs? tls, Output<string?> caCertificate) =>
         tls is { Secret: null } ? caCertificate.Apply(pem => pem!) : null;
 
     private static Topology Create<T>(
@@ -93,6 +93,6 @@ internal sealed record Topology(
 /// <param name="Name">The deployment's name, with an addition when there are several endpoints.</param>
 /// <param name="Endpoint">"host:port".</param>
 /// <param name="ConnectionString">The connection string for clients; null: the endpoint has none of its own.</param>
-/// <param name="CaCertificate">The deployment's own certificate authority; null if it has none.</param>
+/// <param name="CaCertificate">The deployment's own CA; null if it has none.</param>
 internal sealed record StackEndpoint(
     string Name, Output<string> Endpoint, Output<string>? ConnectionString, Output<string>? CaCertificate = null);

@@ -36,19 +36,25 @@ internal sealed partial class ArgumentDocs(Stream xml)
 
     private static string NameOf(Type type) => type.FullName!.Replace('+', '.');
 
-    private static string Text(XElement element) => Spaces().Replace(
-        string.Concat(element.Nodes().Select(node => node switch
-        {
-            XElement see when see.Attribute("cref") is { } target && Named(target.Value) is var name =>
-                name == "none" ? name : $"`{name}`",
-            XElement code => $"`{code.Attribute("name")?.Value ?? code.Value}`",
-            _ => ((XText)node).Value,
-        })), " ").Trim();
+    private static string Text(XElement element) =>
+        Spaces().Replace(string.Concat(element.Nodes().Select(ToMarkdown)), " ").Trim();
 
-    /// <summary>What a stack file calls what documentation refers to.</summary>
-    private static string Named(string reference)
+    private static string ToMarkdown(XNode node)
     {
-        var (kind, name) = (reference[0], reference[2..].Split('(')[0]);
+        if (node is not XElement element)
+            return ((XText)node).Value;
+        if (element.Attribute("cref") is not { } reference)
+            return $"`{element.Attribute("name")?.Value ?? element.Value}`";
+
+        var name = NameInStackFile(reference.Value);
+        return name == "none" ? name : $"`{name}`";
+    }
+
+    /// <param name="reference">The id of a member in documentation, such as "P:Namespace.Type.Property".</param>
+    private static string NameInStackFile(string reference)
+    {
+        var kind = reference[0];
+        var name = reference[2..].Split('(')[0];
         var member = name[(name.LastIndexOf('.') + 1)..];
         var type = typeof(RedisClusterArgs).Assembly.GetTypes()
             .FirstOrDefault(type => NameOf(type) == name[..^(member.Length + 1)]);

@@ -88,10 +88,10 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// <returns>False when a value is missing that has no default.</returns>
     private bool Fill(object args, ObjectReader group, string prefix)
     {
-        var isWhole = true;
+        var isComplete = true;
         foreach (var argument in Keys.ArgumentsOf(args.GetType()))
         {
-            var (keys, key) = Place(group, Keys.NameOf(argument));
+            var (keys, key) = Locate(group, Keys.NameOf(argument));
             var name = prefix + argument.Name;
             _keys[name] = keys.PathOf(key)[(deployment.Path.Length + 1)..];
             if (Keys.NoneOf(argument) is { } none && keys.Says(key, none))
@@ -105,7 +105,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
                 keys.PathOf(key), argument.PropertyType, () => Read(args, argument, keys, key, name));
             if (value is null && Keys.IsNeeded(argument))
             {
-                isWhole = false;
+                isComplete = false;
                 if (!isSet)
                     keys.Missing(key);
             }
@@ -115,10 +115,10 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
                 argument.SetValue(args, value);
         }
 
-        return isWhole;
+        return isComplete;
     }
 
-    private (ObjectReader Group, string Key) Place(ObjectReader group, string key)
+    private (ObjectReader Group, string Key) Locate(ObjectReader group, string key)
     {
         if (key.StartsWith('/'))
             return (deployment, key[1..]);
@@ -139,11 +139,12 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return word is null || type == typeof(string) ? word : (object)(Input<string>)word;
         }
 
+        // The configuration may have been encrypted, but it reaches a program in clear: mark it again.
+        if (Keys.IsPassword(argument))
+            return group.Password(key) is { } text ? (Input<string>)Output.CreateSecret(text) : null;
+
         switch (argument.Name)
         {
-            case var _ when Keys.IsPassword(argument):
-                // The configuration may have been encrypted, but it reaches a program in clear: mark it again.
-                return group.Password(key) is { } text ? (Input<string>)Output.CreateSecret(text) : null;
             // The key "snapshots" is true, false or the rules.
             case nameof(RedisPersistence.Snapshots) when group.IsList(key): return true;
             case nameof(RedisPersistence.SnapshotRules) when !group.IsList(key): return null;

@@ -41,12 +41,7 @@ internal static class Keys
 
     /// <summary>The arguments that have keys, in their order.</summary>
     public static IEnumerable<PropertyInfo> ArgumentsOf(Type type) =>
-        from property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-        where property.SetMethod is { IsPublic: true }
-        // kubernetes:context and kubernetes:kubeconfig are for all deployments, and a pool's key is its name.
-        where property.PropertyType != typeof(KubernetesAccessArgs)
-            && (type, property.Name) != (typeof(TwemproxyRingArgs), nameof(TwemproxyRingArgs.Name))
-        select property;
+        type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => HasKey(type, property));
 
     public static string NameOf(PropertyInfo argument) =>
         s_otherKeys.GetValueOrDefault(argument.Name) ?? InCamelCase(argument.Name);
@@ -58,7 +53,7 @@ internal static class Keys
         s_nones.GetValueOrDefault((argument.DeclaringType!, argument.Name));
 
     /// <summary>
-    /// Whether the key must exist when its group does. The size of claims and pools have defaults for programs only.
+    /// Whether the key must exist when its group does. The size of PVCs and pools have defaults for programs only.
     /// </summary>
     public static bool IsNeeded(PropertyInfo argument) =>
         argument.IsDefined(typeof(RequiredMemberAttribute))
@@ -83,11 +78,24 @@ internal static class Keys
         }
 
         var isOfKubernetes = choice == typeof(RedisServiceType);
-        return [.. from value in Enum.GetValues(choice).Cast<object>()
-            let name = value.ToString()!
+        var words = new List<(string Word, object Value)>();
+        foreach (var value in Enum.GetValues(choice))
+        {
+            var name = value.ToString()!;
             // None means that the key is left out.
-            where name != nameof(RedisInternalLoadBalancer.None)
-            select (isOfKubernetes ? name : InCamelCase(name), value)];
+            if (name != nameof(RedisInternalLoadBalancer.None))
+                words.Add((isOfKubernetes ? name : InCamelCase(name), value));
+        }
+
+        return words;
+    }
+
+    /// <summary>The Kubernetes cluster is set for all deployments, and the name of a pool is the pool's key.</summary>
+    private static bool HasKey(Type type, PropertyInfo property)
+    {
+        var isCluster = property.PropertyType == typeof(KubernetesAccessArgs);
+        var isPoolName = type == typeof(TwemproxyRingArgs) && property.Name == nameof(TwemproxyRingArgs.Name);
+        return property.SetMethod is { IsPublic: true } && !isCluster && !isPoolName;
     }
 
     public static string InCamelCase(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);

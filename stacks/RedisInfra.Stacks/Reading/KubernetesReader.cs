@@ -52,19 +52,19 @@ internal sealed class KubernetesReader(
         // The attribute of a list is on its field.
         foreach (var member in type.GetMembers(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
         {
-            if (member.CustomAttributes.FirstOrDefault(one => one.AttributeType == typeof(InputAttribute))
-                is not { ConstructorArguments: [{ Value: string key }, { Value: bool isNeeded }, ..] })
-            {
+            var input = member.CustomAttributes.FirstOrDefault(
+                attribute => attribute.AttributeType == typeof(InputAttribute));
+            if (input is not { ConstructorArguments: [{ Value: string key }, { Value: bool isNeeded }, ..] })
                 continue;
-            }
 
             var property = type.GetProperty(
                 member.Name.TrimStart('_'), BindingFlags.Instance | BindingFlags.Public | BindingFlags.IgnoreCase)!;
-            var (isSet, kind) = (group.Has(key), property.PropertyType);
+            var isMissing = !group.Has(key) && group.Exists;
+            var kind = property.PropertyType;
+            var hasComponentDefault = key is "maxSkew" or "whenUnsatisfiable";
             if (readInput(group.PathOf(key), kind, () => Read(kind, group, key)) is { } value)
                 property.SetValue(created, value);
-            // Components have defaults for these two.
-            else if (isNeeded && group.Exists && !isSet && key is not ("maxSkew" or "whenUnsatisfiable"))
+            else if (isNeeded && isMissing && !hasComponentDefault)
                 group.Missing(key);
         }
 

@@ -21,12 +21,12 @@ internal sealed class ObjectReader
     private readonly List<string> _known = [];
     private readonly Dictionary<string, ObjectReader> _groups = [];
 
-    /// <param name="found">Receives the errors.</param>
+    /// <param name="violations">Receives the errors.</param>
     /// <param name="path">The place in the stack file.</param>
     /// <param name="element">Its value; null: there is none, and every key is missing.</param>
-    public ObjectReader(Violations found, string path, JsonElement? element)
+    public ObjectReader(Violations violations, string path, JsonElement? element)
     {
-        Found = found;
+        Found = violations;
         Path = path;
         Exists = element is { ValueKind: JsonValueKind.Object };
         _element = Exists ? element!.Value : s_nothing;
