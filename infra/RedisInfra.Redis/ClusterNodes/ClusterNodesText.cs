@@ -60,15 +60,20 @@ public static class ClusterNodesText
     /// <exception cref="FormatException">Such a line isn't as documented.</exception>
     public static NodeRecord? Find(string text, string word, Predicate<NodeRecord> matches)
     {
-        for (var rest = text.AsSpan(); rest.IndexOf(word) is >= 0 and var at;)
+        var rest = text.AsSpan();
+        while (true)
         {
-            var end = rest[at..].IndexOf('\n') is >= 0 and var length ? at + length : rest.Length;
-            var record = ParseLine(rest[(rest[..at].LastIndexOf('\n') + 1)..end].Trim().ToString());
+            var position = rest.IndexOf(word);
+            if (position < 0)
+                return null;
+
+            var start = rest[..position].LastIndexOf('\n') + 1;
+            var end = position + UpTo(rest[position..], '\n').Length;
+            var record = ParseLine(rest[start..end].Trim().ToString());
             if (matches(record))
                 return record;
             rest = rest[end..];
         }
-        return null;
     }
 
     /// <summary>Reads one line.</summary>
@@ -77,15 +82,21 @@ public static class ClusterNodesText
     {
         var fields = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (fields.Length < FixedFieldCount)
-            throw Bad(line, $"{fields.Length} fields instead of at least 8");
+            throw Malformed(line, $"{fields.Length} fields instead of at least 8");
         if (!NodeId.TryParse(fields[0], out var id))
-            throw Bad(line, "no node id");
+            throw Malformed(line, "no node id");
         var address = ParseAddress(line, fields[1]);
         NodeId? master = null;
         if (fields[3] != "-")
-            master = NodeId.TryParse(fields[3], out var of) ? of : throw Bad(line, "no master id");
+        {
+            if (!NodeId.TryParse(fields[3], out var masterId))
+                throw Malformed(line, "no master id");
+            master = masterId;
+        }
+
+
         if (!long.TryParse(fields[6], NumberStyles.None, CultureInfo.InvariantCulture, out var epoch))
-            throw Bad(line, "no config epoch");
+            throw Malformed(line, "no config epoch");
         var ranges = new List<SlotRange>();
         var open = ImmutableArray.CreateBuilder<OpenSlot>();
         foreach (var field in fields.AsSpan(FixedFieldCount))
@@ -95,7 +106,7 @@ public static class ClusterNodesText
             else if (SlotRange.TryParse(field, out var range))
                 ranges.Add(range);
             else
-                throw Bad(line, $"{field} is no slot range");
+                throw Malformed(line, $"{field} is no slot range");
         }
         var slots = ranges.Count == 0 ? SlotSet.Empty : SlotSet.FromRanges(ranges);
         var hasPong = long.TryParse(fields[5], NumberStyles.None, CultureInfo.InvariantCulture, out var pongMs);
@@ -136,11 +147,11 @@ public static class ClusterNodesText
         var endpoint = UpTo(address, '@');
         var colon = endpoint.LastIndexOf(':');
         if (colon < 0 || !int.TryParse(endpoint[(colon + 1)..], CultureInfo.InvariantCulture, out var port))
-            throw Bad(line, $"{field} is no address");
+            throw Malformed(line, $"{field} is no address");
         var busPort = port + 10000;
         var hasBusPort = endpoint.Length < address.Length;
         if (hasBusPort && !int.TryParse(address[(endpoint.Length + 1)..], CultureInfo.InvariantCulture, out busPort))
-            throw Bad(line, $"{field} has no bus port");
+            throw Malformed(line, $"{field} has no bus port");
 
         var ip = endpoint[..colon].ToString();
         var rest = field.AsSpan(address.Length);
@@ -171,12 +182,12 @@ public static class ClusterNodesText
         if (arrow < 0 || !SlotRange.TryParse(inner[..arrow], out var slot)
             || !NodeId.TryParse(inner.AsSpan(arrow + 3), out var peer))
         {
-            throw Bad(line, $"{field} is no open slot");
+            throw Malformed(line, $"{field} is no open slot");
         }
 
         return new OpenSlot(slot.First, direction, peer);
     }
 
-    private static FormatException Bad(string line, string why) =>
-        new($"CLUSTER NODES: {why}, in \"{(line.Length > 200 ? line[..200] + "…" : line)}\"");
+    private static FormatException Malformed(string line, string reason) =>
+        new($"CLUSTER NODES: {reason}, in \"{(line.Length > 200 ? line[..200] + "…" : line)}\"");
 }

@@ -28,6 +28,6 @@ public enum NodeFlags
     /// <summary>No address known.</summary>
     NoAddress = 64,
 
-    /// <summary>A replica that never tries to take over.</summary>
+    /// <summary>A replica that never starts a failover.</summary>
     NoFailover = 128,
 }

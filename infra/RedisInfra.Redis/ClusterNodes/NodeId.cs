@@ -13,7 +13,7 @@ public readonly record struct NodeId : IComparable<NodeId>
     /// <summary>The 40 digits.</summary>
     public string Value => _value ?? "";
 
-    /// <summary>Its first 8 digits: enough for messages.</summary>
+    /// <summary>The first 8 digits, which are enough for messages.</summary>
     public string Short => Value.Length > 8 ? Value[..8] : Value;
 
     /// <summary>Reads 40 hexadecimal digits.</summary>
@@ -33,9 +33,12 @@ public readonly record struct NodeId : IComparable<NodeId>
 
     /// <summary>Reads 40 hexadecimal digits.</summary>
     /// <exception cref="FormatException">The text isn't a node id.</exception>
-    public static NodeId Parse(string text) =>
-        TryParse(text, out var id) ? id
-            : throw new FormatException($"\"{text}\" is not a node id of 40 hexadecimal digits");
+    public static NodeId Parse(string text)
+    {
+        if (!TryParse(text, out var id))
+            throw new FormatException($"\"{text}\" is not a node id of 40 hexadecimal digits");
+        return id;
+    }
 
     /// <inheritdoc/>
     public int CompareTo(NodeId other) => string.CompareOrdinal(Value, other.Value);

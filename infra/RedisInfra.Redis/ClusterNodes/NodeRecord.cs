@@ -10,7 +10,6 @@ namespace RedisInfra.Redis.ClusterNodes;
 /// <param name="Port">The port clients use.</param>
 /// <param name="BusPort">The port of the cluster bus.</param>
 /// <param name="Hostname">The announced host name, or null (from Redis 7 on).</param>
-/// <param name="Flags">Its flags.</param>
 /// <param name="Master">The master it replicates, or null.</param>
 /// <param name="ConfigEpoch">The epoch of its slot claims (for a replica: its master's).</param>
 /// <param name="IsConnected">Whether the bus link to it is up.</param>
@@ -29,7 +28,6 @@ public sealed record NodeRecord(
     /// <summary>Where other members reach it: by its IP, because they may not be able to resolve its name.</summary>
     public ServerAddress Address => new(Ip, Port);
 
-    /// <summary>Whether it owns slots.</summary>
     public bool HasSlots => !Slots.IsEmpty;
 
     /// <summary>Whether slots are being moved from or to it. Its replicas don't know that.</summary>
@@ -38,19 +36,21 @@ public sealed record NodeRecord(
     /// <summary>Whether this is the node that answered.</summary>
     public bool IsMyself => Flags.HasFlag(NodeFlags.Myself);
 
-    /// <summary>Whether it is a master.</summary>
     public bool IsMaster => Flags.HasFlag(NodeFlags.Master);
 
-    /// <summary>Whether it is a replica.</summary>
     public bool IsReplica => Flags.HasFlag(NodeFlags.Replica);
 
-    /// <summary>Whether it is being met, so that its id is temporary.</summary>
+    /// <summary>Whether the node is being met, so that its id is temporary.</summary>
     public bool IsHandshake => Flags.HasFlag(NodeFlags.Handshake);
 
     /// <summary>Whether clients find both at the same name and port.</summary>
-    public bool IsNamedLike(NodeRecord other) => !string.IsNullOrEmpty(Hostname) && Hostname == other.Hostname
-        && Port == other.Port;
+    public bool IsNamedLike(NodeRecord other)
+    {
+        if (string.IsNullOrEmpty(Hostname))
+            return false;
+        return Hostname == other.Hostname && Port == other.Port;
+    }
 
-    /// <summary>Whether it is down or suspected to be.</summary>
+    /// <summary>Whether the node is down or suspected to be.</summary>
     public bool IsFailing => (Flags & (NodeFlags.Failed | NodeFlags.PossiblyFailed)) != 0;
 }

@@ -9,13 +9,12 @@ namespace RedisInfra.Redis.Copying;
 /// Waits until a server has saved its new keys, if it uses persistence, and its replicas have them, too. Otherwise a
 /// crash or a failover soon after a copy could lose them.
 /// </summary>
-/// <param name="server">The server.</param>
 /// <param name="replicas">The number of replicas that it should have.</param>
-/// <param name="time">The clock.</param>
-/// <param name="failed">Makes the exception for a reason why the keys aren't safe.</param>
-internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvider time, Func<string, Exception> failed)
+/// <param name="createFailure">Makes the exception for a reason why the keys aren't safe.</param>
+internal sealed class DurabilityWait(
+    KeyServer server, int replicas, TimeProvider time, Func<string, Exception> createFailure)
 {
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The time for appendfsync everysec: one second, and another one if the disk is busy (aof.c).</summary>
     private static readonly TimeSpan s_everySecond = TimeSpan.FromSeconds(2);
@@ -32,20 +31,22 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
     /// <summary>Receives a message when the wait for replicas takes long, and when their state changes.</summary>
     public Action<string>? Report { get; init; }
 
-    public Task UntilAsync(CancellationToken token) => Task.WhenAll(OnDiskAsync(token), OnReplicasAsync(token));
+    public Task UntilAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(OnDiskAsync(cancellationToken), OnReplicasAsync(cancellationToken));
 
     /// <summary>Waits until each replica has acknowledged the offset that the server had at the start.</summary>
-    public async Task OnReplicasAsync(CancellationToken token)
+    public async Task OnReplicasAsync(CancellationToken cancellationToken)
     {
-        var caughtUp = new Wait($"the replicas of {server.Name} to catch up", s_transferTimeout, s_poll, time);
-        var connected = new Wait($"the replicas of {server.Name} to connect", s_reconnectTimeout, s_poll, time);
-        var first = await server.InfoAsync("default", token);
+        var caughtUp = new Wait($"the replicas of {server.Name} to catch up", s_transferTimeout, s_pollInterval, time);
+        var connected = new Wait($"the replicas of {server.Name} to connect", s_reconnectTimeout, s_pollInterval, time);
+        var first = await server.InfoAsync("default", cancellationToken);
         ReplicaProgress? reported = null;
-        for (var info = first; ; info = await server.InfoAsync("default", token))
+        var info = first;
+        while (true)
         {
             // The offsets of another master say nothing about the keys that this one has received.
             if (info.Text("role") != "master" || info.Text("run_id") != first.Text("run_id"))
-                throw failed("it has restarted, or is no longer a master");
+                throw createFailure("it has restarted, or is no longer a master");
             var progress = ReplicaProgress.FromInfo(info, first.Number("master_repl_offset"), replicas);
             if (progress.IsComplete)
                 return;
@@ -58,61 +59,62 @@ internal sealed class DurabilityWait(KeyServer server, int replicas, TimeProvide
                 reported = progress;
             }
 
-            if (connected.IsExpired || !await caughtUp.TryPauseAsync(token))
-                throw failed($"after {Amounts.Time(caughtUp.Elapsed)}, {progress}");
+            if (connected.IsExpired || !await caughtUp.TryPauseAsync(cancellationToken))
+                throw createFailure($"after {Amounts.Time(caughtUp.Elapsed)}, {progress}");
+            info = await server.InfoAsync("default", cancellationToken);
         }
     }
 
-    private async Task OnDiskAsync(CancellationToken token)
+    private async Task OnDiskAsync(CancellationToken cancellationToken)
     {
-        var info = await server.InfoAsync("persistence", token);
+        var info = await server.InfoAsync("persistence", cancellationToken);
         if (info.Number("aof_enabled") == 1)
         {
-            await Task.Delay(s_everySecond, time, token);
-            info = await UntilZeroAsync("aof_pending_bio_fsync", token);
+            await Task.Delay(s_everySecond, time, cancellationToken);
+            info = await UntilZeroAsync("aof_pending_bio_fsync", cancellationToken);
             if (info.Text("aof_last_write_status") != "ok")
-                throw failed("aof_last_write_status is err");
+                throw createFailure("aof_last_write_status is err");
             return;
         }
 
-        var replies = await server.SendAsync([RespCommand.Create("CONFIG", "GET", "save")], token);
+        var replies = await server.SendAsync([RespCommand.Create("CONFIG", "GET", "save")], cancellationToken);
         // If the ACL forbids the command, persistence is assumed.
-        if (!replies[0].IsError && replies[0].Items.Count == 2 && replies[0].Items[1].Text.Length == 0)
-            return;
-        await SaveAsync(token);
+        var hasNoSaveRules = replies[0].Items is [_, { Text: "" }];
+        if (!hasNoSaveRules)
+            await SaveAsync(cancellationToken);
     }
 
     /// <summary>Waits for a snapshot that started after the last copy.</summary>
-    private async Task SaveAsync(CancellationToken token)
+    private async Task SaveAsync(CancellationToken cancellationToken)
     {
-        var wait = new Wait($"an earlier snapshot of {server.Name} to end", s_transferTimeout, s_poll, time);
+        var wait = new Wait($"an earlier snapshot of {server.Name} to end", s_transferTimeout, s_pollInterval, time);
         while (true)
         {
-            var reply = (await server.SendAsync([RespCommand.Create("BGSAVE")], token))[0];
+            var reply = (await server.SendAsync([RespCommand.Create("BGSAVE")], cancellationToken))[0];
             if (!reply.IsError)
                 break;
             var isEarlierSaveRunning = reply.Text.Contains("in progress", StringComparison.OrdinalIgnoreCase)
-                || (await server.InfoAsync("persistence", token)).Number("rdb_bgsave_in_progress") == 1;
-            if (!isEarlierSaveRunning || !await wait.TryPauseAsync(token))
-                throw failed(reply.Text);
+                || (await server.InfoAsync("persistence", cancellationToken)).Number("rdb_bgsave_in_progress") == 1;
+            if (!isEarlierSaveRunning || !await wait.TryPauseAsync(cancellationToken))
+                throw createFailure(reply.Text);
         }
 
-        var info = await UntilZeroAsync("rdb_bgsave_in_progress", token);
+        var info = await UntilZeroAsync("rdb_bgsave_in_progress", cancellationToken);
         if (info.Text("rdb_last_bgsave_status") != "ok")
-            throw failed("rdb_last_bgsave_status is err");
+            throw createFailure("rdb_last_bgsave_status is err");
     }
 
     /// <returns>The first INFO persistence in which the field is 0.</returns>
-    private async Task<InfoText> UntilZeroAsync(string field, CancellationToken token)
+    private async Task<InfoText> UntilZeroAsync(string field, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"the disk of {server.Name}", s_transferTimeout, s_poll, time);
+        var wait = new Wait($"the disk of {server.Name}", s_transferTimeout, s_pollInterval, time);
         while (true)
         {
-            var info = await server.InfoAsync("persistence", token);
+            var info = await server.InfoAsync("persistence", cancellationToken);
             if (info.Number(field) == 0)
                 return info;
-            if (!await wait.TryPauseAsync(token))
-                throw failed($"its disk is still busy after {Amounts.Time(s_transferTimeout)} ({field})");
+            if (!await wait.TryPauseAsync(cancellationToken))
+                throw createFailure($"its disk is still busy after {Amounts.Time(s_transferTimeout)} ({field})");
         }
     }
 }

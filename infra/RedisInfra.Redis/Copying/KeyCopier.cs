@@ -19,11 +19,11 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
     public bool IsPrivate { get; init; }
 
     /// <summary>
-    /// Hands over all keys in parts, one at a time. The next keys are listed meanwhile, so the source is never idle.
+    /// Passes all keys on in parts, one at a time. The next keys are listed meanwhile, so the source is never idle.
     /// </summary>
-    public async Task EachPartAsync(Func<KeyPart, CancellationToken, Task> copy, CancellationToken token)
+    public async Task EachPartAsync(Func<KeyPart, CancellationToken, Task> copy, CancellationToken cancellationToken)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(token);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var ready = Channel.CreateBounded<KeyPart>(PartsAhead);
         var listing = ListAsync(ready.Writer, stop.Token);
         try
@@ -44,16 +44,20 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
     public RespCommand Size(ReadOnlyMemory<byte> key) =>
         RespCommand.FromWords("MEMORY", "USAGE", key, "SAMPLES", IsPrivate ? "0" : "1");
 
-    /// <summary>Groups keys of one owner.</summary>
+    /// <summary>Groups keys of one owner into parts, within the limits of keys and bytes.</summary>
     public IEnumerable<KeyPart> Parts(int owner, IEnumerable<(ReadOnlyMemory<byte> Key, long Bytes)> keys)
     {
-        var (part, bytes, most) = (new List<ReadOnlyMemory<byte>>(), 0L, PartKeys());
+        var part = new List<ReadOnlyMemory<byte>>();
+        var bytes = 0L;
+        var maxKeys = PartKeys();
         foreach (var key in keys)
         {
-            if (part.Count > 0 && (part.Count == most || bytes + key.Bytes > partBytes))
+            var isFull = part.Count == maxKeys || bytes + key.Bytes > partBytes;
+            if (part.Count > 0 && isFull)
             {
                 yield return new(owner, part, bytes);
-                (part, bytes) = ([], 0);
+                part = [];
+                bytes = 0;
             }
 
             part.Add(key.Key);
@@ -65,19 +69,22 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
     }
 
     /// <summary>Reads keys into this process.</summary>
-    /// <param name="keys">Their names.</param>
-    /// <param name="expiry">PTTL, or PEXPIRETIME.</param>
-    /// <param name="token">Cancels it.</param>
+    /// <param name="expiryCommand">PTTL, or PEXPIRETIME.</param>
     public async Task<IEnumerable<DumpedKey>> DumpAsync(
-        List<ReadOnlyMemory<byte>> keys, string expiry, CancellationToken token)
+        List<ReadOnlyMemory<byte>> keys, string expiryCommand, CancellationToken cancellationToken)
     {
-        var replies = await source.ExecuteAsync(
-            [.. keys.SelectMany(key => new[] { RespCommand.FromWords("DUMP", key), RespCommand.FromWords(expiry, key) })],
-            token);
+        var commands = new List<RespCommand>(2 * keys.Count);
+        foreach (var key in keys)
+        {
+            commands.Add(RespCommand.FromWords("DUMP", key));
+            commands.Add(RespCommand.FromWords(expiryCommand, key));
+        }
+
+        var replies = await source.ExecuteAsync(commands, cancellationToken);
         return keys.Select((key, i) => new DumpedKey(key, replies[2 * i].Bytes, replies[(2 * i) + 1].Integer));
     }
 
-    private async Task ListAsync(ChannelWriter<KeyPart> ready, CancellationToken token)
+    private async Task ListAsync(ChannelWriter<KeyPart> ready, CancellationToken cancellationToken)
     {
         try
         {
@@ -85,12 +92,18 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
             var waiting = new Dictionary<int, List<ReadOnlyMemory<byte>>>();
             while (!listing.IsDone)
             {
-                foreach (var key in await listing.NextAsync(token))
+                foreach (var key in await listing.NextAsync(cancellationToken))
                 {
-                    if (route(key.Span) is not (>= 0 and var owner))
+                    var owner = route(key.Span);
+                    if (owner < 0)
                         continue;
                     if (!waiting.TryGetValue(owner, out var keys))
-                        waiting[owner] = keys = [];
+                    {
+                        keys = [];
+                        waiting.Add(owner, keys);
+                    }
+
+
                     keys.Add(key);
                 }
 
@@ -98,10 +111,12 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
                 {
                     if (keys.Count < PartKeys() && !listing.IsDone)
                         continue;
-                    var sizes = await source.ExecuteAsync([.. keys.Select(Size)], token);
-                    var there = keys.Zip(sizes).Where(key => !key.Second.IsNull);
-                    foreach (var part in Parts(owner, there.Select(key => (key.First, key.Second.Integer))))
-                        await ready.WriteAsync(part, token);
+                    var sizes = await source.ExecuteAsync([.. keys.Select(Size)], cancellationToken);
+                    var existing = keys.Zip(sizes, (key, size) => (Key: key, Size: size))
+                        .Where(entry => !entry.Size.IsNull)
+                        .Select(entry => (entry.Key, entry.Size.Integer));
+                    foreach (var part in Parts(owner, existing))
+                        await ready.WriteAsync(part, cancellationToken);
                     keys.Clear();
                 }
             }

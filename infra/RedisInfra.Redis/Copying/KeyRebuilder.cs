@@ -9,12 +9,13 @@ namespace RedisInfra.Redis.Copying;
 /// Copies a key in pieces, by the commands of its type: for keys that are large, or in a format that the target doesn't
 /// read. It is built under another name in the same slot, and renamed when it is whole.
 /// </summary>
-internal sealed class KeyRebuilder(KeyServer source, KeyServer target, CancellationToken token)
+internal sealed class KeyRebuilder(KeyServer source, KeyServer target, CancellationToken cancellationToken)
 {
     /// <summary>The first part of the names of keys that aren't whole yet.</summary>
     public const string Unfinished = "redisinfra:unfinished:";
 
-    private const int PieceBytes = 256 << 10, MostElements = 1000;
+    private const int PieceBytes = 256 * 1024;
+    private const int MaxElements = 1000;
 
     /// <summary>For each type, the commands that give its length, read it, and add to it.</summary>
     private static readonly Dictionary<string, (string Length, string Read, string Add)> s_types = new()
@@ -27,66 +28,94 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         ["stream"] = ("XLEN", "XRANGE", "XADD"),
     };
 
-    /// <summary>A name for each slot. Two processes never have the same.</summary>
-    private static readonly Lazy<byte[]?[]> s_names = new(() =>
-    {
-        var (names, run) = (new byte[]?[SlotRange.SlotCount], Guid.NewGuid());
-        for (var (i, left) = (0, names.Length); left > 0; i++)
-        {
-            var name = Encoding.ASCII.GetBytes($"{Unfinished}{run:N}:{i}");
-            if (Interlocked.CompareExchange(ref names[KeySlot.Compute(name)], name, null) is null)
-                left--;
-        }
+    /// <summary>A temporary name for each slot. Two processes never use the same names.</summary>
+    private static readonly Lazy<byte[]?[]> s_names = new(FindNameForEachSlot);
 
-        return names;
-    });
-
-    /// <summary>Whether it is a type of the servers themselves, and not of a module.</summary>
+    /// <summary>Whether a type is built into Redis, and doesn't come from a module.</summary>
     public static bool Knows(string type) => s_types.ContainsKey(type);
 
     /// <summary>The name under which a key is built.</summary>
     public static ReadOnlyMemory<byte> NameFor(ReadOnlyMemory<byte> key) => s_names.Value[KeySlot.Compute(key.Span)];
 
-    /// <returns>Whether it was added, or the target had such a key; null if it has expired meanwhile.</returns>
-    /// <exception cref="IOException">The target has lost a part of it.</exception>
+    /// <summary>Adds a key to the target, unless the target already has a key of this name.</summary>
+    /// <param name="expiry">The Unix time in milliseconds at which the key expires; -1 for never.</param>
+    /// <param name="bytes">The size of the key, from which the number of elements in a piece is derived.</param>
+    /// <returns>True if the key was added, false if the target had it, and null if it has expired meanwhile.</returns>
+    /// <exception cref="IOException">The target has lost a part of the key.</exception>
     public async Task<bool?> AddAsync(ReadOnlyMemory<byte> key, string type, long expiry, long bytes)
     {
         if ((await WriteAsync(FromWords("EXISTS", key))).Integer > 0)
             return false;
         var name = NameFor(key);
-        var lengthOf = s_types[type].Length;
-        var length = (await ReadAsync(FromWords(lengthOf, key))).Integer;
-        var step = type == "string" ? PieceBytes : Math.Clamp(PieceBytes * length / (bytes + 1), 1, MostElements);
+        var lengthCommand = s_types[type].Length;
+        var length = (await ReadAsync(FromWords(lengthCommand, key))).Integer;
+        var step = type == "string" ? PieceBytes : Math.Clamp(PieceBytes * length / (bytes + 1), 1, MaxElements);
         var written = type switch
         {
-            "stream" => await new StreamRebuilder(source, target, token).CopyAsync(key, name, step),
-            "set" or "hash" => await ScanAsync(key, name, type, step),
-            _ => await RangesAsync(key, name, type, step, length),
+            "stream" => await new StreamRebuilder(source, target, cancellationToken).CopyAsync(key, name, step),
+            "set" or "hash" => await CopyByScanAsync(key, name, type, step),
+            _ => await CopyRangesAsync(key, name, type, step, length),
         };
-        var found = (await WriteAsync(FromWords(lengthOf, name))).Integer;
+        var copiedLength = (await WriteAsync(FromWords(lengthCommand, name))).Integer;
         // A key that expires reads as an empty one from then on.
-        var isWanted = (await ReadAsync(FromWords("EXISTS", key))).Integer > 0;
-        if (isWanted && found < written)
-            throw new IOException($"{target.Name} has {found} of {written} elements of a key that was copied");
-        RespCommand[] finish = !isWanted ? [] :
-            [.. expiry > 0 ? new[] { FromWords("PEXPIREAT", name, expiry) } : [], FromWords("RENAMENX", name, key)];
-        return await target.SendAsync([.. finish, FromWords("UNLINK", name)], token) switch
-        {
-            [_] => null,
-            [.., { IsError: false } renamed, _] => renamed.Integer == 1,
-            [.., { Text: "ERR no such key" }, _] when expiry > 0 || written == 0 => null,
-            var replies => throw new RedisErrorException($"RENAMENX at {target.Name}", replies[^2].Text),
-        };
+        var stillExists = (await ReadAsync(FromWords("EXISTS", key))).Integer > 0;
+        if (stillExists && copiedLength < written)
+            throw new IOException($"{target.Name} has {copiedLength} of {written} elements of a key that was copied");
+        if (stillExists)
+            return await RenameAsync(name, key, expiry, isEmpty: written == 0);
+
+        await target.SendAsync([FromWords("UNLINK", name)], cancellationToken);
+        return null;
     }
 
-    private async Task<long> RangesAsync(
+    /// <summary>Tries numbered names until one has fallen into each slot.</summary>
+    private static byte[]?[] FindNameForEachSlot()
+    {
+        var names = new byte[]?[SlotRange.SlotCount];
+        var run = Guid.NewGuid();
+        var missing = names.Length;
+        for (var i = 0; missing > 0; i++)
+        {
+            var name = Encoding.ASCII.GetBytes($"{Unfinished}{run:N}:{i}");
+            var slot = KeySlot.Compute(name);
+            if (names[slot] is not null)
+                continue;
+            names[slot] = name;
+            missing--;
+        }
+
+        return names;
+    }
+
+    /// <summary>Gives a whole key its expiry and its real name. The result is that of <see cref="AddAsync"/>.</summary>
+    private async Task<bool?> RenameAsync(
+        ReadOnlyMemory<byte> name, ReadOnlyMemory<byte> key, long expiry, bool isEmpty)
+    {
+        var commands = new List<RespCommand>();
+        if (expiry > 0)
+            commands.Add(FromWords("PEXPIREAT", name, expiry));
+        commands.Add(FromWords("RENAMENX", name, key));
+        commands.Add(FromWords("UNLINK", name));
+        var renamed = (await target.SendAsync(commands, cancellationToken))[^2];
+        if (!renamed.IsError)
+            return renamed.Integer == 1;
+
+        // An expiry in the past deletes the copy, and a copy without elements has never existed.
+        var mayBeGone = expiry > 0 || isEmpty;
+        if (mayBeGone && renamed.Text == "ERR no such key")
+            return null;
+        throw new RedisErrorException($"RENAMENX at {target.Name}", renamed.Text);
+    }
+
+    /// <summary>Copies a string, a list or a sorted set, whose pieces are read by their position.</summary>
+    private async Task<long> CopyRangesAsync(
         ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, string type, long step, long length)
     {
         var (_, read, add) = s_types[type];
-        for (var at = 0L; at < length; at += step)
+        for (var offset = 0L; offset < length; offset += step)
         {
             RespWord[] scores = type == "zset" ? ["WITHSCORES"] : [];
-            var reply = await ReadAsync(FromWords([read, key, at, at + step - 1, .. scores]));
+            var reply = await ReadAsync(FromWords([read, key, offset, offset + step - 1, .. scores]));
             // ZADD wants each score before its member.
             RespValue[] piece = type switch
             {
@@ -101,33 +130,51 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         return length;
     }
 
+    /// <summary>Copies a set or a hash.</summary>
     /// <returns>The number of elements that were written and don't expire.</returns>
-    private async Task<long> ScanAsync(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, string type, long step)
+    private async Task<long> CopyByScanAsync(
+        ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, string type, long step)
     {
-        var (cursor, lasting, (_, read, add)) = ("0", 0L, s_types[type]);
+        var (_, read, add) = s_types[type];
+        var isHash = type == "hash";
+        var cursor = "0";
+        var persistent = 0L;
         do
         {
             var reply = await ReadAsync(FromWords(read, key, cursor, "COUNT", step));
             cursor = reply.Items[0].Text;
-            if (reply.Items[1].Items is not [_, ..] piece)
+            var piece = reply.Items[1].Items;
+            if (piece.Count == 0)
                 continue;
-            RespValue[] fields = [.. piece.Where((_, i) => type == "set" || i % 2 == 0)];
-            // The error of a server that doesn't know the command has no items.
-            var times = type == "set" ? [] : (await source.SendAsync(
-                [FromWords(["HPEXPIRETIME", key, "FIELDS", fields.Length, .. fields])], token))[0].Items;
-            RespCommand[] expiries =
-            [
-                .. fields.Zip(times).Where(field => field.Second.Integer != -1).Select(field =>
-                    FromWords("HPEXPIREAT", name, Math.Max(1, field.Second.Integer), "FIELDS", 1, field.First)),
-            ];
-            await target.ExecuteAsync([FromWords([add, name, .. piece]), .. expiries], token);
-            lasting += fields.Length - expiries.Length;
+
+            // The piece of a hash has alternating fields and values.
+            var elements = isHash ? piece.Count / 2 : piece.Count;
+            var expiries = isHash ? await ReadFieldExpiriesAsync(key, name, piece) : [];
+            await target.ExecuteAsync([FromWords([add, name, .. piece]), .. expiries], cancellationToken);
+            persistent += elements - expiries.Length;
         }
         while (cursor != "0");
-        return lasting;
+        return persistent;
     }
 
-    private Task<RespValue> ReadAsync(RespCommand command) => source.ExecuteAsync(command, token);
+    /// <returns>The commands that give the copies of the fields in a piece their expiries.</returns>
+    private async Task<RespCommand[]> ReadFieldExpiriesAsync(
+        ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, IReadOnlyList<RespValue> piece)
+    {
+        RespValue[] fields = [.. piece.Where((_, i) => i % 2 == 0)];
+        var query = FromWords(["HPEXPIRETIME", key, "FIELDS", fields.Length, .. fields]);
 
-    private Task<RespValue> WriteAsync(RespCommand command) => target.ExecuteAsync(command, token);
+        // The error of a server that doesn't know the command has no items.
+        var times = (await source.SendAsync([query], cancellationToken))[0].Items;
+        return
+        [
+            .. fields.Zip(times, (field, time) => (Name: field, Expiry: time.Integer))
+                .Where(field => field.Expiry != DumpedKey.NoExpiry)
+                .Select(field => FromWords("HPEXPIREAT", name, Math.Max(1, field.Expiry), "FIELDS", 1, field.Name)),
+        ];
+    }
+
+    private Task<RespValue> ReadAsync(RespCommand command) => source.ExecuteAsync(command, cancellationToken);
+
+    private Task<RespValue> WriteAsync(RespCommand command) => target.ExecuteAsync(command, cancellationToken);
 }

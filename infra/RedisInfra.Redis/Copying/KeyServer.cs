@@ -12,17 +12,20 @@ internal sealed record KeyServer(
     public static KeyServer From(RespConnection connection) => new(connection.Name, connection.ExecuteManyAsync);
 
     /// <exception cref="RedisErrorException">The first error among the replies.</exception>
-    public async Task<RespValue[]> ExecuteAsync(IReadOnlyList<RespCommand> commands, CancellationToken token)
+    public async Task<RespValue[]> ExecuteAsync(
+        IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken)
     {
-        var replies = await SendAsync(commands, token);
-        return Array.FindIndex(replies, reply => reply.IsError) is >= 0 and var failed
-            ? throw new RedisErrorException($"{commands[failed].Name} at {Name}", replies[failed].Text) : replies;
+        var replies = await SendAsync(commands, cancellationToken);
+        var failed = Array.FindIndex(replies, reply => reply.IsError);
+        if (failed >= 0)
+            throw new RedisErrorException($"{commands[failed].Name} at {Name}", replies[failed].Text);
+        return replies;
     }
 
     /// <exception cref="RedisErrorException">The reply is an error.</exception>
-    public async Task<RespValue> ExecuteAsync(RespCommand command, CancellationToken token) =>
-        (await ExecuteAsync([command], token))[0];
+    public async Task<RespValue> ExecuteAsync(RespCommand command, CancellationToken cancellationToken) =>
+        (await ExecuteAsync([command], cancellationToken))[0];
 
-    public async Task<InfoText> InfoAsync(string section, CancellationToken token) =>
-        InfoText.Parse((await ExecuteAsync(RespCommand.Create("INFO", section), token)).Text);
+    public async Task<InfoText> InfoAsync(string section, CancellationToken cancellationToken) =>
+        InfoText.Parse((await ExecuteAsync(RespCommand.Create("INFO", section), cancellationToken)).Text);
 }

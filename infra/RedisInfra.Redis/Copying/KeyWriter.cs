@@ -4,37 +4,44 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Redis.Copying;
 
 /// <summary>
-/// Adds keys of a source that doesn't change to a server of any version. A key appears whole or not at all, and one
+/// Adds keys of a source that doesn't change to a server of any version. A key appears whole or not at all, and a key
 /// that exists is left alone, so repeating it is safe.
 /// </summary>
-/// <param name="target">The server.</param>
-/// <param name="format">What it reads.</param>
-/// <param name="largest">The most bytes of a key that is sent at once.</param>
-internal sealed class KeyWriter(KeyServer target, DumpFormat format, long largest)
+/// <param name="format">The format of dumps that the server can read.</param>
+/// <param name="maxKeyBytes">The most bytes of a key that is sent at once.</param>
+internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKeyBytes)
 {
-    /// <summary>The keys that it has added.</summary>
+    /// <summary>The number of keys that were added.</summary>
     public long Added { get; private set; }
 
-    /// <summary>The keys that the server already had.</summary>
+    /// <summary>The number of keys that the server already had.</summary>
     public long Existing { get; private set; }
 
-    /// <summary>The keys of both kinds that never expire.</summary>
+    /// <summary>The number of added and existing keys that never expire.</summary>
     public long PersistentKeys { get; private set; }
 
-    public async Task AddAsync(KeyServer source, KeyCopier copier, KeyPart part, CancellationToken token)
+    public async Task AddAsync(KeyServer source, KeyCopier copier, KeyPart part, CancellationToken cancellationToken)
     {
-        var rebuilder = new KeyRebuilder(source, target, token);
-        if (part.Keys is [var only] && part.Bytes > largest && await TryRebuildAsync(only))
+        var rebuilder = new KeyRebuilder(source, target, cancellationToken);
+        var isLargeKey = part.Keys.Count == 1 && part.Bytes > maxKeyBytes;
+        if (isLargeKey && await TryRebuildAsync(part.Keys[0]))
             return;
+
+
         List<(DumpedKey Key, RespCommand Command)> restores = [];
-        foreach (var key in (await copier.DumpAsync(part.Keys, "PEXPIRETIME", token)).Where(key => !key.IsGone))
+        var dumps = await copier.DumpAsync(part.Keys, "PEXPIRETIME", cancellationToken);
+        foreach (var key in dumps.Where(key => !key.IsGone))
         {
-            // If neither is possible, the server's refusal says so.
-            if (format.Convert(key.Payload) is var payload && (payload is not null || !await TryRebuildAsync(key.Key)))
-                restores.Add((key, (key with { Payload = payload ?? key.Payload }).Restore("ABSTTL")));
+            var payload = format.Convert(key.Payload);
+            if (payload is null && await TryRebuildAsync(key.Key))
+                continue;
+
+            // A key that can be neither converted nor rebuilt is sent as it is, so that the server says why it fails.
+            var converted = key with { Payload = payload ?? key.Payload };
+            restores.Add((key, converted.Restore("ABSTTL")));
         }
 
-        var replies = await target.SendAsync([.. restores.Select(restore => restore.Command)], token);
+        var replies = await target.SendAsync([.. restores.Select(restore => restore.Command)], cancellationToken);
         foreach (var (reply, (key, _)) in replies.Zip(restores))
         {
             if (reply.IsError && reply.ErrorCode != "BUSYKEY")
@@ -45,23 +52,37 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long larges
         async Task<bool> TryRebuildAsync(ReadOnlyMemory<byte> key)
         {
             var replies = await source.ExecuteAsync(
-                [RespCommand.FromWords("TYPE", key), RespCommand.FromWords("PEXPIRETIME", key)], token);
-            var (type, expiry) = (replies[0].Text, replies[1].Integer);
-            if (KeyRebuilder.Knows(type) && await rebuilder.AddAsync(key, type, expiry, part.Bytes) is { } isAdded)
+                [RespCommand.FromWords("TYPE", key), RespCommand.FromWords("PEXPIRETIME", key)], cancellationToken);
+            var type = replies[0].Text;
+            var expiry = replies[1].Integer;
+            if (!KeyRebuilder.Knows(type))
+                return expiry == DumpedKey.Missing;
+
+            if (await rebuilder.AddAsync(key, type, expiry, part.Bytes) is { } isAdded)
                 Count(isAdded, expiry);
-            return expiry == -2 || KeyRebuilder.Knows(type);
+            return true;
         }
     }
 
-    /// <summary>Whether the server can read a key of a module. It parses one that has expired, and drops it.</summary>
-    public async Task<bool> ReadsAsync(DumpedKey key, CancellationToken token) =>
-        format.Convert(key.Payload) is { } payload
-        && await target.SendAsync([(key with { Payload = payload, Expiry = 1 }).Restore("ABSTTL")], token)
-            is [{ ErrorCode: not "ERR" }];
+    /// <summary>Whether the server can read a key of a module. Nothing is added.</summary>
+    public async Task<bool> ReadsAsync(DumpedKey key, CancellationToken cancellationToken)
+    {
+        if (format.Convert(key.Payload) is not { } payload)
+            return false;
+
+        // The server parses a key that has expired, and then drops it.
+        var expired = key with { Payload = payload, Expiry = 1 };
+        var replies = await target.SendAsync([expired.Restore("ABSTTL")], cancellationToken);
+        return replies[0].ErrorCode != "ERR";
+    }
 
     private void Count(bool isAdded, long expiry)
     {
-        (Added, Existing) = isAdded ? (Added + 1, Existing) : (Added, Existing + 1);
-        PersistentKeys += expiry == -1 ? 1 : 0;
+        if (isAdded)
+            Added++;
+        else
+            Existing++;
+        if (expiry == DumpedKey.NoExpiry)
+            PersistentKeys++;
     }
 }

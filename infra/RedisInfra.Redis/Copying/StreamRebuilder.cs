@@ -7,59 +7,71 @@ namespace RedisInfra.Redis.Copying;
 /// Copies a stream by commands: entries, counters, groups, consumers and pending entries. As in a server's own rewrite
 /// of its append-only file, a pending entry is dropped if the stream no longer has it.
 /// </summary>
-internal sealed class StreamRebuilder(KeyServer source, KeyServer target, CancellationToken token)
+internal sealed class StreamRebuilder(KeyServer source, KeyServer target, CancellationToken cancellationToken)
 {
     private const int PendingAtOnce = 1000;
 
-    /// <returns>The number of its entries.</returns>
+    /// <returns>The number of entries in the stream.</returns>
     public async Task<long> CopyAsync(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, long step)
     {
-        var about = await source.ExecuteAsync(
-            [FromWords("XINFO", "STREAM", key), FromWords("XINFO", "GROUPS", key)], token);
+        var info = await source.ExecuteAsync(
+            [FromWords("XINFO", "STREAM", key), FromWords("XINFO", "GROUPS", key)], cancellationToken);
         // Only a group can create a stream without entries.
         await target.ExecuteAsync(
-            [FromWords("XGROUP", "CREATE", name, "", "0", "MKSTREAM"), FromWords("XGROUP", "DESTROY", name, "")], token);
-        await PagesAsync(
+            [FromWords("XGROUP", "CREATE", name, "", "0", "MKSTREAM"), FromWords("XGROUP", "DESTROY", name, "")],
+            cancellationToken);
+        await CopyPagesAsync(
             from => FromWords("XRANGE", key, from, "+", "COUNT", step),
             entry => FromWords(["XADD", name, entry[0], .. entry[1].Items]));
-        var stream = about[0];
+        var stream = info[0];
         await target.ExecuteAsync(
             FromWords(
                 "XSETID", name, stream.Field("last-generated-id"), "ENTRIESADDED", stream.Field("entries-added"),
                 "MAXDELETEDID", stream.Field("max-deleted-entry-id")),
-            token);
-        foreach (var group in about[1].Items)
-        {
-            var (id, read) = (group.Field("name"), group.Field("entries-read"));
-            var consumers = await source.ExecuteAsync(FromWords("XINFO", "CONSUMERS", key, id), token);
-            await target.ExecuteAsync(
-                [
-                    FromWords(
-                        "XGROUP", "CREATE", name, id, group.Field("last-delivered-id"), "ENTRIESREAD",
-                        read.IsNull ? -1 : read.Integer),
-                    .. consumers.Items.Select(one => FromWords("XGROUP", "CREATECONSUMER", name, id, one.Field("name"))),
-                ],
-                token);
-            await PagesAsync(
-                from => FromWords("XPENDING", key, id, from, "+", PendingAtOnce),
-                pending => FromWords(
-                    "XCLAIM", name, id, pending[1], 0, pending[0], "IDLE", pending[2], "RETRYCOUNT", pending[3],
-                    "FORCE", "JUSTID"));
-        }
+            cancellationToken);
+        foreach (var group in info[1].Items)
+            await CopyGroupAsync(key, name, group);
 
         return stream.Field("length").Integer;
     }
 
-    /// <summary>Reads items that begin with an id, and writes each.</summary>
-    private async Task PagesAsync(Func<string, RespCommand> read, Func<IReadOnlyList<RespValue>, RespCommand> write)
+    private async Task CopyGroupAsync(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> name, RespValue group)
     {
-        const string highest = "18446744073709551615-18446744073709551615";
-        for (var from = "-"; from != $"({highest}";)
+        var groupName = group.Field("name");
+        var entriesRead = group.Field("entries-read");
+        var consumers = await source.ExecuteAsync(FromWords("XINFO", "CONSUMERS", key, groupName), cancellationToken);
+        var createGroup = FromWords(
+            "XGROUP", "CREATE", name, groupName, group.Field("last-delivered-id"),
+            "ENTRIESREAD", entriesRead.IsNull ? -1 : entriesRead.Integer);
+        var createConsumers = consumers.Items.Select(
+            consumer => FromWords("XGROUP", "CREATECONSUMER", name, groupName, consumer.Field("name")));
+        await target.ExecuteAsync([createGroup, .. createConsumers], cancellationToken);
+
+        // A pending entry has an id, a consumer, an idle time and a number of deliveries.
+        await CopyPagesAsync(
+            from => FromWords("XPENDING", key, groupName, from, "+", PendingAtOnce),
+            pending => FromWords(
+                "XCLAIM", name, groupName, pending[1], 0, pending[0], "IDLE", pending[2], "RETRYCOUNT", pending[3],
+                "FORCE", "JUSTID"));
+    }
+
+    /// <summary>Reads pages of items that begin with an id, and writes each item.</summary>
+    private async Task CopyPagesAsync(Func<string, RespCommand> read, Func<IReadOnlyList<RespValue>, RespCommand> write)
+    {
+        // Servers refuse a range that starts after the highest possible id.
+        const string HighestId = "18446744073709551615-18446744073709551615";
+        var from = "-";
+        while (true)
         {
-            if ((await source.ExecuteAsync(read(from), token)).Items is not [.., var last] page)
+            var page = (await source.ExecuteAsync(read(from), cancellationToken)).Items;
+            if (page.Count == 0)
                 return;
-            await target.ExecuteAsync([.. page.Select(item => write(item.Items))], token);
-            from = $"({last.Items[0].Text}";
+            await target.ExecuteAsync([.. page.Select(item => write(item.Items))], cancellationToken);
+
+            var lastId = page[^1].Items[0].Text;
+            if (lastId == HighestId)
+                return;
+            from = $"({lastId}";
         }
     }
 }

@@ -15,14 +15,14 @@ public static class Amounts
     public static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
     /// <summary>"1 slot", "1,234 slots".</summary>
-    public static string Count(long number, string one) => $"{Count(number)} {one}{(number == 1 ? "" : "s")}";
+    public static string Count(long number, string noun) => $"{Count(number)} {noun}{(number == 1 ? "" : "s")}";
 
     /// <summary>"a, b and 3 more".</summary>
-    public static string List(IEnumerable<string> items, int most = MaxNamed)
+    public static string List(IEnumerable<string> items, int maxNamed = MaxNamed)
     {
-        var all = items.ToList();
-        var shown = string.Join(", ", all.Take(most));
-        return all.Count > most ? $"{shown} and {Count(all.Count - most)} more" : shown;
+        var names = items.ToList();
+        var shown = string.Join(", ", names.Take(maxNamed));
+        return names.Count > maxNamed ? $"{shown} and {Count(names.Count - maxNamed)} more" : shown;
     }
 
     /// <summary>"512 B", "1.5 MiB".</summary>
@@ -43,13 +43,17 @@ public static class Amounts
     };
 
     /// <summary>An estimated time, rounded to what an estimate can say: "4 s", "2 min", "1 h 3 min".</summary>
-    public static string About(TimeSpan time) => (long)Math.Ceiling(time.TotalSeconds) switch
+    public static string About(TimeSpan time)
     {
-        <= 1 => "1 s",
-        < SecondsPerMinute and var seconds => $"{seconds} s",
-        < SecondsPerHour and var seconds => $"{(seconds + SecondsPerMinute - 1) / SecondsPerMinute} min",
-        var seconds => $"{seconds / SecondsPerHour} h {seconds % SecondsPerHour / SecondsPerMinute} min",
-    };
+        var seconds = (long)Math.Ceiling(time.TotalSeconds);
+        return seconds switch
+        {
+            <= 1 => "1 s",
+            < SecondsPerMinute => $"{seconds} s",
+            < SecondsPerHour => $"{(seconds + SecondsPerMinute - 1) / SecondsPerMinute} min",
+            _ => $"{seconds / SecondsPerHour} h {seconds % SecondsPerHour / SecondsPerMinute} min",
+        };
+    }
 
     private static string Scaled(long bytes, int shift, string unit) =>
         (bytes / (double)(1L << shift)).ToString("F1", CultureInfo.InvariantCulture) + " " + unit;

@@ -16,7 +16,8 @@ public class DiagnosticException : Exception
     /// <summary>An exception of the same kind, in which the findings of one descriptor have another remedy.</summary>
     public DiagnosticException WithRemedy(DiagnosticDescriptor descriptor, string remedy)
     {
-        var findings = Diagnostics.Select(finding => finding.Is(descriptor) ? finding with { Remedy = remedy } : finding)
+        var findings = Diagnostics
+            .Select(finding => finding.Is(descriptor) ? finding with { Remedy = remedy } : finding)
             .ToList();
         return this is UnreachableException ? new UnreachableException(findings) : new DiagnosticException(findings);
     }

@@ -15,9 +15,12 @@ public static class Spelling
         {
             var distance = Distance(word.ToLowerInvariant(), candidate.ToLowerInvariant());
             var isCutShort = word.Length >= 3 && candidate.StartsWith(word, StringComparison.OrdinalIgnoreCase);
-            if (distance >= bestDistance || (distance > Math.Max(1, candidate.Length / 3) && !isCutShort))
-                continue;
-            (best, bestDistance) = (candidate, distance);
+            var isClose = distance <= Math.Max(1, candidate.Length / 3) || isCutShort;
+            if (isClose && distance < bestDistance)
+            {
+                best = candidate;
+                bestDistance = distance;
+            }
         }
 
         return best;
@@ -37,7 +40,8 @@ public static class Spelling
             {
                 var change = left[i - 1] == right[j - 1] ? 0 : 1;
                 cost[i, j] = Math.Min(Math.Min(cost[i - 1, j], cost[i, j - 1]) + 1, cost[i - 1, j - 1] + change);
-                if (i > 1 && j > 1 && left[i - 1] == right[j - 2] && left[i - 2] == right[j - 1])
+                var isSwap = i > 1 && j > 1 && left[i - 1] == right[j - 2] && left[i - 2] == right[j - 1];
+                if (isSwap)
                     cost[i, j] = Math.Min(cost[i, j], cost[i - 2, j - 2] + 1);
             }
         }

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace RedisInfra.Redis.Files;
 
-/// <summary>Checks an append-only file: its manifest, and the parts that this names.</summary>
+/// <summary>Checks an append-only file: its manifest, and the parts that the manifest names.</summary>
 public static class AofFormat
 {
     /// <summary>Reads all parts, in the order in which a server loads them.</summary>
@@ -23,17 +23,19 @@ public static class AofFormat
             using var file = open(name);
             if (file is null)
                 return new FileCheck($"{name} is missing");
-            if (SnapshotFormat.IsSnapshot(file) || name.EndsWith(".rdb", StringComparison.Ordinal))
+            var isRdbFile = name.EndsWith(".rdb", StringComparison.Ordinal);
+            if (SnapshotFormat.IsSnapshot(file) || isRdbFile)
             {
                 // A file from before Redis 7 may have commands after its snapshot, so its checksum can't be found.
-                if (name.EndsWith(".rdb", StringComparison.Ordinal) && !SnapshotFormat.IsIntact(file))
+                if (isRdbFile && !SnapshotFormat.IsIntact(file))
                     return new FileCheck($"{name} can't be read");
                 continue;
             }
 
             var (length, isTruncated) = ReadCommands(file);
             var isLast = name == parts[^1];
-            if (length < file.Length && !(isLast && isTruncated && loadsTruncated))
+            var serverRepairsIt = isLast && isTruncated && loadsTruncated;
+            if (length < file.Length && !serverRepairsIt)
             {
                 return new FileCheck(
                     $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
@@ -47,10 +49,11 @@ public static class AofFormat
     /// <returns>The length up to the last whole command or transaction, and whether the file just ends.</returns>
     private static (long Length, bool IsTruncated) ReadCommands(Stream file)
     {
-        var (length, isInTransaction) = (0L, false);
+        var length = 0L;
+        var isInTransaction = false;
         try
         {
-            while (file.ReadByte() is >= 0 and var first)
+            for (var first = file.ReadByte(); first >= 0; first = file.ReadByte())
             {
                 if (first == '#')
                     SkipLine(file);
@@ -72,41 +75,71 @@ public static class AofFormat
     private static bool? ReadCommand(Stream file, int first)
     {
         Span<byte> name = stackalloc byte[5];
-        var (words, nameLength) = (ReadNumber(file, first, '*'), 0);
+        var nameLength = 0;
+        var words = ReadNumber(file, first, '*');
         if (words == 0)
             throw new FormatException();
         for (var word = 0; word < words; word++)
         {
             var bytes = ReadNumber(file, Next(file), '$');
             if (words == 1 && bytes <= name.Length)
-                file.ReadExactly(name[..(nameLength = (int)bytes)]);
+            {
+                nameLength = (int)bytes;
+                file.ReadExactly(name[..nameLength]);
+            }
             else
+            {
                 file.Position += bytes;
+            }
+
+
             if (Next(file) != '\r' || Next(file) != '\n')
                 throw new FormatException();
         }
 
-        return Ascii.EqualsIgnoreCase(name[..nameLength], "multi"u8) ? true
-            : Ascii.EqualsIgnoreCase(name[..nameLength], "exec"u8) ? false : null;
+        if (Ascii.EqualsIgnoreCase(name[..nameLength], "multi"u8))
+            return true;
+        if (Ascii.EqualsIgnoreCase(name[..nameLength], "exec"u8))
+            return false;
+        return null;
     }
 
+    /// <summary>Reads a line such as "*3" or "$12", whose first byte was already read.</summary>
     private static long ReadNumber(Stream file, int first, char expected)
     {
-        const int MostDigits = 12;
+        const int MaxDigits = 12;
         if (first != expected)
             throw new FormatException();
-        var (number, digits, next) = (0L, 0, Next(file));
-        for (; next is >= '0' and <= '9' && digits < MostDigits; (digits, next) = (digits + 1, Next(file)))
+
+        var number = 0L;
+        var digits = 0;
+        var next = Next(file);
+        while (char.IsAsciiDigit((char)next) && digits < MaxDigits)
+        {
             number = (number * 10) + next - '0';
-        return digits > 0 && next == '\r' && Next(file) == '\n' ? number : throw new FormatException();
+            digits++;
+            next = Next(file);
+        }
+
+        if (digits == 0 || next != '\r')
+            throw new FormatException();
+        if (Next(file) != '\n')
+            throw new FormatException();
+        return number;
     }
 
     private static void SkipLine(Stream file)
     {
-        for (var next = Next(file); next != '\n';)
+        var next = Next(file);
+        while (next != '\n')
             next = Next(file);
     }
 
-    private static int Next(Stream file) =>
-        file.ReadByte() is >= 0 and var next ? next : throw new EndOfStreamException();
+    private static int Next(Stream file)
+    {
+        var next = file.ReadByte();
+        if (next < 0)
+            throw new EndOfStreamException();
+        return next;
+    }
 }

@@ -7,10 +7,10 @@ namespace RedisInfra.Redis.Files;
 public static class ConfigText
 {
     /// <summary>The words of each line that is neither empty nor a comment.</summary>
-    public static IEnumerable<string[]> Lines(string text) =>
-        from line in text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-        where line[0] != '#'
-        select Words(line);
+    public static IEnumerable<string[]> Lines(string text) => text
+        .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+        .Where(line => line[0] != '#')
+        .Select(SplitWords);
 
     /// <summary>The value of each directive by its name, as CONFIG SET takes it. Later lines win.</summary>
     public static Dictionary<string, string> Settings(string text)
@@ -21,25 +21,25 @@ public static class ConfigText
         return settings;
     }
 
-    /// <summary>A text as one word.</summary>
+    /// <summary>Quotes a string, so that Redis reads it as one word.</summary>
     public static string Quote(string value) => $"\"{value.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"";
 
     /// <summary>Splits a line as Redis does: a word may be in double quotes with escapes, or in single ones.</summary>
     /// <exception cref="FormatException">Redis wouldn't start with this line.</exception>
-    private static string[] Words(string line)
+    private static string[] SplitWords(string line)
     {
         var words = new List<string>();
-        for (var at = 0; at < line.Length; at++)
+        for (var index = 0; index < line.Length; index++)
         {
-            if (char.IsWhiteSpace(line[at]))
+            if (char.IsWhiteSpace(line[index]))
                 continue;
             var word = new StringBuilder();
-            for (; at < line.Length && !char.IsWhiteSpace(line[at]); at++)
+            for (; index < line.Length && !char.IsWhiteSpace(line[index]); index++)
             {
-                if (line[at] is '"' or '\'')
-                    at = AppendQuoted(word, line, at);
+                if (line[index] is '"' or '\'')
+                    index = AppendQuoted(word, line, index);
                 else
-                    word.Append(line[at]);
+                    word.Append(line[index]);
             }
 
             words.Add(word.ToString());
@@ -48,26 +48,46 @@ public static class ConfigText
         return [.. words];
     }
 
-    /// <returns>The place of the closing quote.</returns>
+    /// <returns>The index of the closing quote.</returns>
     private static int AppendQuoted(StringBuilder word, string line, int opening)
     {
         var quote = line[opening];
-        var at = opening + 1;
-        for (; at < line.Length && line[at] != quote; at++)
+        var index = opening + 1;
+        while (index < line.Length && line[index] != quote)
         {
-            var (character, length) = (quote, line[at..]) switch
-            {
-                ('"', ['\\', 'x', var high, var low, ..]) when char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low)
-                    => ((char)byte.Parse($"{high}{low}", NumberStyles.HexNumber, CultureInfo.InvariantCulture), 4),
-                ('"', ['\\', var next, ..]) => ("nrtba".IndexOf(next) is >= 0 and var i ? "\n\r\t\b\a"[i] : next, 2),
-                ('\'', ['\\', '\'', ..]) => ('\'', 2),
-                _ => (line[at], 1),
-            };
+            var (character, length) = ReadQuotedCharacter(quote, line.AsSpan(index));
             word.Append(character);
-            at += length - 1;
+            index += length;
         }
 
-        return at == line.Length - 1 || (at < line.Length && char.IsWhiteSpace(line[at + 1]))
-            ? at : throw new FormatException($"the quotes of {line.Split(' ')[0]} aren't balanced");
+        var isClosed = index < line.Length;
+        var endsWord = index + 1 >= line.Length || char.IsWhiteSpace(line[index + 1]);
+        if (!isClosed || !endsWord)
+            throw new FormatException($"the quotes of {line.Split(' ')[0]} aren't balanced");
+        return index;
+    }
+
+    /// <returns>The next character, and the length of its notation. Single quotes only have the escape \'.</returns>
+    private static (char Character, int Length) ReadQuotedCharacter(char quote, ReadOnlySpan<char> text)
+    {
+        if (text is not ['\\', var escaped, ..])
+            return (text[0], 1);
+        if (quote == '\'')
+            return escaped == '\'' ? ('\'', 2) : ('\\', 1);
+
+        var isHex = text is [_, 'x', var high, var low, ..] && char.IsAsciiHexDigit(high) && char.IsAsciiHexDigit(low);
+        if (isHex)
+            return ((char)byte.Parse(text[2..4], NumberStyles.HexNumber, CultureInfo.InvariantCulture), 4);
+
+        var character = escaped switch
+        {
+            'n' => '\n',
+            'r' => '\r',
+            't' => '\t',
+            'b' => '\b',
+            'a' => '\a',
+            _ => escaped,
+        };
+        return (character, 2);
     }
 }

@@ -9,23 +9,31 @@ namespace RedisInfra.Redis.Files;
 /// <param name="Version">Redis 7.0 has 10, 7.2 has 11, 7.4 has 12; Valkey 9 has 80.</param>
 public readonly record struct DumpFormat(int Version)
 {
-    private const int FooterBytes = 10, LastCommon = 11, FirstOfValkey = 80;
+    private const int FooterBytes = 10;
+    private const int LastCommon = 11;
+    private const int FirstOfValkey = 80;
 
     /// <summary>The format of a reply to DUMP or FUNCTION DUMP.</summary>
     public static DumpFormat Parse(ReadOnlySpan<byte> payload) =>
         new(BinaryPrimitives.ReadUInt16LittleEndian(payload[^FooterBytes..]));
 
-    /// <summary>Whether it may be a stream. Types 22 to 25 are hashes; all later ones count.</summary>
+    /// <summary>Whether a dump may be a stream. Types 22 to 25 are hashes; any later type counts.</summary>
     public static bool MayBeStream(ReadOnlySpan<byte> payload) => payload[0] is 15 or 19 or 21 or > 25;
 
     /// <summary>The same value in this format; null if this format doesn't have its type.</summary>
     public ReadOnlyMemory<byte>? Convert(ReadOnlyMemory<byte> payload)
     {
         var from = Parse(payload.Span).Version;
-        if (from <= Version && (from <= LastCommon || (from >= FirstOfValkey) == (Version >= FirstOfValkey)))
+        var isSameProduct = (from >= FirstOfValkey) == (Version >= FirstOfValkey);
+        var hasSameTypes = from <= LastCommon || isSameProduct;
+        if (from <= Version && hasSameTypes)
             return payload;
-        if (payload.Span[0] > (Version >= LastCommon ? 21 : 19))
+
+        var lastCommonType = Version >= LastCommon ? 21 : 19;
+        if (payload.Span[0] > lastCommonType)
             return null;
+
+        // The value is written the same way in both formats, so only the footer changes.
         var copy = payload.ToArray();
         BinaryPrimitives.WriteUInt16LittleEndian(copy.AsSpan(^FooterBytes), (ushort)Math.Min(Version, LastCommon));
         BinaryPrimitives.WriteUInt64LittleEndian(copy.AsSpan(^8), SnapshotFormat.Checksum(copy.AsSpan(..^8)));

@@ -2,7 +2,7 @@ namespace RedisInfra.Redis.Files;
 
 /// <summary>The result of reading all files that a server loads.</summary>
 /// <param name="Damage">What is damaged, and how much of it; null if nothing is.</param>
-/// <param name="Truncation">The file and the length after which the rest can be loaded; null if nothing would help.</param>
+/// <param name="Truncation">The file and the length to which it must be cut; null if that wouldn't help.</param>
 public sealed record FileCheck(string? Damage, (string File, long Length)? Truncation = null)
 {
     /// <summary>Nothing is damaged.</summary>

@@ -9,9 +9,10 @@ public static class SnapshotFormat
 {
     private const int ChecksumBytes = 8;
     private const byte End = 0xFF;
+    private const ulong Polynomial = 0x95AC9329AC4BC9B5;
 
     /// <summary>CRC-64/Jones, reflected: for each byte, followed by 0 to 7 zeros.</summary>
-    private static readonly ulong[] s_table = Table();
+    private static readonly ulong[] s_table = BuildTable();
 
     /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
     public static bool IsSnapshot(Stream file)
@@ -23,17 +24,21 @@ public static class SnapshotFormat
         return head.StartsWith("REDIS"u8) || head.StartsWith("VALKEY"u8);
     }
 
-    /// <summary>Whether it is whole and has the right checksum, or was written without one.</summary>
+    /// <summary>Whether the file is whole and has the right checksum, or was written without one.</summary>
     public static bool IsIntact(Stream file)
     {
         if (file.Length <= ChecksumBytes || !IsSnapshot(file))
             return false;
-        var (buffer, crc, last) = (new byte[16 * 1024], 0UL, (byte)0);
+
+        var buffer = new byte[16 * 1024];
+        var crc = 0UL;
+        var last = (byte)0;
         for (var left = file.Length - ChecksumBytes; left > 0; left -= buffer.Length)
         {
             var part = buffer.AsSpan(0, (int)Math.Min(left, buffer.Length));
             file.ReadExactly(part);
-            (crc, last) = (Checksum(part, crc), part[^1]);
+            crc = Checksum(part, crc);
+            last = part[^1];
         }
 
         file.ReadExactly(buffer, 0, ChecksumBytes);
@@ -66,15 +71,22 @@ public static class SnapshotFormat
         return crc;
     }
 
-    private static ulong[] Table()
+    private static ulong[] BuildTable()
     {
         var table = new ulong[8 * 256];
-        for (var entry = 0; entry < table.Length; entry++)
+        for (var value = 0; value < 256; value++)
         {
-            table[entry] = entry < 256
-                ? Enumerable.Range(0, 8).Aggregate((ulong)entry, (crc, _) =>
-                    (crc >> 1) ^ ((crc & 1) * 0x95AC9329AC4BC9B5))
-                : table[(byte)table[entry - 256]] ^ (table[entry - 256] >> 8);
+            var crc = (ulong)value;
+            for (var bit = 0; bit < 8; bit++)
+                crc = (crc >> 1) ^ ((crc & 1) * Polynomial);
+            table[value] = crc;
+        }
+
+        // Each further row continues the row before it with a zero byte.
+        for (var entry = 256; entry < table.Length; entry++)
+        {
+            var previous = table[entry - 256];
+            table[entry] = table[(byte)previous] ^ (previous >> 8);
         }
 
         return table;

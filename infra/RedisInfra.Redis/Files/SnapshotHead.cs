@@ -6,11 +6,18 @@ namespace RedisInfra.Redis.Files;
 /// <summary>What a snapshot (RDB) has before its first key.</summary>
 /// <param name="Signature">Its first bytes, such as "REDIS0012".</param>
 /// <param name="Fields">Such as repl-id and repl-offset.</param>
-/// <param name="IsEmpty">Whether it ends there.</param>
+/// <param name="IsEmpty">Whether the snapshot has no keys.</param>
 public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, string> Fields, bool IsEmpty)
 {
-    private const int SignatureBytes = 9, LongestText = 64;
-    private const byte SlotImport = 0xF3, Function = 0xF5, ModuleData = 0xF7, Field = 0xFA, End = 0xFF;
+    private const int SignatureBytes = 9;
+    private const int MaxStringBytes = 64;
+
+    // The opcodes of rdb.h.
+    private const byte SlotImport = 0xF3;
+    private const byte Function = 0xF5;
+    private const byte ModuleData = 0xF7;
+    private const byte Field = 0xFA;
+    private const byte End = 0xFF;
 
     /// <summary>Whether Valkey was importing slots. Outside of a cluster, it crashes when it loads the file.</summary>
     public bool ImportsSlots { get; init; }
@@ -21,7 +28,7 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
     /// <summary>Its replication offset; null if it has none.</summary>
     public long? Offset => long.TryParse(Fields.GetValueOrDefault("repl-offset"), out var offset) ? offset : null;
 
-    /// <summary>As far as it can be read. The server finds out whether it is damaged.</summary>
+    /// <summary>Reads as much of the head as possible. The server finds out whether the file is damaged.</summary>
     public static SnapshotHead Read(Stream file)
     {
         using var reader = new BinaryReader(file, Encoding.ASCII, leaveOpen: true);
@@ -35,10 +42,11 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
                 switch (reader.ReadByte())
                 {
                     case Field:
-                        fields[Text(reader)] = Text(reader);
+                        var name = ReadString(reader);
+                        fields[name] = ReadString(reader);
                         break;
                     case Function:
-                        Text(reader);
+                        ReadString(reader);
                         break;
                     case ModuleData:
                         SkipModule(reader);
@@ -54,24 +62,36 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
         }
     }
 
-    /// <summary>Its id, and then values with their kinds: 1 and 2 integers, 3 and 4 floats, 5 text.</summary>
+    /// <summary>Skips the id of a module, and its values. Each has a kind before it, and 0 ends them.</summary>
     private static void SkipModule(BinaryReader reader)
     {
-        Length(reader);
-        while (Length(reader) is not 0 and var kind)
+        ReadLength(reader);
+        while (true)
         {
-            _ = kind switch
+            switch (ReadLength(reader))
             {
-                1 or 2 => $"{Length(reader)}",
-                3 or 4 => Bytes(reader, kind == 3 ? 4 : 8),
-                5 => Text(reader),
-                _ => throw new FormatException(),
-            };
+                case 0:
+                    return;
+                case 1 or 2: // A signed or an unsigned integer.
+                    ReadLength(reader);
+                    break;
+                case 3:
+                    ReadAscii(reader, sizeof(float));
+                    break;
+                case 4:
+                    ReadAscii(reader, sizeof(double));
+                    break;
+                case 5:
+                    ReadString(reader);
+                    break;
+                default:
+                    throw new FormatException();
+            }
         }
     }
 
-    /// <summary>"" if it is long or compressed.</summary>
-    private static string Text(BinaryReader reader)
+    /// <summary>Reads a string, which may be stored as a number. Returns "" if it is long or compressed.</summary>
+    private static string ReadString(BinaryReader reader)
     {
         switch (reader.ReadByte())
         {
@@ -82,31 +102,37 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
             case 0xC2:
                 return $"{reader.ReadInt32()}";
             case 0xC3:
-                var (compressed, _) = (Length(reader), Length(reader));
-                Bytes(reader, compressed);
+                var compressed = ReadLength(reader);
+                ReadLength(reader); // The length before the compression.
+                ReadAscii(reader, compressed);
                 return "";
             default:
                 reader.BaseStream.Position--;
-                return Bytes(reader, Length(reader));
+                return ReadAscii(reader, ReadLength(reader));
         }
     }
 
-    private static string Bytes(BinaryReader reader, long count)
+    private static string ReadAscii(BinaryReader reader, long count)
     {
         if (count < 0 || count > reader.BaseStream.Length - reader.BaseStream.Position)
             throw new EndOfStreamException();
-        if (count <= LongestText)
+        if (count <= MaxStringBytes)
             return Encoding.ASCII.GetString(reader.ReadBytes((int)count));
         reader.BaseStream.Position += count;
         return "";
     }
 
-    private static long Length(BinaryReader reader) => reader.ReadByte() switch
+    /// <summary>The first two bits of a length say whether it has 6 bits, 14 bits, or more.</summary>
+    private static long ReadLength(BinaryReader reader)
     {
-        < 0x40 and var small => small,
-        < 0x80 and var high => ((high & 0x3F) << 8) | reader.ReadByte(),
-        0x80 => BinaryPrimitives.ReverseEndianness(reader.ReadUInt32()),
-        0x81 => BinaryPrimitives.ReverseEndianness(reader.ReadInt64()),
-        _ => throw new FormatException(),
-    };
+        var first = reader.ReadByte();
+        return first switch
+        {
+            < 0x40 => first,
+            < 0x80 => ((first & 0x3F) << 8) | reader.ReadByte(),
+            0x80 => BinaryPrimitives.ReverseEndianness(reader.ReadUInt32()),
+            0x81 => BinaryPrimitives.ReverseEndianness(reader.ReadInt64()),
+            _ => throw new FormatException(),
+        };
+    }
 }

@@ -45,7 +45,8 @@ public sealed record DataSummary
     public static DataSummary From(ServerReport report)
     {
         const string Module = "module:name=";
-        var (info, lines) = (InfoText.Parse(report.Info), report.Info.Split('\n', StringSplitOptions.TrimEntries));
+        var info = InfoText.Parse(report.Info);
+        var lines = report.Info.Split('\n', StringSplitOptions.TrimEntries);
         return new DataSummary
         {
             Version = ServerVersion.TextOf(info) is { Length: > 0 } version ? ServerVersion.Parse(version) : null,

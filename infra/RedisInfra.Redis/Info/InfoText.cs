@@ -58,8 +58,14 @@ public sealed class InfoText
         .Select(name => name[CommandPrefix.Length..]);
 
     /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
-    public long CommittedMemory => Number("used_memory") + (Number("repl_backlog_active")
-        * Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen")));
+    public long CommittedMemory
+    {
+        get
+        {
+            var unusedBacklog = Math.Max(0, Number("repl_backlog_size") - Number("repl_backlog_histlen"));
+            return Number("used_memory") + (Number("repl_backlog_active") * unusedBacklog);
+        }
+    }
 
     /// <summary>Reads the text; a later field of the same name wins.</summary>
     public static InfoText Parse(string text)
@@ -79,14 +85,17 @@ public sealed class InfoText
     public string Text(string name) => _fields.GetValueOrDefault(name, "");
 
     /// <summary>A field's number, or 0 if the server doesn't have it.</summary>
-    public long Number(string name) =>
-        long.TryParse(Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value
-            : 0;
+    public long Number(string name)
+    {
+        var isNumber = long.TryParse(
+            Text(name), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value);
+        return isNumber ? value : 0;
+    }
 
     /// <summary>How often a command has run since the start, from <c>INFO commandstats</c>.</summary>
     public long Calls(string command) => Part(Text(CommandPrefix + command), "calls");
 
-    /// <summary>The same without the calls that ended with an error.</summary>
+    /// <summary>How often a command has run since the start without an error.</summary>
     public long SuccessfulCalls(string command) => Calls(command) - Part(Text(CommandPrefix + command), "failed_calls");
 
     /// <summary>How many replies have had an error code since the start, from <c>INFO errorstats</c>.</summary>
@@ -95,10 +104,15 @@ public sealed class InfoText
     private long InAllDatabases(string name) =>
         _fields.Where(entry => IsNumbered(entry.Key, "db")).Sum(entry => Part(entry.Value, name));
 
-    /// <summary>Redis 8 also has fields such as <c>db0_distrib_strings_sizes</c>.</summary>
-    private static bool IsNumbered(string name, string what) => name.Length > what.Length
-        && name.StartsWith(what, StringComparison.Ordinal) && name[what.Length..].All(char.IsAsciiDigit);
+    /// <summary>Whether a name is a prefix and a number. Redis 8 also has <c>db0_distrib_strings_sizes</c>.</summary>
+    private static bool IsNumbered(string name, string prefix)
+    {
+        if (name.Length <= prefix.Length || !name.StartsWith(prefix, StringComparison.Ordinal))
+            return false;
+        return name[prefix.Length..].All(char.IsAsciiDigit);
+    }
 
+    /// <summary>Reads a number from a value such as "keys=3,expires=1"; 0 if there is none.</summary>
     private static long Part(string value, string name)
     {
         foreach (var part in value.Split(','))

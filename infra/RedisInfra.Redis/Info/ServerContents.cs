@@ -5,8 +5,8 @@ namespace RedisInfra.Redis.Info;
 /// </summary>
 /// <param name="Keys">The number of keys in all databases.</param>
 /// <param name="HasFunctions">
-/// Whether it has a library of functions. INFO doesn't name libraries, so RedisInfra's own notes count, too. A caller
-/// may only clear this if it has listed the libraries, and has found nothing but notes or copies.
+/// Whether it has a library of functions. INFO doesn't name libraries, so RedisInfra's own markers count, too. A caller
+/// may only clear this if it has listed the libraries, and has found nothing but markers or copies.
 /// </param>
 /// <param name="IsLoading">Whether it is loading its files, so that it has more than it reports.</param>
 public readonly record struct ServerContents(long Keys, bool HasFunctions, bool IsLoading = false)

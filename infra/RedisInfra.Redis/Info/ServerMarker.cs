@@ -3,7 +3,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Redis.Info;
 
 /// <summary>
-/// A text of RedisInfra that must travel with a server's data. It is a comment in a library of functions, which Redis
+/// A string of RedisInfra that must travel with a server's data. It is a comment in a library of functions, which Redis
 /// saves and replicates like a key. But it is never evicted or flushed, and no client of twemproxy can reach it.
 /// </summary>
 /// <param name="Library">The name of the library.</param>
@@ -23,24 +23,32 @@ public sealed record ServerMarker(string Library)
     /// <summary>The source whose keys the server has taken over.</summary>
     public static ServerMarker Takeover { get; } = new("redisinfra_takeover");
 
-    /// <summary>Whether a library is a note, and so says nothing about another deployment.</summary>
+    /// <summary>Whether a library is a marker, and so says nothing about another deployment.</summary>
     public static bool IsMarker(string library) => library.StartsWith("redisinfra_", StringComparison.Ordinal);
 
     /// <summary>The command whose reply <see cref="TextOf"/> reads.</summary>
     public RespCommand Read => RespCommand.Create("FUNCTION", "LIST", "LIBRARYNAME", Library, "WITHCODE");
 
-    /// <summary>The command that deletes it. It fails if there is none.</summary>
+    /// <summary>The command that deletes the marker. It fails if there is none.</summary>
     public RespCommand Delete => RespCommand.Create("FUNCTION", "DELETE", Library);
 
     /// <summary>The text; "" if the server has none.</summary>
-    public static string TextOf(RespValue reply) => reply.Items is not [{ Items: [.., var code] }] ? "" : string.Join(
-        '\n',
-        code.Text.Split('\n').Where(line => line.StartsWith(Comment, StringComparison.Ordinal))
-            .Select(line => line[Comment.Length..]));
+    public static string TextOf(RespValue reply)
+    {
+        // The reply lists one library, whose last field is its code.
+        if (reply.Items is not [{ Items: [.., var code] }])
+            return "";
+        var comments = code.Text.Split('\n').Where(line => line.StartsWith(Comment, StringComparison.Ordinal));
+        return string.Join('\n', comments.Select(line => line[Comment.Length..]));
+    }
 
-    /// <summary>The command that replaces it. Redis refuses a library without a function.</summary>
-    public RespCommand Write(string text) => RespCommand.Create(
-        "FUNCTION", "LOAD", "REPLACE",
-        $"#!lua name={Library}\n{string.Concat(text.Split('\n').Select(line => $"{Comment}{line}\n"))}"
-        + $"redis.register_function('{Library}', function() end)");
+    /// <summary>The command that creates or replaces the marker.</summary>
+    public RespCommand Write(string text)
+    {
+        var comments = string.Concat(text.Split('\n').Select(line => $"{Comment}{line}\n"));
+
+        // Redis refuses a library without a function.
+        var code = $"#!lua name={Library}\n{comments}redis.register_function('{Library}', function() end)";
+        return RespCommand.Create("FUNCTION", "LOAD", "REPLACE", code);
+    }
 }

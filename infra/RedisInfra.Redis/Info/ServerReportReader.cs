@@ -18,8 +18,9 @@ public static class ServerReportReader
         var save = await ReadSettingAsync("save") ?? "";
         var databases = int.Parse(await ReadSettingAsync("databases") ?? "0", CultureInfo.InvariantCulture);
         var nodes = kind == ServerKind.Cluster ? await ReadNodesAsync() : "";
-        var notes = await sendMany([ServerMarker.Restore.Read]);
-        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = ServerMarker.TextOf(notes[0]) };
+        var markers = await sendMany([ServerMarker.Restore.Read]);
+        var restore = ServerMarker.TextOf(markers[0]);
+        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = restore };
 
         // The server may refuse this while it loads its data.
         async Task<string> ReadNodesAsync() =>

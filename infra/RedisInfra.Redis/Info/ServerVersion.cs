@@ -11,12 +11,17 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
 {
     private const string Valkey = "valkey ";
 
-    /// <summary>The last common format of Redis and Valkey, and the first of Valkey's own.</summary>
-    private const int CommonFormat = 11, FirstOfValkey = 80;
+    /// <summary>The last format that Redis and Valkey have in common.</summary>
+    private const int CommonFormat = 11;
 
-    /// <summary>The format (RDB_VERSION) of its files, of what it sends to replicas, and of the keys that it moves.
-    /// </summary>
-    public int Format => IsValkey ? IsAtLeast(9) ? FirstOfValkey : CommonFormat : (Major, Minor) switch
+    private const int FirstValkeyFormat = 80;
+
+    /// <summary>The format (RDB_VERSION) of the server's files, full synchronizations and dumps.</summary>
+    public int Format => IsValkey ? ValkeyFormat : RedisFormat;
+
+    private int ValkeyFormat => IsAtLeast(9) ? FirstValkeyFormat : CommonFormat;
+
+    private int RedisFormat => (Major, Minor) switch
     {
         ( < 5, _) => 8,
         ( < 7, _) => 9,
@@ -27,8 +32,8 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
         _ => 14,
     };
 
-    /// <summary>Whether it is newer than the versions whose formats are known.</summary>
-    private bool IsLater => IsValkey ? IsAtLeast(9, 2) : IsAtLeast(8, 9);
+    /// <summary>Whether this version is newer than those whose formats are known.</summary>
+    private bool HasUnknownFormat => IsValkey ? IsAtLeast(9, 2) : IsAtLeast(8, 9);
 
     /// <summary>Reads a version such as "8.6.3" or "valkey 9.1.2".</summary>
     public static ServerVersion Parse(string text)
@@ -43,18 +48,27 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     public static string TextOf(InfoText info) =>
         info.Text("valkey_version") is { Length: > 0 } valkey ? Valkey + valkey : info.Text("redis_version");
 
-    /// <summary>The version that the name of an image suggests; null if it has no product or no minor version.
-    /// </summary>
-    public static ServerVersion? OfImage(string image) => ProductAndTag().Match(image) is { Success: true } match
-        ? Parse(match.Groups["version"].Value) with { IsValkey = match.Groups["product"].Value == "valkey" } : null;
+    /// <summary>The version that an image's name suggests; null if it has no product or no minor version.</summary>
+    public static ServerVersion? OfImage(string image)
+    {
+        var match = ProductAndTag().Match(image);
+        if (!match.Success)
+            return null;
+        return Parse(match.Groups["version"].Value) with { IsValkey = match.Groups["product"].Value == "valkey" };
+    }
 
     /// <summary>Whether it is this version or a newer one.</summary>
     public bool IsAtLeast(int major, int minor = 0) => Major > major || (Major == major && Minor >= minor);
 
-    /// <summary>Whether it can read the files of <paramref name="writer"/>, be its replica, and take its keys.
-    /// </summary>
-    public bool CanRead(ServerVersion writer) => writer.Format <= Format && (IsValkey == writer.IsValkey
-        ? !writer.IsLater || IsAtLeast(writer.Major, writer.Minor) : writer.Format <= CommonFormat);
+    /// <summary>Whether this version can read the writer's files, be its replica, and take its keys.</summary>
+    public bool CanRead(ServerVersion writer)
+    {
+        if (writer.Format > Format)
+            return false;
+        if (writer.IsValkey != IsValkey)
+            return writer.Format <= CommonFormat;
+        return !writer.HasUnknownFormat || IsAtLeast(writer.Major, writer.Minor);
+    }
 
     /// <summary>"Redis 7.4".</summary>
     public override string ToString() => $"{(IsValkey ? "Valkey" : "Redis")} {Major}.{Minor}";

@@ -4,6 +4,5 @@ namespace RedisInfra.Redis.Resp;
 public sealed class RedisConnectionException(ConnectionFailure failure, string message, Exception? inner = null)
     : Exception(message, inner)
 {
-    /// <summary>Why.</summary>
     public ConnectionFailure Failure { get; } = failure;
 }

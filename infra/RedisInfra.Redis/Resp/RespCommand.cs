@@ -14,14 +14,14 @@ public sealed class RespCommand
 
     private RespCommand(byte[] encoded) => Encoded = encoded;
 
-    /// <summary>Its word, or two for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
+    /// <summary>The first word, or two words for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
     /// <remarks>It is read from the bytes, because few of the commands that copy keys are ever named.</remarks>
     public string Name => field ??= ReadName();
 
     /// <summary>The bytes as they are sent.</summary>
     internal byte[] Encoded { get; }
 
-    /// <summary>A command of texts.</summary>
+    /// <summary>A command of strings.</summary>
     public static RespCommand Create(params ReadOnlySpan<string> words)
     {
         var arguments = new ReadOnlyMemory<byte>[words.Length];
@@ -34,7 +34,7 @@ public sealed class RespCommand
     public static RespCommand OfBinary(IEnumerable<string> words, ReadOnlyMemory<byte> last) =>
         Encode([.. words.Select(word => (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(word)), last]);
 
-    /// <summary>A command of texts and then binary arguments, such as keys.</summary>
+    /// <summary>A command of strings and then binary arguments, such as keys.</summary>
     public static RespCommand OfBinary(IReadOnlyList<string> words, IEnumerable<ReadOnlyMemory<byte>> rest) =>
         Encode([.. words.Select(word => (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(word)), .. rest]);
 
@@ -45,10 +45,9 @@ public sealed class RespCommand
     public static IReadOnlyList<RespCommand> Together(IEnumerable<RespCommand> commands) =>
         [Create("MULTI"), .. commands, Create("EXEC")];
 
-    /// <summary>The command's name.</summary>
     public override string ToString() => Name;
 
-    /// <summary>A command of texts, numbers, bytes and parts of replies.</summary>
+    /// <summary>A command of strings, numbers, bytes and parts of replies.</summary>
     internal static RespCommand FromWords(params ReadOnlySpan<RespWord> words)
     {
         var arguments = new ReadOnlyMemory<byte>[words.Length];
@@ -61,8 +60,10 @@ public sealed class RespCommand
     {
         var lines = Encoding.UTF8.GetString(Encoded, 0, Math.Min(Encoded.Length, NameBytes)).ToUpperInvariant()
             .Split("\r\n");
-        return lines is [_, _, var first, _, var second, ..] && s_containers.Contains(first)
-            ? $"{first} {second}" : lines[2];
+
+        // The first line has the number of words, and each word follows a line with its length.
+        var hasSubcommand = lines.Length > 4 && s_containers.Contains(lines[2]);
+        return hasSubcommand ? $"{lines[2]} {lines[4]}" : lines[2];
     }
 
     private static RespCommand Encode(ReadOnlyMemory<byte>[] arguments)
@@ -83,10 +84,11 @@ public sealed class RespCommand
 
         return new RespCommand(encoded);
 
+        // A head has a type, the digits of a number, and a line end.
         static int HeadBytes(int number) => number < 10 ? 4 : 1 + HeadBytes(number / 10);
     }
 
-    /// <returns>The room after it.</returns>
+    /// <returns>The room after the head.</returns>
     private static Span<byte> Head(Span<byte> room, char type, int number)
     {
         room[0] = (byte)type;

@@ -39,17 +39,17 @@ public sealed class RespConnection : IRedisConnection
         RespConnectionOptions options, CancellationToken cancellationToken = default)
     {
         using var timeout = new CancellationTokenSource(options.ConnectTimeout, options.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         Stream? stream = null;
         RespConnection? connection = null;
         try
         {
-            stream = await options.Connect(either.Token);
+            stream = await options.Connect(linked.Token);
             if (options.Tls is not null)
-                stream = await options.Tls.WrapAsync(stream, options.Host, either.Token);
+                stream = await options.Tls.WrapAsync(stream, options.Host, linked.Token);
             connection = new RespConnection(options, stream);
             connection._reading = connection.ReadAllAsync();
-            await connection.SignInAsync(either.Token);
+            await connection.SignInAsync(linked.Token);
             return connection;
         }
         catch (Exception exception)
@@ -77,10 +77,12 @@ public sealed class RespConnection : IRedisConnection
     public async Task<RespValue> ExecuteAsync(RespCommand command, CancellationToken cancellationToken = default)
     {
         var replies = await ExecuteManyAsync([command], cancellationToken);
-        return replies[0].IsError ? throw new RedisErrorException(command.Name, replies[0].Text) : replies[0];
+        if (replies[0].IsError)
+            throw new RedisErrorException(command.Name, replies[0].Text);
+        return replies[0];
     }
 
-    /// <summary>Sends a command of texts and gives its reply.</summary>
+    /// <summary>Sends a command of strings and gives its reply.</summary>
     /// <inheritdoc cref="ExecuteAsync(RespCommand, CancellationToken)"/>
     public Task<RespValue> ExecuteAsync(CancellationToken cancellationToken, params ReadOnlySpan<string> words) =>
         ExecuteAsync(RespCommand.Create(words), cancellationToken);
@@ -100,18 +102,19 @@ public sealed class RespConnection : IRedisConnection
         cancellationToken.ThrowIfCancellationRequested();
         var batch = new Batch(commands.Count);
         var limit = timeout ?? _options.CommandTimeout;
-        using var late = new CancellationTokenSource(limit, _options.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        string What() => commands.Count == 1 ? commands[0].Name : $"{commands[0].Name} and {commands.Count - 1} more";
+        using var deadline = new CancellationTokenSource(limit, _options.Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        string Describe() =>
+            commands.Count == 1 ? commands[0].Name : $"{commands[0].Name} and {commands.Count - 1} more";
         var failure = () => cancellationToken.IsCancellationRequested
-            ? new RedisConnectionException(ConnectionFailure.Closed, $"{Name}: {What()} was cancelled")
+            ? new RedisConnectionException(ConnectionFailure.Closed, $"{Name}: {Describe()} was cancelled")
             : new RedisConnectionException(ConnectionFailure.TimedOut,
-                $"{Name} didn't answer {What()} within {limit.TotalSeconds:0.#} s");
-        await using var poison = either.Token.UnsafeRegister(_ => Close(failure()), null);
+                $"{Name} didn't answer {Describe()} within {limit.TotalSeconds:0.#} s");
+        await using var closeOnCancel = linked.Token.UnsafeRegister(_ => Close(failure()), null);
         try
         {
             // Sending waits when the peer doesn't read; replies come in meanwhile, so both ends keep moving.
-            await SendAsync(commands, batch, either.Token);
+            await SendAsync(commands, batch, linked.Token);
             return await batch.Replies.Task;
         }
         catch (Exception exception) when (exception is RedisConnectionException or OperationCanceledException)
@@ -224,16 +227,16 @@ public sealed class RespConnection : IRedisConnection
 
     private void Close(RedisConnectionException failure)
     {
-        Batch[] left;
+        Batch[] unanswered;
         lock (_waiting)
         {
             if (_failure is not null)
                 return;
             Volatile.Write(ref _failure, failure);
-            left = [.. _waiting];
+            unanswered = [.. _waiting];
             _waiting.Clear();
         }
-        foreach (var batch in left)
+        foreach (var batch in unanswered)
             batch.Replies.TrySetException(failure);
         _closing.Cancel();
         _stream.Dispose();

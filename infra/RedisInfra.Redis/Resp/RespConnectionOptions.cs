@@ -30,12 +30,12 @@ public sealed record RespConnectionOptions
     /// <summary>From sending a command, or a pipeline of them, to the last reply. 5 s by default.</summary>
     public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>What a reply may be at most.</summary>
+    /// <summary>The size limits of a reply.</summary>
     public RespLimits Limits { get; init; } = new();
 
     /// <summary>
-    /// Told of what the server sends by itself, in order and before the replies that follow it; the connection then
-    /// speaks RESP3. Null for RESP2. It must not wait.
+    /// Receives what the server sends by itself, in order and before the replies that follow. The connection then uses
+    /// RESP3; null for RESP2. The callback must not block.
     /// </summary>
     public Action<RespValue>? Push { get; init; }
 

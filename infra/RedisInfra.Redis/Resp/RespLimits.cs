@@ -1,7 +1,7 @@
 namespace RedisInfra.Redis.Resp;
 
 /// <summary>
-/// What a reply may be at most. More than that is a broken or hostile peer, and the connection is closed.
+/// The size limits of a reply. A larger reply comes from a broken or hostile peer, and closes the connection.
 /// </summary>
 public sealed record RespLimits
 {

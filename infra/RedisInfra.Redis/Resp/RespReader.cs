@@ -24,22 +24,31 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
     private async ValueTask<RespValue> ReadValueAsync(int depth, CancellationToken cancellationToken)
     {
         var length = await ReadLineAsync(cancellationToken);
-        var at = _start;
+        var start = _start;
         _start += length + 2;
-        var type = _buffer[at];
+        var type = _buffer[start];
         switch (type)
         {
-            case (byte)'+': return RespValue.Create(RespKind.SimpleString, _buffer.AsSpan(at + 1, length - 1).ToArray());
-            case (byte)'-': return RespValue.Create(RespKind.Error, _buffer.AsSpan(at + 1, length - 1).ToArray());
-            case (byte)':': return RespValue.Create(Number(at + 1, length - 1));
-            case (byte)'$': return await ReadBulkAsync(Number(at + 1, length - 1), cancellationToken);
-            case (byte)'*': return await ReadArrayAsync(Number(at + 1, length - 1), depth, cancellationToken);
-            case (byte)'_' when takesPushes: return RespValue.Null;
+            case (byte)'+':
+                return RespValue.Create(RespKind.SimpleString, _buffer.AsSpan(start + 1, length - 1).ToArray());
+            case (byte)'-':
+                return RespValue.Create(RespKind.Error, _buffer.AsSpan(start + 1, length - 1).ToArray());
+            case (byte)':':
+                return RespValue.Create(ParseNumber(start + 1, length - 1));
+            case (byte)'$':
+                return await ReadBulkAsync(ParseNumber(start + 1, length - 1), cancellationToken);
+            case (byte)'*':
+                return await ReadArrayAsync(ParseNumber(start + 1, length - 1), depth, cancellationToken);
+            case (byte)'_' when takesPushes:
+                return RespValue.Null;
             case (byte)'>' when takesPushes:
-                return RespValue.Push(await ReadArrayAsync(Number(at + 1, length - 1), depth, cancellationToken));
+                return RespValue.Push(
+                    await ReadArrayAsync(ParseNumber(start + 1, length - 1), depth, cancellationToken));
             case (byte)'%' when takesPushes:
-                return await ReadArrayAsync(2 * Number(at + 1, length - 1), depth, cancellationToken);
-            default: throw Broken($"a reply begins with the byte 0x{type:x2}");
+                // A map is read as an array of alternating names and values, as RESP2 would send it.
+                return await ReadArrayAsync(2 * ParseNumber(start + 1, length - 1), depth, cancellationToken);
+            default:
+                throw ProtocolError($"a reply begins with the byte 0x{type:x2}");
         }
     }
 
@@ -48,9 +57,9 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         if (length == -1)
             return RespValue.Null;
         if (length < 0 || length > limits.MaxBulkBytes)
-            throw Broken($"a bulk string of {length} bytes");
+            throw ProtocolError($"a bulk string of {length} bytes");
         var wanted = (int)length;
-        // Big ones grow as they arrive: a length alone must not allocate half a gigabyte.
+        // The array of a large string grows as the bytes arrive: a length alone must not allocate 512 MB.
         var bytes = new byte[Math.Min(wanted, BigBulkBytes)];
         var done = 0;
         while (done < wanted)
@@ -62,7 +71,7 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         while (_end - _start < 2)
             await RequireAsync(cancellationToken);
         if (_buffer[_start] != '\r' || _buffer[_start + 1] != '\n')
-            throw Broken("a bulk string without its end");
+            throw ProtocolError("a bulk string without its end");
         _start += 2;
         return RespValue.Create(RespKind.Bulk, bytes);
     }
@@ -72,9 +81,9 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         if (count == -1)
             return RespValue.Null;
         if (count < 0 || count > limits.MaxItems)
-            throw Broken($"an array of {count} values");
+            throw ProtocolError($"an array of {count} values");
         if (depth >= limits.MaxDepth)
-            throw Broken($"arrays nested deeper than {limits.MaxDepth}");
+            throw ProtocolError($"arrays nested deeper than {limits.MaxDepth}");
         var items = new List<RespValue>((int)Math.Min(count, 1024));
         while (items.Count < count)
             items.Add(await ReadValueAsync(depth + 1, cancellationToken));
@@ -92,12 +101,12 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
             {
                 var length = scanned + found - 1;
                 if (length < 1 || _buffer[_start + length] != '\r')
-                    throw Broken("a line without its end");
+                    throw ProtocolError("a line without its end");
                 return length;
             }
             scanned = _end - _start;
             if (scanned > limits.MaxLineBytes)
-                throw Broken($"a line longer than {limits.MaxLineBytes} bytes");
+                throw ProtocolError($"a line longer than {limits.MaxLineBytes} bytes");
             await RequireAsync(cancellationToken);
         }
     }
@@ -113,13 +122,13 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
             return count;
         }
         var read = await stream.ReadAsync(target, cancellationToken);
-        return read > 0 ? read : throw Ended();
+        return read > 0 ? read : throw UnexpectedEnd();
     }
 
     private async ValueTask RequireAsync(CancellationToken cancellationToken)
     {
         if (!await FillAsync(cancellationToken))
-            throw Ended();
+            throw UnexpectedEnd();
     }
 
     private async ValueTask<bool> FillAsync(CancellationToken cancellationToken)
@@ -140,17 +149,17 @@ internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPus
         return read > 0;
     }
 
-    private long Number(int at, int length)
+    private long ParseNumber(int start, int length)
     {
-        var text = _buffer.AsSpan(at, length);
+        var text = _buffer.AsSpan(start, length);
         return Utf8Parser.TryParse(text, out long number, out var used) && used == length
             ? number
-            : throw Broken("a number that is none");
+            : throw ProtocolError("a number that is none");
     }
 
-    private static RedisConnectionException Broken(string what) =>
+    private static RedisConnectionException ProtocolError(string what) =>
         new(ConnectionFailure.Protocol, $"the peer doesn't speak RESP2: {what}");
 
-    private static RedisConnectionException Ended() =>
+    private static RedisConnectionException UnexpectedEnd() =>
         new(ConnectionFailure.Closed, "the peer closed the connection in the middle of a reply");
 }

@@ -9,16 +9,17 @@ public readonly struct RespValue
     private readonly long _integer;
     private readonly object? _content;
 
-    private RespValue(RespKind kind, long integer, object? content) =>
-        (Kind, _integer, _content) = (kind, integer, content);
+    private RespValue(RespKind kind, long integer, object? content)
+    {
+        Kind = kind;
+        _integer = integer;
+        _content = content;
+    }
 
-    /// <summary>What it is.</summary>
     public RespKind Kind { get; }
 
-    /// <summary>Whether it is an error reply.</summary>
     public bool IsError => Kind == RespKind.Error;
 
-    /// <summary>Whether it is null.</summary>
     public bool IsNull => Kind == RespKind.Null;
 
     /// <summary>The bytes of a bulk, simple string or error; empty for others.</summary>
@@ -33,15 +34,11 @@ public readonly struct RespValue
         : Encoding.UTF8.GetString(Bytes.Span);
 
     /// <summary>The number of an integer, or of a text that is one; 0 otherwise.</summary>
-    public long Integer => Kind == RespKind.Integer
-        ? _integer
-        : long.TryParse(Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number
-            : 0;
+    public long Integer => Kind == RespKind.Integer ? _integer : ParseOrZero(Text);
 
     /// <summary>An error's first word: its code.</summary>
     public string ErrorCode => IsError ? Text.Split(' ', 2)[0] : "";
 
-    /// <summary>A null.</summary>
     public static RespValue Null { get; }
 
     /// <summary>A simple string, error or bulk.</summary>
@@ -71,7 +68,16 @@ public readonly struct RespValue
         throw new FormatException($"a reply has no {name}");
     }
 
-    /// <summary>The kind and, for short texts, the text.</summary>
+    /// <summary>Reads an array of alternating names and values. A later value of the same name wins.</summary>
+    public Dictionary<string, string> ToFields()
+    {
+        var fields = new Dictionary<string, string>(StringComparer.Ordinal);
+        for (var i = 0; i + 1 < Items.Count; i += 2)
+            fields[Items[i].Text] = Items[i + 1].Text;
+        return fields;
+    }
+
+    /// <summary>The kind and, for short strings, the content.</summary>
     public override string ToString() => Kind switch
     {
         RespKind.Null => "(null)",
@@ -79,4 +85,7 @@ public readonly struct RespValue
         RespKind.Bulk => $"(bulk of {Bytes.Length} bytes)",
         _ => Text,
     };
+
+    private static long ParseOrZero(string text) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

@@ -41,13 +41,14 @@ public sealed record TlsSettings
         catch (Exception exception) when (exception is AuthenticationException or IOException or CryptographicException)
         {
             await tls.DisposeAsync();
-            var why = errors switch
+            var reason = errors switch
             {
                 SslPolicyErrors.None => "the server doesn't speak TLS at this port, or refuses ours",
                 SslPolicyErrors.RemoteCertificateNameMismatch => $"its certificate doesn't name {host}",
                 _ => "its certificate isn't signed by a trusted CA or isn't valid",
             };
-            throw new RedisConnectionException(ConnectionFailure.Tls, $"no TLS connection to {host}: {why}", exception);
+            throw new RedisConnectionException(
+                ConnectionFailure.Tls, $"no TLS connection to {host}: {reason}", exception);
         }
         catch
         {
@@ -70,11 +71,12 @@ public sealed record TlsSettings
                 return errors == SslPolicyErrors.None;
             },
         };
-        if (Own is var (certificate, key))
+        if (Own is { } pem)
         {
-            using var own = X509Certificate2.CreateFromPem(certificate, key);
+            using var certificate = X509Certificate2.CreateFromPem(pem.Certificate, pem.Key);
             // Windows can't use the key of a certificate that was read from PEM.
-            options.ClientCertificates = [X509CertificateLoader.LoadPkcs12(own.Export(X509ContentType.Pkcs12), null)];
+            var pkcs12 = certificate.Export(X509ContentType.Pkcs12);
+            options.ClientCertificates = [X509CertificateLoader.LoadPkcs12(pkcs12, null)];
         }
 
         if (CaCertificate is null)

@@ -40,9 +40,12 @@ public readonly record struct SlotRange(int First, int Last) : IComparable<SlotR
 
     /// <summary>Reads <c>0-5460</c> or <c>7</c>.</summary>
     /// <exception cref="FormatException">The text isn't a slot range.</exception>
-    public static SlotRange Parse(string text) =>
-        TryParse(text, out var range) ? range
-            : throw new FormatException($"\"{text}\" is not a slot range such as 0-5460");
+    public static SlotRange Parse(string text)
+    {
+        if (!TryParse(text, out var range))
+            throw new FormatException($"\"{text}\" is not a slot range such as 0-5460");
+        return range;
+    }
 
     /// <inheritdoc/>
     public int CompareTo(SlotRange other) =>

@@ -55,7 +55,8 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     }
 
     /// <summary>The given slots.</summary>
-    public static SlotSet FromSlots(params IEnumerable<int> slots) => FromRanges(slots.Select(slot => new SlotRange(slot, slot)));
+    public static SlotSet FromSlots(params IEnumerable<int> slots) =>
+        FromRanges(slots.Select(slot => new SlotRange(slot, slot)));
 
     /// <summary>Reads <c>0-5460,10923</c>; spaces separate as commas do; an empty text is the empty set.</summary>
     /// <exception cref="FormatException">A part isn't a slot range.</exception>
@@ -111,7 +112,7 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     /// <summary>The number of edges up to a slot, from a binary search for it. It is odd inside of a range.</summary>
     private static int EdgesUpTo(int found) => found >= 0 ? found + 1 : ~found;
 
-    /// <summary>A range replaces the edges that it touches. Its own only count outside of other ranges.</summary>
+    /// <summary>A range replaces the edges that it touches. Its own edges only count outside of other ranges.</summary>
     private static void Add(List<int> edges, int first, int end)
     {
         var from = EdgesUpTo(edges.BinarySearch(first - 1));
@@ -123,17 +124,25 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
             edges.Insert(from, first);
     }
 
-    private SlotSet Combine(SlotSet other, Func<bool, bool, bool> holds)
+    /// <summary>Walks through the edges of both sets in order. An odd index means "inside of a range".</summary>
+    private SlotSet Combine(SlotSet other, Func<bool, bool, bool> isIncluded)
     {
         var edges = new List<int>();
-        for (int i = 0, j = 0; i < _edges.Length || j < other._edges.Length;)
+        var left = 0;
+        var right = 0;
+        while (left < _edges.Length || right < other._edges.Length)
         {
-            var own = i < _edges.Length ? _edges[i] : int.MaxValue;
-            var theirs = j < other._edges.Length ? other._edges[j] : int.MaxValue;
-            i += own <= theirs ? 1 : 0;
-            j += theirs <= own ? 1 : 0;
-            if (holds(int.IsOddInteger(i), int.IsOddInteger(j)) != int.IsOddInteger(edges.Count))
-                edges.Add(Math.Min(own, theirs));
+            var leftEdge = left < _edges.Length ? _edges[left] : int.MaxValue;
+            var rightEdge = right < other._edges.Length ? other._edges[right] : int.MaxValue;
+            var edge = Math.Min(leftEdge, rightEdge);
+            if (leftEdge == edge)
+                left++;
+            if (rightEdge == edge)
+                right++;
+
+            var wasInside = int.IsOddInteger(edges.Count);
+            if (isIncluded(int.IsOddInteger(left), int.IsOddInteger(right)) != wasInside)
+                edges.Add(edge);
         }
         return new SlotSet([.. edges]);
     }
