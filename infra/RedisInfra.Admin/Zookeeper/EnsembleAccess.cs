@@ -6,17 +6,16 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Zookeeper;
 
 /// <summary>Access to an ensemble's servers.</summary>
-/// <param name="Reach">Opens streams to them; a server is identified by the name of its pod.</param>
+/// <param name="Reach">Opens streams to the servers; a server is identified by the name of its pod.</param>
 /// <param name="Password">The password of the user <c>super</c>, who may change the voters.</param>
 /// <param name="Timeout">The timeout of each connection and request.</param>
-/// <param name="Time">The clock.</param>
 public sealed record EnsembleAccess(IMemberConnector Reach, string Password, TimeSpan Timeout, TimeProvider Time)
 {
     private const string ConfigPath = "/zookeeper/config";
-    private const string Super = "super";
+    private const string SuperUser = "super";
 
     /// <summary>The session timeout: longer than any election.</summary>
-    private static readonly TimeSpan s_session = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_sessionTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The role of a server; <see cref="ZookeeperRole.None"/> if it can't be reached.</summary>
     public async Task<ZookeeperRole> RoleAsync(ZookeeperServer server, CancellationToken cancellationToken) =>
@@ -25,12 +24,12 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
     /// <summary>Sends a four-letter command and returns the answer; "" if the server can't be reached.</summary>
     public async Task<string> AskAsync(ZookeeperServer server, string word, CancellationToken cancellationToken)
     {
-        using var late = new CancellationTokenSource(Timeout, Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        using var timeout = new CancellationTokenSource(Timeout, Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            await using var stream = await Reach.ConnectAsync(MemberOf(server), either.Token);
-            return await FourLetterWord.AskAsync(stream, word, either.Token);
+            await using var stream = await Reach.ConnectAsync(MemberOf(server), linked.Token);
+            return await FourLetterWord.AskAsync(stream, word, linked.Token);
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
@@ -59,12 +58,12 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
     /// Takes a step at a server. Returns the ensemble's error, Ok if it was done, or null if the result is unknown.
     /// </summary>
     public async Task<ZookeeperError?> ChangeAsync(
-        ZookeeperServer at, ZookeeperStep step, long version, CancellationToken cancellationToken)
+        ZookeeperServer server, ZookeeperStep step, long version, CancellationToken cancellationToken)
     {
         try
         {
-            await using var connection = await OpenAsync(at, cancellationToken);
-            await connection.SignInAsync(Super, Password, cancellationToken);
+            await using var connection = await OpenAsync(server, cancellationToken);
+            await connection.SignInAsync(SuperUser, Password, cancellationToken);
             var joining = step is ZookeeperStep.Join ? step.Server.ToString() : null;
             var leaving = step is ZookeeperStep.Leave ? FormattableString.Invariant($"{step.Server.Id}") : null;
             await connection.ReconfigureAsync(joining, leaving, version, cancellationToken);
@@ -84,10 +83,10 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
 
     private async Task<ZookeeperConnection> OpenAsync(ZookeeperServer server, CancellationToken cancellationToken)
     {
-        using var late = new CancellationTokenSource(Timeout, Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var stream = await Reach.ConnectAsync(MemberOf(server), either.Token);
-        return await ZookeeperConnection.OpenAsync(stream, null, s_session, Timeout, Time, cancellationToken);
+        using var timeout = new CancellationTokenSource(Timeout, Time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        var stream = await Reach.ConnectAsync(MemberOf(server), linked.Token);
+        return await ZookeeperConnection.OpenAsync(stream, null, s_sessionTimeout, Timeout, Time, cancellationToken);
     }
 
     private static Member MemberOf(ZookeeperServer server) =>

@@ -11,25 +11,26 @@ namespace RedisInfra.Admin.Zookeeper;
 /// </summary>
 public sealed class EnsembleResizer(EnsembleAccess access, string where)
 {
-    private static readonly TimeSpan s_again = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>A leader that has lost its followers notices that after syncLimit, which is 10 seconds.</summary>
-    private static readonly TimeSpan s_agreeWithin = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_agreementTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Observes the declared servers and the present voters.</summary>
     public async Task<EnsembleView> LookAsync(
         IReadOnlyList<ZookeeperServer> desired, CancellationToken cancellationToken)
     {
-        var roles = await RolesAsync(desired, cancellationToken);
+        var roles = await ReadRolesAsync(desired, cancellationToken);
         var serving = desired.Where(server => roles[server.Id] != ZookeeperRole.None).ToList();
-        var known = await Task.WhenAll(serving.Select(server => access.ConfigurationAsync(server, cancellationToken)));
-        var newest = known.OfType<ZookeeperConfiguration>().MaxBy(configuration => configuration.Version);
+        var configurations = await Task.WhenAll(
+            serving.Select(server => access.ConfigurationAsync(server, cancellationToken)));
+        var newest = configurations.OfType<ZookeeperConfiguration>().MaxBy(configuration => configuration.Version);
         if (newest is null)
             return new EnsembleView(null, roles);
         var others = newest.Servers.Where(server => !roles.ContainsKey(server.Id)).ToList();
-        foreach (var (id, role) in await RolesAsync(others, cancellationToken))
+        foreach (var (id, role) in await ReadRolesAsync(others, cancellationToken))
             roles[id] = role;
-        var reported = serving.Zip(known).Where(pair => pair.Second is not null)
+        var reported = serving.Zip(configurations).Where(pair => pair.Second is not null)
             .ToDictionary(pair => pair.First.Id, pair => pair.Second!);
         return new EnsembleView(newest, roles) { Split = ZookeeperPlanner.FindSplit(where, roles, reported) };
     }
@@ -41,7 +42,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     /// <param name="joins">Whether servers may also get votes.</param>
     /// <param name="limit">The time limit without progress.</param>
     /// <param name="report">Receives each finished step.</param>
-    /// <param name="cancellationToken">Stops it after a step.</param>
+    /// <param name="cancellationToken">Stops the run after a step.</param>
     /// <returns>The finished steps.</returns>
     /// <exception cref="DiagnosticException">The change is refused, or there was no progress in time.</exception>
     public async Task<IReadOnlyList<ZookeeperStep>> RunAsync(
@@ -49,22 +50,23 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
         CancellationToken cancellationToken)
     {
         var done = new List<ZookeeperStep>();
-        var nextStep = new Wait("the next change of the voters", limit, s_again, access.Time);
+        var nextStep = new Wait("the next change of the voters", limit, s_pollInterval, access.Time);
         var waiting = "no server reports the voters";
         while (!nextStep.IsExpired)
         {
             var view = await AwaitAgreementAsync(desired, cancellationToken);
-            if (view.Configuration is { } now)
+            if (view.Configuration is { } current)
             {
-                var plan = ZookeeperPlanner.Plan(where, now, view.Roles, desired);
+                var plan = ZookeeperPlanner.Plan(where, current, view.Roles, desired);
                 if (plan is ZookeeperPlan.Refused refused)
                     throw new DiagnosticException(refused.Findings);
-                var next = ZookeeperPlanner.Steps(now, desired).FirstOrDefault();
+                var next = ZookeeperPlanner.Steps(current, desired).FirstOrDefault();
                 if (next is null || (!joins && next is ZookeeperStep.Join))
                     return done;
                 if (plan is ZookeeperPlan.Steps)
                 {
-                    var error = await access.ChangeAsync(At(now, view, next), next, now.Version, cancellationToken);
+                    var voter = ChooseVoter(current, view, next);
+                    var error = await access.ChangeAsync(voter, next, current.Version, cancellationToken);
                     if (error == ZookeeperError.Ok)
                     {
                         done.Add(next);
@@ -73,7 +75,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
                         continue;
                     }
 
-                    RefuseFor(error, next);
+                    ThrowIfPermanent(error, next);
                     waiting = $"{next}, and the ensemble answers {error?.ToString() ?? "nothing"}";
                 }
                 else
@@ -96,7 +98,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     private async Task<EnsembleView> AwaitAgreementAsync(
         IReadOnlyList<ZookeeperServer> desired, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the servers to agree on one leader", s_agreeWithin, s_again, access.Time);
+        var wait = new Wait("the servers to agree on one leader", s_agreementTimeout, s_pollInterval, access.Time);
         var view = await LookAsync(desired, cancellationToken);
         while (view.Split is { } split)
         {
@@ -108,7 +110,7 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
         return view;
     }
 
-    private async Task<Dictionary<int, ZookeeperRole>> RolesAsync(
+    private async Task<Dictionary<int, ZookeeperRole>> ReadRolesAsync(
         IReadOnlyList<ZookeeperServer> servers, CancellationToken cancellationToken)
     {
         var roles = await Task.WhenAll(servers.Select(server => access.RoleAsync(server, cancellationToken)));
@@ -116,13 +118,15 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
     }
 
     /// <summary>
-    /// The leader, unless it is the one that leaves: it would close the connection before it answers.
+    /// The voter that gets the request: the leader, unless the step is about the leader. A leader that leaves would
+    /// close the connection before it answers.
     /// </summary>
-    private static ZookeeperServer At(ZookeeperConfiguration now, EnsembleView view, ZookeeperStep step) => now.Voters
-        .Where(server => server.Id != step.Server.Id)
-        .MaxBy(server => view.Roles.GetValueOrDefault(server.Id))!;
+    private static ZookeeperServer ChooseVoter(ZookeeperConfiguration current, EnsembleView view, ZookeeperStep step) =>
+        current.Voters
+            .Where(server => server.Id != step.Server.Id)
+            .MaxBy(server => view.Roles.GetValueOrDefault(server.Id))!;
 
-    private void RefuseFor(ZookeeperError? error, ZookeeperStep step)
+    private void ThrowIfPermanent(ZookeeperError? error, ZookeeperStep step)
     {
         if (error is not (ZookeeperError.NoAuth or ZookeeperError.AuthFailed or ZookeeperError.ReconfigDisabled))
             return;

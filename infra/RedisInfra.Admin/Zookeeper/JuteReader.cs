@@ -30,7 +30,12 @@ internal sealed class JuteReader(ReadOnlyMemory<byte> packet)
 
     public long Long() => BinaryPrimitives.ReadInt64BigEndian(Take(sizeof(long)).Span);
 
-    public byte[] Bytes() => Int() is var length && length > 0 ? Take(length).ToArray() : [];
+    public byte[] Bytes()
+    {
+        // Null has the length -1.
+        var length = Int();
+        return length > 0 ? Take(length).ToArray() : [];
+    }
 
     public string Text() => Encoding.UTF8.GetString(Bytes());
 

@@ -4,14 +4,19 @@ using System.Text;
 namespace RedisInfra.Admin.Zookeeper;
 
 /// <summary>
-/// Writes ZooKeeper's format (Jute): big-endian numbers, and texts and bytes with their length first.
+/// Writes ZooKeeper's format (Jute): big-endian numbers, and strings and bytes with their length first.
 /// </summary>
 internal sealed class JuteWriter
 {
     private const int LengthBytes = 4;
     private readonly MemoryStream _stream = new();
 
-    public JuteWriter() => _stream.SetLength(_stream.Position = LengthBytes);
+    public JuteWriter()
+    {
+        // Leaves room for the length of the packet, which is only known at the end.
+        _stream.SetLength(LengthBytes);
+        _stream.Position = LengthBytes;
+    }
 
     public JuteWriter Int(int value)
     {
@@ -44,7 +49,7 @@ internal sealed class JuteWriter
         return this;
     }
 
-    // Converting a null array would give an empty memory, and so an empty text.
+    // Converting a null array would give an empty memory, and so an empty string.
     public JuteWriter Text(string? value) =>
         Bytes(value is null ? default(ReadOnlyMemory<byte>?) : Encoding.UTF8.GetBytes(value));
 

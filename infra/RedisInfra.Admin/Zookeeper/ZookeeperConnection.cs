@@ -14,8 +14,12 @@ public sealed class ZookeeperConnection : IAsyncDisposable
     private readonly TimeProvider _time;
     private int _xid;
 
-    private ZookeeperConnection(Stream stream, TimeSpan timeout, TimeProvider time) =>
-        (_stream, _timeout, _time) = (stream, timeout, time);
+    private ZookeeperConnection(Stream stream, TimeSpan timeout, TimeProvider time)
+    {
+        _stream = stream;
+        _timeout = timeout;
+        _time = time;
+    }
 
     /// <summary>The session in its present state.</summary>
     public ZookeeperSession Session { get; private set; } =
@@ -26,8 +30,6 @@ public sealed class ZookeeperConnection : IAsyncDisposable
     /// <param name="session">The session to continue; null for a new one.</param>
     /// <param name="sessionTimeout">The time without requests after which the session expires.</param>
     /// <param name="timeout">The timeout of each request.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Cancels opening.</param>
     /// <exception cref="IOException">The server accepts no clients now.</exception>
     /// <exception cref="ZookeeperException">The session has expired.</exception>
     public static async Task<ZookeeperConnection> OpenAsync(
@@ -47,15 +49,15 @@ public sealed class ZookeeperConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Authenticates as a user with all rights.</summary>
+    /// <summary>Authenticates as a user with all permissions.</summary>
     public async Task SignInAsync(string user, string password, CancellationToken cancellationToken)
     {
         var packet = new JuteWriter().Int(AuthXid).Int((int)ZookeeperRequest.Auth).Int(0).Text("digest")
             .Text($"{user}:{password}");
-        await AskAsync(AuthXid, ZookeeperRequest.Auth, packet, cancellationToken);
+        await RequestAsync(AuthXid, ZookeeperRequest.Auth, packet, cancellationToken);
     }
 
-    /// <summary>Reads a node.</summary>
+    /// <summary>Reads the data of a znode.</summary>
     public async Task<string> ReadAsync(string path, CancellationToken cancellationToken)
     {
         var reply = await SendAsync(
@@ -82,18 +84,23 @@ public sealed class ZookeeperConnection : IAsyncDisposable
     private async Task BeginAsync(
         ZookeeperSession? session, TimeSpan sessionTimeout, CancellationToken cancellationToken)
     {
-        var packet = new JuteWriter().Int(0).Long(session?.LastZxid ?? 0).Int((int)sessionTimeout.TotalMilliseconds)
-            .Long(session?.Id ?? 0).Bytes(session?.Key ?? new byte[KeyBytes]).Flag(false);
-        using var late = new CancellationTokenSource(_timeout, _time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var reply = await ExchangeAsync(packet, either.Token, cancellationToken);
-        reply.Int();
-        var granted = reply.Int();
+        var packet = new JuteWriter()
+            .Int(0) // The version of the protocol.
+            .Long(session?.LastZxid ?? 0)
+            .Int((int)sessionTimeout.TotalMilliseconds)
+            .Long(session?.Id ?? 0)
+            .Bytes(session?.Key ?? new byte[KeyBytes])
+            .Flag(false); // A read-only server isn't accepted.
+        using var deadline = new CancellationTokenSource(_timeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var reply = await ExchangeAsync(packet, linked.Token, cancellationToken);
+        reply.Int(); // The version of the protocol.
+        var grantedTimeoutMs = reply.Int();
         var id = reply.Long();
-        if (granted <= 0 || id == 0)
+        if (grantedTimeoutMs <= 0 || id == 0)
             throw new ZookeeperException("the session", ZookeeperError.SessionExpired);
         Session = new ZookeeperSession(
-            id, reply.Bytes(), TimeSpan.FromMilliseconds(granted), session?.LastZxid ?? 0);
+            id, reply.Bytes(), TimeSpan.FromMilliseconds(grantedTimeoutMs), session?.LastZxid ?? 0);
     }
 
     /// <summary>Sends a request and returns the reply.</summary>
@@ -103,53 +110,55 @@ public sealed class ZookeeperConnection : IAsyncDisposable
         var xid = ++_xid;
         var packet = new JuteWriter().Int(xid).Int((int)request);
         body(packet);
-        return AskAsync(xid, request, packet, cancellationToken);
+        return RequestAsync(xid, request, packet, cancellationToken);
     }
 
-    private async Task<JuteReader> AskAsync(
+    private async Task<JuteReader> RequestAsync(
         int xid, ZookeeperRequest request, JuteWriter packet, CancellationToken cancellationToken)
     {
-        using var late = new CancellationTokenSource(_timeout, _time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        var reply = await ExchangeAsync(packet, either.Token, cancellationToken);
+        using var deadline = new CancellationTokenSource(_timeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var reply = await ExchangeAsync(packet, linked.Token, cancellationToken);
         // Skips notifications of watches, which aren't used here.
         while (reply.Int() != xid)
-            reply = await ReceiveAsync(either.Token, cancellationToken);
+            reply = await ReceiveAsync(linked.Token, cancellationToken);
         var zxid = reply.Long();
         if (zxid > Session.LastZxid)
             Session = Session with { LastZxid = zxid };
         var error = (ZookeeperError)reply.Int();
-        return error == ZookeeperError.Ok ? reply : throw new ZookeeperException(request.ToString(), error);
+        if (error != ZookeeperError.Ok)
+            throw new ZookeeperException(request.ToString(), error);
+        return reply;
     }
 
     private async Task<JuteReader> ExchangeAsync(
-        JuteWriter packet, CancellationToken late, CancellationToken cancellationToken)
+        JuteWriter packet, CancellationToken deadline, CancellationToken cancellationToken)
     {
         try
         {
-            await _stream.WriteAsync(packet.ToPacket(), late);
-            await _stream.FlushAsync(late);
+            await _stream.WriteAsync(packet.ToPacket(), deadline);
+            await _stream.FlushAsync(deadline);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw Late(exception);
+            throw TimedOut(exception);
         }
 
-        return await ReceiveAsync(late, cancellationToken);
+        return await ReceiveAsync(deadline, cancellationToken);
     }
 
-    private async Task<JuteReader> ReceiveAsync(CancellationToken late, CancellationToken cancellationToken)
+    private async Task<JuteReader> ReceiveAsync(CancellationToken deadline, CancellationToken cancellationToken)
     {
         try
         {
-            return await JuteReader.ReceiveAsync(_stream, late);
+            return await JuteReader.ReceiveAsync(_stream, deadline);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw Late(exception);
+            throw TimedOut(exception);
         }
     }
 
-    private IOException Late(Exception inner) => new(
+    private IOException TimedOut(Exception inner) => new(
         FormattableString.Invariant($"ZooKeeper didn't answer within {_timeout.TotalSeconds:0.#} s"), inner);
 }
