@@ -8,66 +8,60 @@ namespace RedisInfra.Admin.Sentinel;
 /// <summary>Observes a set from any of its Sentinels, which know the others and the servers. Changes nothing.</summary>
 public static class SentinelReader
 {
-    private const int MostSentinels = 64;
+    private const int MaxSentinels = 64;
 
     /// <summary>Reads the state of all Sentinels and servers.</summary>
-    /// <param name="nodes">Connections.</param>
     /// <param name="seeds">Sentinels as "host:port"; one that answers is enough.</param>
     /// <param name="name">The Sentinels' name for the master.</param>
-    /// <param name="cancellationToken">Cancels reading.</param>
     public static async Task<ObservedSet> ReadAsync(
         SentinelNodes nodes, IReadOnlyList<string> seeds, string name, CancellationToken cancellationToken)
     {
-        var found = new Dictionary<string, ObservedSentinel>(StringComparer.Ordinal);
-        IReadOnlyList<string> next = [.. seeds];
-        while (next.Count > 0 && found.Count < MostSentinels)
+        var byEndpoint = new Dictionary<string, ObservedSentinel>(StringComparer.Ordinal);
+        var next = seeds;
+        while (next.Count > 0 && byEndpoint.Count < MaxSentinels)
         {
-            foreach (var one in await Task.WhenAll(
-                next.Select(endpoint => ReadSentinelAsync(nodes, endpoint, name, cancellationToken))))
-            {
-                found[one.Endpoint] = one;
-            }
-
-            var ids = found.Values.Where(one => one.Problem is null).Select(one => one.Id).ToHashSet();
-            next =
-            [
-                .. found.Values.SelectMany(one => one.Sentinels).Where(one => !ids.Contains(one.Id))
-                    .Select(one => one.Endpoint).Distinct().Where(endpoint => !found.ContainsKey(endpoint)),
-            ];
+            var answers = await Task.WhenAll(
+                next.Select(endpoint => ReadSentinelAsync(nodes, endpoint, name, cancellationToken)));
+            foreach (var sentinel in answers)
+                byEndpoint[sentinel.Endpoint] = sentinel;
+            next = [.. OtherSentinels(byEndpoint.Values).Except(byEndpoint.Keys)];
         }
-        var sentinels = found.Values.Where(one => one.Problem is not null)
-            .Concat(found.Values.Where(one => one.Problem is null).DistinctBy(one => one.Id))
-            .OrderBy(one => one.Endpoint, StringComparer.Ordinal).ToImmutableArray();
-        var endpoints = sentinels.Where(one => one.Master.Length > 0)
-            .SelectMany(one => one.Replicas.Select(replica => replica.Endpoint).Prepend(one.Master)).Distinct();
-        var servers = await Task.WhenAll(endpoints.Order(StringComparer.Ordinal)
-            .Select(endpoint => ReadServerAsync(nodes, endpoint, cancellationToken)));
-        return new ObservedSet(name, sentinels, [.. servers]);
+
+        var failing = byEndpoint.Values.Where(sentinel => sentinel.Problem is not null);
+        var answering = byEndpoint.Values.Where(sentinel => sentinel.Problem is null)
+            .DistinctBy(sentinel => sentinel.Id);
+        var sentinels = failing.Concat(answering)
+            .OrderBy(sentinel => sentinel.Endpoint, StringComparer.Ordinal)
+            .ToList();
+        var endpoints = KnownServers(sentinels).Distinct().Order(StringComparer.Ordinal);
+        var servers = await Task.WhenAll(
+            endpoints.Select(endpoint => ReadServerAsync(nodes, endpoint, cancellationToken)));
+        return new ObservedSet(name, [.. sentinels], [.. servers]);
     }
 
     /// <summary>Reads the state of one Sentinel, or the reason why it can't be read.</summary>
     public static async Task<ObservedSentinel> ReadSentinelAsync(
         SentinelNodes nodes, string endpoint, string name, CancellationToken cancellationToken)
     {
-        Task<RespValue> Ask(params string[] words) => nodes.AskSentinelAsync(endpoint, cancellationToken, words);
-        var one = new ObservedSentinel(endpoint);
+        Task<RespValue> QueryAsync(params string[] words) => nodes.AskSentinelAsync(endpoint, cancellationToken, words);
+        var sentinel = new ObservedSentinel(endpoint);
         try
         {
-            one = one with { Id = (await Ask("SENTINEL", "MYID")).Text };
-            var masters = (await Ask("SENTINEL", "MASTERS")).Items.Select(SentinelReplies.Fields);
+            sentinel = sentinel with { Id = (await QueryAsync("SENTINEL", "MYID")).Text };
+            var masters = (await QueryAsync("SENTINEL", "MASTERS")).Items.Select(entry => entry.ToFields());
             var master = masters.FirstOrDefault(fields => fields.GetValueOrDefault("name") == name);
             if (master is null)
-                return one;
-            return one with
+                return sentinel;
+            return sentinel with
             {
                 IsWatching = true,
                 Master = SentinelReplies.Endpoint(master),
                 MasterFlags = SentinelReplies.Flags(master),
                 Quorum = int.TryParse(master.GetValueOrDefault("quorum"), out var quorum) ? quorum : 0,
                 Settings = SentinelReplies.Settings(master),
-                Sentinels = SentinelReplies.Known(await Ask("SENTINEL", "SENTINELS", name)),
-                Replicas = SentinelReplies.Known(await Ask("SENTINEL", "REPLICAS", name)),
-                QuorumProblem = await QuorumAsync(Ask, name),
+                Sentinels = SentinelReplies.Known(await QueryAsync("SENTINEL", "SENTINELS", name)),
+                Replicas = SentinelReplies.Known(await QueryAsync("SENTINEL", "REPLICAS", name)),
+                QuorumProblem = await FindQuorumProblemAsync(QueryAsync, name),
             };
         }
         catch (RedisErrorException error)
@@ -75,12 +69,12 @@ public static class SentinelReader
         {
             return new ObservedSentinel(endpoint) { Problem = "it is a Redis server, not a Sentinel" };
         }
-        catch (Exception failed) when (failed.IsRequestFailure())
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return new ObservedSentinel(endpoint)
             {
-                Problem = failed.Message,
-                IsDenied = SentinelReplies.IsDenied(failed),
+                Problem = exception.Message,
+                IsDenied = SentinelReplies.IsDenied(exception),
             };
         }
     }
@@ -94,21 +88,36 @@ public static class SentinelReader
             var reply = await nodes.AskServerAsync(endpoint, cancellationToken, "INFO");
             return SentinelReplies.Server(endpoint, InfoText.Parse(reply.Text));
         }
-        catch (Exception failed) when (failed.IsRequestFailure())
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
             return new ObservedServer(endpoint)
             {
-                Problem = failed.Message,
-                IsDenied = SentinelReplies.IsDenied(failed),
+                Problem = exception.Message,
+                IsDenied = SentinelReplies.IsDenied(exception),
             };
         }
     }
 
-    private static async Task<string?> QuorumAsync(Func<string[], Task<RespValue>> ask, string name)
+    /// <summary>The addresses of the Sentinels that these know, and that haven't answered at any address.</summary>
+    internal static IEnumerable<string> OtherSentinels(IReadOnlyCollection<ObservedSentinel> sentinels)
+    {
+        var answering = sentinels.Where(sentinel => sentinel.Problem is null);
+        var ids = answering.Select(sentinel => sentinel.Id).ToHashSet();
+        return sentinels.SelectMany(sentinel => sentinel.Sentinels)
+            .Where(known => !ids.Contains(known.Id))
+            .Select(known => known.Endpoint);
+    }
+
+    /// <summary>The addresses of the master and the replicas that each Sentinel knows, with repetitions.</summary>
+    internal static IEnumerable<string> KnownServers(IEnumerable<ObservedSentinel> sentinels) => sentinels
+        .Where(sentinel => sentinel.Master.Length > 0)
+        .SelectMany(sentinel => sentinel.Replicas.Select(replica => replica.Endpoint).Prepend(sentinel.Master));
+
+    private static async Task<string?> FindQuorumProblemAsync(Func<string[], Task<RespValue>> query, string name)
     {
         try
         {
-            await ask(["SENTINEL", "CKQUORUM", name]);
+            await query(["SENTINEL", "CKQUORUM", name]);
             return null;
         }
         catch (RedisErrorException error)

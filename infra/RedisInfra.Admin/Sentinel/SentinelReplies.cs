@@ -9,17 +9,10 @@ namespace RedisInfra.Admin.Sentinel;
 /// <summary>Converts replies of Sentinels and servers to records.</summary>
 internal static class SentinelReplies
 {
+    private const int DefaultPriority = 100;
+
     private static readonly string[] s_options =
         ["quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs"];
-
-    /// <summary>Reads an array of names and values.</summary>
-    public static IReadOnlyDictionary<string, string> Fields(RespValue reply)
-    {
-        var fields = new Dictionary<string, string>(StringComparer.Ordinal);
-        for (var i = 0; i + 1 < reply.Items.Count; i += 2)
-            fields[reply.Items[i].Text] = reply.Items[i + 1].Text;
-        return fields;
-    }
 
     public static string Endpoint(IReadOnlyDictionary<string, string> fields) =>
         Endpoint(fields.GetValueOrDefault("ip", ""), fields.GetValueOrDefault("port", ""));
@@ -34,17 +27,11 @@ internal static class SentinelReplies
     public static ImmutableDictionary<string, string> Settings(IReadOnlyDictionary<string, string> fields) =>
         fields.Where(field => s_options.Contains(field.Key)).ToImmutableDictionary();
 
-    public static bool IsDenied(Exception failed) =>
-        failed is RedisErrorException { Code: "WRONGPASS" or "NOAUTH" or "NOPERM" };
+    public static bool IsDenied(Exception exception) =>
+        exception is RedisErrorException { Code: "WRONGPASS" or "NOAUTH" or "NOPERM" };
 
-    public static ImmutableArray<KnownInstance> Known(RespValue reply) =>
-    [
-        .. reply.Items.Select(Fields).Select(
-            fields => new KnownInstance(Endpoint(fields), fields.GetValueOrDefault("runid", ""), Flags(fields))
-            {
-                Priority = int.TryParse(fields.GetValueOrDefault("slave-priority"), out var priority) ? priority : 100,
-            }),
-    ];
+    /// <summary>Reads a reply to SENTINEL REPLICAS or SENTINEL SENTINELS.</summary>
+    public static ImmutableArray<KnownInstance> Known(RespValue reply) => [.. reply.Items.Select(ReadInstance)];
 
     public static ObservedServer Server(string endpoint, InfoText info)
     {
@@ -57,10 +44,20 @@ internal static class SentinelReplies
             ReplicationId = info.Text("master_replid"),
             IsLinkUp = info.Text("master_link_status") == "up",
             Offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset"),
-            Priority = isMaster ? 100 : (int)info.Number("slave_priority"),
+            Priority = isMaster ? DefaultPriority : (int)info.Number("slave_priority"),
             IsLoading = info.IsLoading,
             Keys = info.KeyCount,
             MemoryBytes = info.Number("used_memory"),
+        };
+    }
+
+    private static KnownInstance ReadInstance(RespValue entry)
+    {
+        var fields = entry.ToFields();
+        var hasPriority = int.TryParse(fields.GetValueOrDefault("slave-priority"), out var priority);
+        return new KnownInstance(Endpoint(fields), fields.GetValueOrDefault("runid", ""), Flags(fields))
+        {
+            Priority = hasPriority ? priority : DefaultPriority,
         };
     }
 }

@@ -17,54 +17,56 @@ namespace RedisInfra.Admin.Sentinel;
 /// </summary>
 public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? options = null)
 {
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
     private readonly SwitchoverOptions _options = options ?? new SwitchoverOptions();
 
-    /// <summary>Hands the master's role over.</summary>
-    /// <exception cref="DiagnosticException">It isn't safe now; nothing was changed.</exception>
-    /// <exception cref="SentinelStoppedException">It stopped before its end.</exception>
+    /// <summary>Makes a replica the master.</summary>
+    /// <exception cref="DiagnosticException">A switchover isn't safe now; nothing was changed.</exception>
+    /// <exception cref="SentinelStoppedException">The switchover stopped before its end.</exception>
     public async Task<SwitchoverOutcome> RunAsync(ObservedSet set, CancellationToken cancellationToken)
     {
         var refusals = SwitchoverRules.Refusals(set);
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
-        var old = set.Master!;
+        var oldMaster = set.Master!;
         var candidates = SwitchoverRules.Candidates(set);
-        var began = nodes.Time.GetTimestamp();
-        var isAsked = false;
+        var start = nodes.Time.GetTimestamp();
+        var mayFailOver = false;
         string? promoted = null;
         try
         {
-            await PauseAsync(old, cancellationToken);
-            await CatchUpAsync(old, candidates, cancellationToken);
-            isAsked = true;
-            isAsked = await FailoverAsync(set, cancellationToken);
-            if (!isAsked)
+            await PauseAsync(oldMaster, cancellationToken);
+            await CatchUpAsync(oldMaster, candidates, cancellationToken);
+
+            // Set in advance, because a request whose reply is lost may still start a failover.
+            mayFailOver = true;
+            mayFailOver = await TryStartFailoverAsync(set, cancellationToken);
+            if (!mayFailOver)
                 throw new RedisErrorException("SENTINEL FAILOVER", "NOGOODSLAVE no replica can be promoted");
-            promoted = await PromotionAsync(set, old, candidates, cancellationToken);
-            await FollowAsync(old, promoted, cancellationToken);
+            promoted = await WaitForPromotionAsync(set, oldMaster, candidates, cancellationToken);
+            await FollowAsync(oldMaster, promoted, cancellationToken);
         }
-        catch (Exception failed) when (failed.IsRequestFailure() || failed is OperationCanceledException)
+        catch (Exception exception) when (exception.IsRequestFailure() || exception is OperationCanceledException)
         {
             // After a failover was requested, a replica may still be promoted, so the pause must continue without this
             // process.
-            var isLifted = !isAsked && await TryResumeAsync(old);
-            throw Stopped(set, failed, DescribeState(isLifted, promoted));
+            var isLifted = !mayFailOver && await TryResumeAsync(oldMaster);
+            throw Stopped(set, exception, DescribeState(isLifted, promoted));
         }
-        await TryResumeAsync(old);
-        var paused = nodes.Time.GetElapsedTime(began);
-        await SettleAsync(set, old, promoted, cancellationToken);
-        return new SwitchoverOutcome(old.Endpoint, promoted, paused);
+        await TryResumeAsync(oldMaster);
+        var paused = nodes.Time.GetElapsedTime(start);
+        await SettleAsync(set, oldMaster, promoted, cancellationToken);
+        return new SwitchoverOutcome(oldMaster.Endpoint, promoted, paused);
     }
 
-    private static SentinelStoppedException Stopped(ObservedSet set, Exception failed, string state)
+    private static SentinelStoppedException Stopped(ObservedSet set, Exception exception, string state)
     {
-        var reason = failed is OperationCanceledException
+        var reason = exception is OperationCanceledException
             ? StoppedException.Explain("it was cancelled")
-            : StoppedException.Explain(failed);
+            : StoppedException.Explain(exception);
         var stopped = SentinelErrors.SwitchoverStopped.At(
             $"master \"{set.MasterName}\"", $"The switchover stopped. {reason}", cause: state);
-        return new SentinelStoppedException([stopped], failed);
+        return new SentinelStoppedException([stopped], exception);
     }
 
     private string DescribeState(bool isLifted, string? promoted)
@@ -78,30 +80,35 @@ public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? o
     }
 
     /// <summary>Pauses writes; needs Redis 6.2 or later. The longest pause applies: each call restarts it.</summary>
-    private Task PauseAsync(ObservedServer old, CancellationToken cancellationToken) =>
-        nodes.AskServerAsync(old.Endpoint, cancellationToken, "CLIENT", "PAUSE",
+    private Task PauseAsync(ObservedServer oldMaster, CancellationToken cancellationToken) =>
+        nodes.AskServerAsync(oldMaster.Endpoint, cancellationToken, "CLIENT", "PAUSE",
             ((long)_options.Pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture), "WRITE");
 
     /// <summary>Waits until every candidate has all writes that were acknowledged before the pause.</summary>
     private async Task CatchUpAsync(
-        ObservedServer old, ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
+        ObservedServer oldMaster, ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
     {
-        var goal = (await SentinelReader.ReadServerAsync(nodes, old.Endpoint, cancellationToken)).Offset;
+        var goal = (await SentinelReader.ReadServerAsync(nodes, oldMaster.Endpoint, cancellationToken)).Offset;
         var isCaughtUp = await TryUntilAsync(_options.CatchUp, async () =>
         {
             var now = await ReadAsync(candidates, cancellationToken);
-            return now.All(replica => replica is { Problem: null, IsLinkUp: true } && replica.Offset >= goal)
-                && now.All(replica => replica.ReplicationId == old.ReplicationId);
+            return now.All(HasCaughtUp);
         }, cancellationToken);
         if (!isCaughtUp)
         {
             throw new TimeoutException("a replica that the Sentinels may choose didn't receive all writes within "
                 + $"{_options.CatchUp.TotalSeconds:0.#} s");
         }
+
+        bool HasCaughtUp(ObservedServer replica)
+        {
+            var hasSameHistory = replica.ReplicationId == oldMaster.ReplicationId;
+            return replica is { Problem: null, IsLinkUp: true } && hasSameHistory && replica.Offset >= goal;
+        }
     }
 
     /// <summary>Starts the failover; returns false if Sentinel finds no replica to promote.</summary>
-    private async Task<bool> FailoverAsync(ObservedSet set, CancellationToken cancellationToken)
+    private async Task<bool> TryStartFailoverAsync(ObservedSet set, CancellationToken cancellationToken)
     {
         var sentinel = set.Watching.First().Endpoint;
         try
@@ -115,41 +122,42 @@ public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? o
         }
     }
 
-    private async Task<string> PromotionAsync(ObservedSet set, ObservedServer old,
+    private async Task<string> WaitForPromotionAsync(ObservedSet set, ObservedServer oldMaster,
         ImmutableArray<ObservedServer> candidates, CancellationToken cancellationToken)
     {
         string? promoted = null;
         await TryUntilAsync(_options.Promotion, async () =>
         {
-            await PauseAsync(old, cancellationToken);
-            promoted = (await ReadAsync(candidates, cancellationToken)).FirstOrDefault(
-                one => one is { Problem: null, IsMaster: true })?.Endpoint;
+            await PauseAsync(oldMaster, cancellationToken);
+            var replicas = await ReadAsync(candidates, cancellationToken);
+            promoted = replicas.FirstOrDefault(replica => replica is { Problem: null, IsMaster: true })?.Endpoint;
             return promoted is not null;
         }, cancellationToken);
         return promoted
             ?? throw new TimeoutException($"no replica was promoted within {_options.Promotion.TotalSeconds:0} s");
     }
 
-    private async Task FollowAsync(ObservedServer old, string promoted, CancellationToken cancellationToken)
+    private async Task FollowAsync(ObservedServer oldMaster, string promoted, CancellationToken cancellationToken)
     {
         ServerAddress.TryParse(promoted, out var address);
-        await nodes.AskServerAsync(old.Endpoint, cancellationToken,
+        await nodes.AskServerAsync(oldMaster.Endpoint, cancellationToken,
             "REPLICAOF", address.Host, address.Port.ToString(CultureInfo.InvariantCulture));
     }
 
     /// <summary>Waits until all servers follow the new master and all Sentinels report it.</summary>
     private async Task SettleAsync(
-        ObservedSet before, ObservedServer old, string promoted, CancellationToken cancellationToken)
+        ObservedSet before, ObservedServer oldMaster, string promoted, CancellationToken cancellationToken)
     {
-        var seeds = before.Watching.Select(one => one.Endpoint).ToList();
+        var seeds = before.Watching.Select(sentinel => sentinel.Endpoint).ToList();
         List<Diagnostic> problems = [];
         var isSettled = await TryUntilAsync(_options.Settling, async () =>
         {
             var now = await SentinelReader.ReadAsync(nodes, seeds, before.MasterName, cancellationToken);
             problems = [.. SentinelHealth.Check(now)
-                .Where(found => SentinelHealth.IsUnclear(found) || found.Is(SentinelErrors.ReplicaNotLinked))];
-            return now.Master?.RunId == now.Identity(promoted) && problems.Count == 0
-                && now.Answering.Any(server => server.RunId == old.RunId && server.IsLinkUp);
+                .Where(finding => SentinelHealth.IsUnclear(finding) || finding.Is(SentinelErrors.ReplicaNotLinked))];
+            var isPromotionKnown = now.Master?.RunId == now.Identity(promoted);
+            var oldMasterFollows = now.Answering.Any(server => server.RunId == oldMaster.RunId && server.IsLinkUp);
+            return isPromotionKnown && oldMasterFollows && problems.Count == 0;
         }, cancellationToken);
         if (isSettled)
             return;
@@ -162,24 +170,25 @@ public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? o
 
     private Task<ObservedServer[]> ReadAsync(
         ImmutableArray<ObservedServer> servers, CancellationToken cancellationToken) => Task.WhenAll(
-            servers.Select(one => SentinelReader.ReadServerAsync(nodes, one.Endpoint, cancellationToken)));
+            servers.Select(server => SentinelReader.ReadServerAsync(nodes, server.Endpoint, cancellationToken)));
 
-    private async Task<bool> TryResumeAsync(ObservedServer old)
+    private async Task<bool> TryResumeAsync(ObservedServer oldMaster)
     {
         try
         {
-            await nodes.AskServerAsync(old.Endpoint, CancellationToken.None, "CLIENT", "UNPAUSE");
+            await nodes.AskServerAsync(oldMaster.Endpoint, CancellationToken.None, "CLIENT", "UNPAUSE");
             return true;
         }
-        catch (Exception failed) when (failed.IsRequestFailure())
+        catch (Exception exception) when (exception.IsRequestFailure())
         {
-            return false; // the pause ends by itself
+            return false; // The pause ends by itself.
         }
     }
 
-    private async Task<bool> TryUntilAsync(TimeSpan limit, Func<Task<bool>> isDone, CancellationToken cancellationToken)
+    private async Task<bool> TryUntilAsync(
+        TimeSpan timeout, Func<Task<bool>> isDone, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the next stage of the switchover", limit, s_poll, nodes.Time);
+        var wait = new Wait("the next stage of the switchover", timeout, s_pollInterval, nodes.Time);
         return await wait.TryUntilAsync(isDone, cancellationToken);
     }
 }

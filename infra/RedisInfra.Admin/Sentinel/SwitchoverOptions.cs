@@ -1,6 +1,6 @@
 namespace RedisInfra.Admin.Sentinel;
 
-/// <summary>The time limits of a handover.</summary>
+/// <summary>The time limits of a switchover.</summary>
 public sealed record SwitchoverOptions
 {
     /// <summary>The time for replicas to receive the writes before the pause. 5 s by default.</summary>

@@ -23,7 +23,7 @@ internal sealed class ChangedKeys(Func<ReadOnlyMemory<byte>, bool> isWanted)
     }
 
     /// <summary>Handles a push message of a connection with <c>CLIENT TRACKING ON BCAST</c>.</summary>
-    public void Told(RespValue push)
+    public void HandlePush(RespValue push)
     {
         if (push.Items.Count < 2 || push.Items[0].Text != "invalidate")
             return;
@@ -57,7 +57,8 @@ internal sealed class ChangedKeys(Func<ReadOnlyMemory<byte>, bool> isWanted)
         lock (_lock)
         {
             var taken = (_keys, _isFlushed);
-            (_keys, _isFlushed) = (new HashSet<ReadOnlyMemory<byte>>(KeyBytes.Instance), false);
+            _keys = new HashSet<ReadOnlyMemory<byte>>(KeyBytes.Instance);
+            _isFlushed = false;
             return taken;
         }
     }

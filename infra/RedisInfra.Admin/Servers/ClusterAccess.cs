@@ -25,4 +25,12 @@ public sealed record ClusterAccess
 
     /// <summary>A description without secrets.</summary>
     public override string ToString() => $"user {User ?? "default"}{(Tls is null ? "" : ", TLS")}";
+
+    /// <summary>The arguments of MIGRATE with which the source signs in at the destination.</summary>
+    internal string[] MigrateAuthArguments()
+    {
+        if (Password is null)
+            return [];
+        return User is null ? ["AUTH", Password] : ["AUTH2", User, Password];
+    }
 }

@@ -5,14 +5,14 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>Connections to members, opened when needed and reopened when lost.</summary>
-public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess access, TimeProvider? time = null)
+public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess access, TimeProvider? time = null)
     : INodes, IAsyncDisposable
 {
-    private readonly ConcurrentDictionary<(string Member, bool Aside), Slot> _slots = new();
-    private long _opened;
+    private readonly ConcurrentDictionary<(string Member, bool Aside), Entry> _entries = new();
+    private long _lastNumber;
 
     /// <summary>The way to open streams to members.</summary>
-    public IMemberConnector Reach { get; } = reach;
+    public IMemberConnector Reach { get; } = connector;
 
     /// <summary>Credentials and timeouts.</summary>
     public ClusterAccess Access { get; } = access;
@@ -30,7 +30,8 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
     public async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
-        var connection = options.Connection is { } number ? Same(member, number)
+        var connection = options.Connection is { } number
+            ? GetByNumber(member, number)
             : await GetAsync(member, options.Aside, cancellationToken);
         return await connection.ExecuteManyAsync(commands, options.Timeout, cancellationToken);
     }
@@ -38,40 +39,41 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
     /// <inheritdoc/>
     public async Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken)
     {
-        var slot = SlotOf(member, aside: false);
-        await slot.Opening.WaitAsync(cancellationToken);
+        var entry = EntryFor(member, aside: false);
+        await entry.Opening.WaitAsync(cancellationToken);
         try
         {
-            var connection = await OpenAsync(slot, member, cancellationToken);
-            if (slot.Name.Length == 0)
+            var connection = await OpenAsync(entry, member, cancellationToken);
+            if (entry.Name.Length == 0)
             {
-                var replies = await connection.ExecuteManyAsync([Naming(name)], cancellationToken);
-                (slot.Name, slot.Refusal) = (name, replies[0].IsError ? replies[0].Text : null);
+                var replies = await connection.ExecuteManyAsync([SetNameCommand(name)], cancellationToken);
+                entry.Name = name;
+                entry.Refusal = replies[0].IsError ? replies[0].Text : null;
             }
-            return new NamedConnection(slot.Number, slot.Name, slot.Refusal);
+            return new NamedConnection(entry.Number, entry.Name, entry.Refusal);
         }
         finally
         {
-            slot.Opening.Release();
+            entry.Opening.Release();
         }
     }
 
     /// <inheritdoc/>
     public async Task UnnameAsync(Member member, string name, CancellationToken cancellationToken)
     {
-        var slot = SlotOf(member, aside: false);
-        await slot.Opening.WaitAsync(cancellationToken);
+        var entry = EntryFor(member, aside: false);
+        await entry.Opening.WaitAsync(cancellationToken);
         try
         {
-            if (slot.Name != name)
+            if (entry.Name != name)
                 return;
-            slot.Name = "";
-            if (slot.Connection is { IsOpen: true } open)
-                await open.ExecuteManyAsync([Naming("")], cancellationToken);
+            entry.Name = "";
+            if (entry.Connection is { IsOpen: true } open)
+                await open.ExecuteManyAsync([SetNameCommand("")], cancellationToken);
         }
         finally
         {
-            slot.Opening.Release();
+            entry.Opening.Release();
         }
     }
 
@@ -82,60 +84,60 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
     /// <summary>Closes all connections.</summary>
     public async ValueTask DisposeAsync()
     {
-        foreach (var slot in _slots.Values)
+        foreach (var entry in _entries.Values)
         {
-            if (slot.Connection is { } connection)
+            if (entry.Connection is { } connection)
                 await connection.DisposeAsync();
         }
-        _slots.Clear();
+        _entries.Clear();
     }
 
     private async Task<RespConnection> GetAsync(Member member, bool aside, CancellationToken cancellationToken)
     {
-        var slot = SlotOf(member, aside);
-        await slot.Opening.WaitAsync(cancellationToken);
+        var entry = EntryFor(member, aside);
+        await entry.Opening.WaitAsync(cancellationToken);
         try
         {
-            return await OpenAsync(slot, member, cancellationToken);
+            return await OpenAsync(entry, member, cancellationToken);
         }
         finally
         {
-            slot.Opening.Release();
+            entry.Opening.Release();
         }
     }
 
-    private Slot SlotOf(Member member, bool aside) => _slots.GetOrAdd((member.Name, aside), _ => new Slot());
+    private Entry EntryFor(Member member, bool aside) => _entries.GetOrAdd((member.Name, aside), _ => new Entry());
 
-    /// <summary>Opens a connection; only the holder of the slot's semaphore may call it.</summary>
-    private async Task<RespConnection> OpenAsync(Slot slot, Member member, CancellationToken cancellationToken)
+    /// <summary>Opens a connection; only the holder of the entry's semaphore may call it.</summary>
+    private async Task<RespConnection> OpenAsync(Entry entry, Member member, CancellationToken cancellationToken)
     {
-        if (slot.Connection is { IsOpen: true } open)
+        if (entry.Connection is { IsOpen: true } open)
             return open;
-        if (slot.Connection is { } lost)
+        if (entry.Connection is { } lost)
             await lost.DisposeAsync();
-        slot.Connection = null;
-        slot.Name = "";
-        slot.Connection = await RespConnection.ConnectAsync(Options(member), cancellationToken);
-        slot.Number = Interlocked.Increment(ref _opened);
-        return slot.Connection;
+        entry.Connection = null;
+        entry.Name = "";
+        entry.Connection = await RespConnection.ConnectAsync(CreateOptions(member), cancellationToken);
+        entry.Number = Interlocked.Increment(ref _lastNumber);
+        return entry.Connection;
     }
 
     /// <summary>The connection with this number, if it is still the member's present one.</summary>
-    private RespConnection Same(Member member, long number)
+    private RespConnection GetByNumber(Member member, long number)
     {
-        var slot = SlotOf(member, aside: false);
-        return slot.Number == number && slot.Connection is { } connection ? connection
-            : throw new RedisConnectionException(
-                ConnectionFailure.Closed, $"the connection to {member.Name} was lost");
+        var entry = EntryFor(member, aside: false);
+        if (entry.Number != number || entry.Connection is not { } connection)
+            throw new RedisConnectionException(ConnectionFailure.Closed, $"the connection to {member.Name} was lost");
+        return connection;
     }
 
-    private static RespCommand Naming(string name) => RespCommand.Create("CLIENT", "SETNAME", name);
+    private static RespCommand SetNameCommand(string name) => RespCommand.Create("CLIENT", "SETNAME", name);
 
-    private RespConnectionOptions Options(Member member) => new()
+    private RespConnectionOptions CreateOptions(Member member) => new()
     {
         Name = member.Name,
         Host = member.Host,
-        Connect = token => Reach.ConnectAsync(member, token),
+        Connect = timeout => Reach.ConnectAsync(member, timeout),
         Tls = Access.Tls,
         User = Access.User,
         Password = Access.Password,
@@ -145,7 +147,8 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
         Time = Time,
     };
 
-    private sealed class Slot
+    /// <summary>Holds one connection to a member, and the connections that replace it.</summary>
+    private sealed class Entry
     {
         public SemaphoreSlim Opening { get; } = new(1, 1);
 
@@ -154,7 +157,7 @@ public sealed class ClusterConnections(IMemberConnector reach, ClusterAccess acc
         /// <summary>The connection's unique number, which tells it from earlier ones.</summary>
         public long Number { get; set; }
 
-        /// <summary>Its name at the server; "" for none.</summary>
+        /// <summary>The connection's name at the server; "" for none.</summary>
         public string Name { get; set; } = "";
 
         /// <summary>The server's error if it refused the name.</summary>

@@ -12,9 +12,8 @@ internal sealed class KeyTracker : IAsyncDisposable
 
     private KeyTracker(RespConnection connection) => _connection = connection;
 
-    /// <param name="connection">A new connection whose pushes go to <see cref="ChangedKeys.Told"/>.</param>
-    /// <param name="name">Its name in CLIENT LIST.</param>
-    /// <param name="cancellationToken">Cancels it.</param>
+    /// <param name="connection">A new connection whose pushes go to <see cref="ChangedKeys.HandlePush"/>.</param>
+    /// <param name="name">The connection's name in CLIENT LIST.</param>
     public static async Task<KeyTracker> StartAsync(
         RespConnection connection, string name, CancellationToken cancellationToken)
     {

@@ -7,7 +7,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Servers;
 
-/// <summary>Reads one node's own view in one round trip.</summary>
+/// <summary>Reads one member's own view in one round trip.</summary>
 internal static class NodeObserver
 {
     /// <summary>
@@ -16,27 +16,27 @@ internal static class NodeObserver
     private const int RequiredCount = 5;
 
     /// <summary>The commands, in the order that <see cref="Read"/> expects.</summary>
-    public static IReadOnlyList<RespCommand> Questions { get; } =
+    public static IReadOnlyList<RespCommand> Commands { get; } =
     [
         RespCommand.Create("CLUSTER", "NODES"),
         RespCommand.Create("CLUSTER", "INFO"),
         RespCommand.Create("INFO"),
         RespCommand.Create("CONFIG", "GET", FormationDefaults.NodeTimeout),
         RespCommand.Create("CONFIG", "GET", FormationDefaults.SyncDelay),
-        FunctionLibrary.Question,
+        FunctionLibrary.ListCommand,
         RespCommand.Create("CONFIG", "GET", SavedSetting.Setting),
         RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL"),
         RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS"),
-        SavedSetting.Question,
+        SavedSetting.ReadCommand,
     ];
 
-    /// <summary>Reads the view from the replies; a member whose replies aren't sufficient is silent.</summary>
+    /// <summary>Reads the view from the replies; a member whose replies aren't sufficient is unreachable.</summary>
     public static NodeView Read(Member member, RespValue[] replies)
     {
         for (var i = 0; i < RequiredCount; i++)
         {
             if (replies[i].IsError)
-                return Silent(member, new RedisErrorException(Questions[i].Name, replies[i].Text));
+                return ToUnreachable(member, new RedisErrorException(Commands[i].Name, replies[i].Text));
         }
         try
         {
@@ -48,8 +48,8 @@ internal static class NodeObserver
         }
     }
 
-    /// <summary>Converts an exception to the reason why a member is silent.</summary>
-    public static NodeView.Unreachable Silent(Member member, Exception exception)
+    /// <summary>Converts an exception to the reason why a member is unreachable.</summary>
+    public static NodeView.Unreachable ToUnreachable(Member member, Exception exception)
     {
         var reason = exception switch
         {
@@ -82,12 +82,18 @@ internal static class NodeObserver
         var isReplica = info.Text("role") == "slave";
         var isRoleKept = SavedSetting.Has(SavedSetting.Template(replies[9]));
         var version = ServerVersion.TextOf(info);
-        return new NodeView.Live(member, records, state.Text("cluster_state") == "ok", info.KeyCount,
-            !isReplica || info.Text("master_link_status") == "up", version, Setting(replies[3]), Setting(replies[4]),
-            FunctionsDigest.Compute(replies[5]))
+        var isClusterOk = state.Text("cluster_state") == "ok";
+        var isMasterLinkUp = !isReplica || info.Text("master_link_status") == "up";
+        var nodeTimeout = Setting(replies[3]);
+        var syncDelay = Setting(replies[4]);
+        var functions = FunctionsDigest.Compute(replies[5]);
+
+        // Before version 7.0 there is no such setting, and replicas may always migrate.
+        var isMigrationOn = replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes";
+        return new NodeView.Live(
+            member, records, isClusterOk, info.KeyCount, isMasterLinkUp, version, nodeTimeout, syncDelay, functions)
         {
-            // Before version 7.0 there is no such setting, and replicas may always migrate.
-            AllowsReplicaMigration = isRoleKept || replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes",
+            AllowsReplicaMigration = isRoleKept || isMigrationOn,
             IsRoleKept = isRoleKept,
             RunId = info.Text("run_id"),
             Switchovers = state.Number("cluster_stats_messages_mfstart_received"),

@@ -7,7 +7,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Servers;
 
-/// <summary>Common commands for nodes.</summary>
+/// <summary>Common commands for members.</summary>
 public static class NodesExtensions
 {
     /// <summary>Sends commands to a member and throws if a reply is an error.</summary>
@@ -17,8 +17,8 @@ public static class NodesExtensions
         nodes.At(member).ExecuteAsync(commands, cancellationToken);
 
     /// <summary>One member, for code that doesn't know of others.</summary>
-    internal static KeyServer At(this INodes nodes, Member member) =>
-        new(member.Name, (commands, token) => nodes.SendAsync(member, commands, default, token));
+    internal static KeyServer At(this INodes nodes, Member member) => new(
+        member.Name, (commands, cancellationToken) => nodes.SendAsync(member, commands, default, cancellationToken));
 
     /// <summary>Finds the replica with the highest replication offset.</summary>
     public static async Task<Member> FurthestAsync(
@@ -26,7 +26,8 @@ public static class NodesExtensions
     {
         var offsets = await Task.WhenAll(replicas.Select(async member =>
         {
-            var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "replication")], cancellationToken);
+            var replies = await nodes.ExecuteAsync(
+                member, [RespCommand.Create("INFO", "replication")], cancellationToken);
             return (member, Offset: InfoText.Parse(replies[0].Text).Number("slave_repl_offset"));
         }));
         return offsets.OrderByDescending(pair => pair.Offset).First().member;
@@ -67,12 +68,12 @@ public static class NodesExtensions
     {
         try
         {
-            var replies = await nodes.SendAsync(member, NodeObserver.Questions, default, cancellationToken);
+            var replies = await nodes.SendAsync(member, NodeObserver.Commands, default, cancellationToken);
             return NodeObserver.Read(member, replies);
         }
         catch (Exception exception) when (exception.IsRequestFailure())
         {
-            return NodeObserver.Silent(member, exception);
+            return NodeObserver.ToUnreachable(member, exception);
         }
     }
 }

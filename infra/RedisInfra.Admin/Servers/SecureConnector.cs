@@ -18,16 +18,17 @@ public sealed class SecureConnector(IMemberConnector inner, TlsSettings tls) : I
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
     {
         var isPlain = s_plainPorts.Contains(member.Port);
-        var (plain, secure) = isPlain ? (member.Port, member.Port + 1) : (member.Port - 1, member.Port);
+        var plainPort = isPlain ? member.Port : member.Port - 1;
+        var tlsPort = plainPort + 1;
         try
         {
-            var stream = await inner.ConnectAsync(member with { Port = secure }, cancellationToken);
+            var stream = await inner.ConnectAsync(member with { Port = tlsPort }, cancellationToken);
             return await tls.WrapAsync(stream, member.Host, cancellationToken);
         }
         catch (Exception exception) when (!inner.CanReachAnnounced
             && exception is IOException or RedisConnectionException { InnerException: IOException })
         {
-            return await inner.ConnectAsync(member with { Port = plain }, cancellationToken);
+            return await inner.ConnectAsync(member with { Port = plainPort }, cancellationToken);
         }
     }
 

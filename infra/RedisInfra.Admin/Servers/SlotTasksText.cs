@@ -16,16 +16,7 @@ internal static class SlotTasksText
 
     /// <summary>The migrations that haven't ended; none if the server knows neither command.</summary>
     public static ImmutableArray<SlotTask> Read(RespValue redis, RespValue valkey) =>
-        [.. redis.Items.Concat(valkey.Items).Select(Fields).Where(IsActive).Select(Task)];
-
-    /// <summary>Reads the names and values of a reply.</summary>
-    public static Dictionary<string, string> Fields(RespValue reply)
-    {
-        var fields = new Dictionary<string, string>(StringComparer.Ordinal);
-        for (var i = 0; i + 1 < reply.Items.Count; i += 2)
-            fields[reply.Items[i].Text] = reply.Items[i + 1].Text;
-        return fields;
-    }
+        [.. redis.Items.Concat(valkey.Items).Select(task => task.ToFields()).Where(IsActive).Select(ReadTask)];
 
     /// <summary>Whether a state means that a migration has ended.</summary>
     public static bool HasEnded(string state) => s_ended.Contains(state);
@@ -33,13 +24,17 @@ internal static class SlotTasksText
     private static bool IsActive(Dictionary<string, string> fields) =>
         fields.TryGetValue("state", out var state) && !HasEnded(state);
 
-    private static SlotTask Task(Dictionary<string, string> fields) => new(
-        fields.GetValueOrDefault("id") ?? fields.GetValueOrDefault("name", ""),
-        SlotSet.Parse(fields.GetValueOrDefault("slots") ?? fields.GetValueOrDefault("slot_ranges", "")),
-        Node(fields, "source", "source_node"), Node(fields, "dest", "target_node"), fields["state"]);
+    private static SlotTask ReadTask(Dictionary<string, string> fields)
+    {
+        var id = Field("id", "name");
+        var slots = SlotSet.Parse(Field("slots", "slot_ranges"));
+        var source = ParseId(Field("source", "source_node"));
+        var destination = ParseId(Field("dest", "target_node"));
+        return new SlotTask(id, slots, source, destination, fields["state"]);
 
-    private static NodeId? Node(Dictionary<string, string> fields, string redis, string valkey) =>
-        NodeId.TryParse(fields.GetValueOrDefault(redis) ?? fields.GetValueOrDefault(valkey, ""), out var id)
-            ? id
-            : null;
+        string Field(string redisName, string valkeyName) =>
+            fields.GetValueOrDefault(redisName) ?? fields.GetValueOrDefault(valkeyName, "");
+    }
+
+    private static NodeId? ParseId(string text) => NodeId.TryParse(text, out var id) ? id : null;
 }

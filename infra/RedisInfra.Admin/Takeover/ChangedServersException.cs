@@ -1,4 +1,4 @@
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>A copy must start again: a master has changed, or all keys of one have.</summary>
+/// <summary>The copy must start again, because a master has changed, moved slots or lost all its keys.</summary>
 internal sealed class ChangedServersException(string message) : Exception(message);

@@ -6,16 +6,26 @@ namespace RedisInfra.Admin.Takeover;
 /// <summary>Lets all databases of a server share one connection.</summary>
 internal static class Databases
 {
-    /// <summary>The server in this database. Each pipeline ends in database 0 again.</summary>
-    public static KeyServer In(this KeyServer server, int database) => database == 0 ? server : server with
+    /// <summary>Returns a server that sends its commands to this database.</summary>
+    public static KeyServer In(this KeyServer server, int database)
     {
-        SendAsync = async (commands, token) =>
+        if (database == 0)
+            return server;
+        return server with
         {
-            var replies = await server.SendAsync(
-                [RespCommand.Create("SELECT", $"{database}"), .. commands, RespCommand.Create("SELECT", "0")], token);
-            return replies[0].IsError
-                ? throw new RedisErrorException($"SELECT {database} at {server.Name}", replies[0].Text)
-                : replies[1..^1];
-        },
-    };
+            SendAsync = (commands, cancellationToken) => SendAsync(server, database, commands, cancellationToken),
+        };
+    }
+
+    /// <summary>Each pipeline ends in database 0 again, which the other users of the connection rely on.</summary>
+    private static async Task<RespValue[]> SendAsync(
+        KeyServer server, int database, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken)
+    {
+        var select = RespCommand.Create("SELECT", $"{database}");
+        var selectDefault = RespCommand.Create("SELECT", "0");
+        var replies = await server.SendAsync([select, .. commands, selectDefault], cancellationToken);
+        if (replies[0].IsError)
+            throw new RedisErrorException($"SELECT {database} at {server.Name}", replies[0].Text);
+        return replies[1..^1];
+    }
 }

@@ -2,29 +2,33 @@ using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>What a takeover needs beside the servers: where they are, a record, and the way of the clients.</summary>
+/// <summary>
+/// All that a takeover needs apart from Redis commands: the way to the servers, a place for its record, and the routes
+/// of the clients.
+/// </summary>
 public interface ITakeoverSite
 {
-    /// <summary>The access to the source as it is now.</summary>
-    Task<ServerAccess> SourceAsync(CancellationToken token);
+    /// <summary>Reads how the source can be reached now.</summary>
+    Task<ServerAccess> SourceAsync(CancellationToken cancellationToken);
 
-    /// <summary>The same for the target, with its servers; none while it doesn't exist.</summary>
-    Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken token);
+    /// <summary>Reads how the target can be reached. There are no seeds while the target doesn't exist.</summary>
+    Task<(ServerAccess Access, ServerSeeds Seeds)> TargetAsync(CancellationToken cancellationToken);
 
     /// <summary>The stored record; null if there is none.</summary>
-    Task<TakeoverRecord?> ReadAsync(CancellationToken token);
+    Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken);
 
-    /// <summary>Stores the record, or deletes it.</summary>
-    /// <exception cref="IOException">Another run has changed it since this one has read or written it.</exception>
-    Task WriteAsync(TakeoverRecord? record, CancellationToken token);
+    /// <summary>Stores the record. Null deletes it.</summary>
+    /// <exception cref="IOException">Another run has changed the record since this run last saw it.</exception>
+    Task WriteAsync(TakeoverRecord? record, CancellationToken cancellationToken);
 
-    /// <summary>What the switch means for clients.</summary>
-    Task<ClientFindings> CheckClientsAsync(ServerAccess access, Installation source, CancellationToken token);
+    /// <summary>Finds out what the switch means for the clients of the source.</summary>
+    Task<ClientFindings> CheckClientsAsync(
+        ServerAccess access, Installation source, CancellationToken cancellationToken);
 
     /// <summary>Leads new connections to the target, and closes those to proxies. It can be repeated.</summary>
-    Task SwitchAsync(TakeoverRecord record, CancellationToken token);
+    Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
     /// <summary>Keeps an old StatefulSet from starting pods. It can be repeated.</summary>
-    /// <exception cref="IOException">It can't be changed.</exception>
-    Task HoldAsync(string statefulSet, CancellationToken token);
+    /// <exception cref="IOException">The StatefulSet can't be changed.</exception>
+    Task HoldAsync(string statefulSet, CancellationToken cancellationToken);
 }

@@ -7,87 +7,109 @@ namespace RedisInfra.Admin.Takeover;
 /// <summary>One attempt to copy all masters of a source, and to keep up with their clients.</summary>
 internal sealed class InstallationCopy(Installation source, TargetServers target, TimeProvider time) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly List<MasterCopy> _masters = [];
-    private string _loaded = "";
 
-    public long Listed => _masters.Sum(master => master.Listed);
+    /// <summary>The code of all libraries that the target has got, to notice when the source changes them.</summary>
+    private string _loadedCode = "";
+
+    /// <summary>The number of keys that were copied or compared so far.</summary>
+    public long ProcessedKeys => _masters.Sum(master => master.ProcessedKeys);
 
     public long MisplacedKeys => _masters.Sum(master => master.MisplacedKeys);
 
-    /// <summary>Whether it learns of all changes.</summary>
-    public bool IsFollowing { get; private set; } = true;
+    /// <summary>Whether all masters report the keys that clients change.</summary>
+    public bool IsTracking { get; private set; } = true;
 
-    /// <summary>The largest key of each master in the last round.</summary>
-    public IEnumerable<(string, long)> Busiest => _masters.Select(master => master.Busiest);
+    /// <summary>The largest changed key of each master in the last round, with its size in bytes.</summary>
+    public IEnumerable<(string, long)> LargestChangedKeys => _masters.Select(master => master.LargestChangedKey);
 
     /// <summary>A key that a client is known to have written since the start; null if there is none.</summary>
-    public string? Written => _masters.Select(master => master.Written).OfType<string>().FirstOrDefault();
+    public string? WrittenKey => _masters.Select(master => master.WrittenKey).OfType<string>().FirstOrDefault();
 
-    public async Task StartAsync(ServerAccess access, CancellationToken token)
+    public async Task StartAsync(ServerAccess access, CancellationToken cancellationToken)
     {
         var route = source.Router();
         foreach (var (index, master) in source.Masters.Index())
-            _masters.Add(await MasterCopy.OpenAsync(access, master, key => route(key) == index, target, token));
+        {
+            var copy = await MasterCopy.OpenAsync(
+                access, master, key => route(key) == index, target, cancellationToken);
+            _masters.Add(copy);
+        }
+
         foreach (var master in _masters)
-            IsFollowing &= await master.FollowAsync(access, token);
+            IsTracking &= await master.TryStartTrackingAsync(access, cancellationToken);
     }
 
-    public Task CopyAllAsync(Action progress, CancellationToken token) =>
-        EachAsync((master, limit) => master.CopyAllAsync(limit), progress, token);
+    public Task CopyAllAsync(Action progress, CancellationToken cancellationToken) =>
+        RunAtEachMasterAsync((master, stop) => master.CopyAllAsync(stop), progress, cancellationToken);
 
     /// <summary>Keeps up with the clients until the target has saved and replicated what it has.</summary>
-    public Task KeepAsync(int replicas, Action<string> report, CancellationToken token) => EachAsync(
-        (_, _) => Task.CompletedTask, () => { }, token, target.KeepAsync(replicas, report, token));
+    public Task WaitUntilDurableAsync(int replicas, Action<string> report, CancellationToken cancellationToken)
+    {
+        var durable = target.WaitUntilDurableAsync(replicas, report, cancellationToken);
+        return RunAtEachMasterAsync((_, _) => Task.CompletedTask, () => { }, cancellationToken, otherWork: durable);
+    }
 
     /// <summary>Copies the changes of all masters, and their functions.</summary>
-    public async Task RoundAsync(CancellationToken token)
+    public async Task CopyChangesAsync(CancellationToken cancellationToken)
     {
-        await Task.WhenAll(_masters.Select(master => master.RoundAsync(token)));
-        List<FunctionLibrary> libraries =
-            [.. _masters.SelectMany(master => master.Libraries).DistinctBy(library => library.Code.Text)];
-        if (libraries.GroupBy(library => library.Name.Text).FirstOrDefault(same => same.Count() > 1) is { } twice)
-            throw new IOException($"its masters have different code for the library {twice.Key}");
+        await Task.WhenAll(_masters.Select(master => master.CopyChangesAsync(cancellationToken)));
+
+        var libraries = _masters.SelectMany(master => master.Libraries)
+            .DistinctBy(library => library.Code.Text)
+            .ToList();
+        var conflict = libraries.GroupBy(library => library.Name.Text).FirstOrDefault(versions => versions.Count() > 1);
+        if (conflict is not null)
+            throw new IOException($"its masters have different code for the library {conflict.Key}");
+
         var code = string.Join('\0', libraries.Select(library => library.Code.Text));
-        if (code != _loaded)
-            await target.LoadAsync(libraries, token);
-        _loaded = code;
+        if (code != _loadedCode)
+            await target.ReplaceLibrariesAsync(libraries, cancellationToken);
+        _loadedCode = code;
     }
 
     /// <summary>Checks the target after a round in which nobody could write.</summary>
-    /// <exception cref="IOException">It has more or fewer keys than the source.</exception>
-    public async Task CountAsync(CancellationToken token)
+    /// <exception cref="IOException">The target has more or fewer keys than the source.</exception>
+    public async Task CheckKeyCountAsync(CancellationToken cancellationToken)
     {
-        var (found, expected) = (await target.CheckAsync(token), _masters.Sum(master => master.PersistentKeys));
-        // SCAN may list a stray key twice, and clients may have added more of them.
-        if (found > expected || (found < expected && MisplacedKeys == 0))
+        var actual = await target.CheckAndCountAsync(cancellationToken);
+        var expected = _masters.Sum(master => master.PersistentKeys);
+
+        // Misplaced keys aren't copied, and their number isn't exact: SCAN may list a key twice, and clients may have
+        // added more. So with misplaced keys, only a surplus can be detected.
+        var lacksKeys = actual < expected && MisplacedKeys == 0;
+        if (actual > expected || lacksKeys)
         {
             throw new IOException(
                 $"the source has {Amounts.Count(expected, "key")} without an expiry, and the copy has "
-                + $"{Amounts.Count(found)}. Does a client write to the new servers, or past the old proxies?");
+                + $"{Amounts.Count(actual)}. Does a client write to the new servers, or past the old proxies?");
         }
     }
 
     /// <exception cref="IOException">A key that isn't known to be in use differs from its copy.</exception>
-    public async Task CompareAsync(Action progress, CancellationToken token)
+    public async Task CompareAsync(Action progress, CancellationToken cancellationToken)
     {
-        var (names, count) = (new List<string>(), 0L);
-        await RoundAsync(token);
-        await EachAsync((master, limit) => master.CompareAsync(Differs, limit), progress, token);
+        var names = new List<string>();
+        var count = 0L;
+        await CopyChangesAsync(cancellationToken);
+        await RunAtEachMasterAsync(
+            (master, stop) => master.CompareAsync(AddDifference, stop), progress, cancellationToken);
         if (count > 0)
         {
             throw new IOException(
                 $"the copy differs in {Amounts.Count(count, "key")}, such as {string.Join(", ", names)}"
-                + (IsFollowing ? "" : ". The source doesn't report changes, so all its writers must be stopped"));
+                + (IsTracking ? "" : ". The source doesn't report changes, so all its writers must be stopped"));
         }
 
-        void Differs(string name)
+        void AddDifference(string name)
         {
             lock (names)
             {
-                if (count++ < Amounts.MaxNamed)
+                if (count < Amounts.MaxNamed)
                     names.Add(name);
+                count++;
             }
         }
     }
@@ -98,36 +120,53 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
             await master.DisposeAsync();
     }
 
-    /// <summary>A master that has finished keeps up with its clients. The first failure stops all.</summary>
-    private async Task EachAsync(
-        Func<MasterCopy, CancellationToken, Task> work, Action progress, CancellationToken token, Task? other = null)
+    /// <summary>
+    /// Runs work at all masters in parallel. A master that has finished keeps up with its clients until all work is
+    /// done. The first failure stops all masters.
+    /// </summary>
+    private async Task RunAtEachMasterAsync(
+        Func<MasterCopy, CancellationToken, Task> work, Action progress, CancellationToken cancellationToken,
+        Task? otherWork = null)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(token);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var works = _masters.Select(master => work(master, stop.Token)).ToList();
-        var all = Task.WhenAll([.. works, other ?? Task.CompletedTask]);
-        var followers = _masters.Zip(works, async (master, own) =>
-        {
-            await own;
-            while (await Task.WhenAny(all, Task.Delay(s_poll, time, stop.Token)) is var first && first != all)
-            {
-                await first;
-                if (master.IsBehind)
-                    await master.RoundAsync(stop.Token);
-            }
-        }).ToList();
-        for (var ended = Task.WhenAll(followers); !ended.IsCompleted && !followers.Any(one => one.IsFaulted);)
+        var allWork = Task.WhenAll([.. works, otherWork ?? Task.CompletedTask]);
+        var followers = _masters
+            .Zip(works, (master, masterWork) => KeepUpAsync(master, masterWork, allWork, stop.Token))
+            .ToList();
+
+        var allFollowers = Task.WhenAll(followers);
+        while (!allFollowers.IsCompleted && !followers.Any(follower => follower.IsFaulted))
         {
             progress();
-            await Task.WhenAny(ended, Task.Delay(s_poll, time, CancellationToken.None));
+            await Task.WhenAny(allFollowers, Task.Delay(s_pollInterval, time, CancellationToken.None));
         }
 
-        if (followers.FirstOrDefault(one => one.IsFaulted) is { } failed)
+        if (followers.FirstOrDefault(follower => follower.IsFaulted) is { } failed)
         {
             await stop.CancelAsync();
+            // WhenAny waits without throwing, so the failure is reported, and not a cancellation that it has caused.
             await Task.WhenAny(Task.WhenAll(followers));
             await failed;
         }
 
-        await Task.WhenAll([.. followers, all]);
+        await Task.WhenAll([.. followers, allWork]);
+    }
+
+    /// <summary>Waits for the work of a master, and then copies its changes until all other work is done.</summary>
+    private async Task KeepUpAsync(
+        MasterCopy master, Task masterWork, Task allWork, CancellationToken cancellationToken)
+    {
+        await masterWork;
+        while (true)
+        {
+            var pause = Task.Delay(s_pollInterval, time, cancellationToken);
+            if (await Task.WhenAny(allWork, pause) == allWork)
+                return;
+
+            await pause; // Throws if the copy was stopped.
+            if (master.IsBehind)
+                await master.CopyChangesAsync(cancellationToken);
+        }
     }
 }

@@ -9,175 +9,262 @@ using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>Finds all servers and Sentinels of an installation: each that answers names its neighbours.</summary>
+/// <summary>
+/// Finds all servers and Sentinels of an installation. It starts at the seeds, and each server that answers names its
+/// neighbours: its master, its replicas, its Sentinels, or the other members of its cluster.
+/// </summary>
 public sealed class InstallationReader
 {
-    private const int AtOnce = 16;
+    private const int MaxParallelQueries = 16;
 
-    private static readonly TimeSpan s_answerTime = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(15);
 
     private readonly ServerAccess _access;
     private readonly ServerSeeds _seeds;
     private readonly Dictionary<ServerLocation, Answer> _answers = [];
-    private readonly List<Lead> _leads = [];
+    private readonly List<Candidate> _candidates = [];
 
-    private InstallationReader(ServerAccess access, ServerSeeds seeds) => (_access, _seeds) = (access, seeds);
-
-    /// <summary>Reads it. A server that doesn't answer is part of the result.</summary>
-    public static async Task<Installation> ReadAsync(ServerAccess access, ServerSeeds seeds, CancellationToken token)
+    private InstallationReader(ServerAccess access, ServerSeeds seeds)
     {
-        var reader = new InstallationReader(access, seeds);
+        _access = access;
+        _seeds = seeds;
+    }
+
+    /// <summary>Reads an installation. Servers that are unreachable are part of the result.</summary>
+    public static Task<Installation> ReadAsync(
+        ServerAccess access, ServerSeeds seeds, CancellationToken cancellationToken) =>
+        new InstallationReader(access, seeds).SearchAsync(cancellationToken);
+
+    private async Task<Installation> SearchAsync(CancellationToken cancellationToken)
+    {
         // A Service also selects pods that don't run, but all of our own pods are expected.
-        reader._leads.AddRange(seeds.Places.Select(seed => new Lead(seed.Place, seed.Shard, seeds.IsOwn)));
-        while (reader.Unasked().Take(AtOnce).ToList() is [_, ..] next)
+        _candidates.AddRange(
+            _seeds.Places.Select(seed => new Candidate(seed.Place, seed.Shard, IsNeeded: _seeds.IsOwn)));
+        while (true)
         {
-            foreach (var answer in await Task.WhenAll(next.Select(lead => reader.AskAsync(lead, token))))
+            var batch = UnqueriedCandidates().Take(MaxParallelQueries).ToList();
+            if (batch.Count == 0)
+                return BuildInstallation();
+
+            var answers = await Task.WhenAll(batch.Select(candidate => QueryAsync(candidate, cancellationToken)));
+            foreach (var answer in answers)
             {
-                reader._answers[answer.Lead.Place] = answer;
-                reader._leads.AddRange(seeds.IsOwn ? [] : answer.Neighbours.SelectMany(reader.Locate));
+                _answers[answer.Candidate.Location] = answer;
+                if (!_seeds.IsOwn)
+                    _candidates.AddRange(answer.Neighbours.SelectMany(Locate));
             }
         }
-
-        return reader.Result();
     }
 
-    private IEnumerable<Lead> Open() => _leads.Where(lead =>
-        lead.Node is null || !_answers.Values.Any(answer => answer.Server?.Node?.Id == lead.Node.Id));
+    /// <summary>All candidates, except for members of a cluster that have answered at any of their addresses.</summary>
+    private IEnumerable<Candidate> UnresolvedCandidates() =>
+        _candidates.Where(candidate => candidate.Node is null || !HasAnswered(candidate.Node.Id));
 
-    private IEnumerable<Lead> Unasked() =>
-        Open().Where(lead => !_answers.ContainsKey(lead.Place)).DistinctBy(lead => lead.Place);
+    private bool HasAnswered(NodeId id) => _answers.Values.Any(answer => answer.Server?.Node?.Id == id);
 
-    private IEnumerable<Lead> Locate(Lead lead) =>
-        _access.Directory.Locate(lead.Place).DefaultIfEmpty(lead.Place).Select(place => lead with { Place = place });
+    private IEnumerable<Candidate> UnqueriedCandidates() => UnresolvedCandidates()
+        .Where(candidate => !_answers.ContainsKey(candidate.Location))
+        .DistinctBy(candidate => candidate.Location);
 
-    private Installation Result()
+    /// <summary>Replaces an address by the pods behind it, if there are any.</summary>
+    private IEnumerable<Candidate> Locate(Candidate candidate) => _access.Directory.Locate(candidate.Location)
+        .DefaultIfEmpty(candidate.Location)
+        .Select(location => candidate with { Location = location });
+
+    private Installation BuildInstallation()
     {
         var answers = _answers.Values.Where(answer => answer.Server is not null)
-            .DistinctBy(answer => (answer.Server!.Id, answer.Lead.Shard)).ToList();
-        List<UnreachableServer> silent =
-        [
-            .. from lead in Open()
-               group lead by lead.Place into same
-               where _answers[same.Key].Server is null
-               select new UnreachableServer(same.Key, _answers[same.Key].Why, same.Any(lead => lead.IsNeeded)),
-        ];
-        var fence = answers.Select(answer => answer.Fence).OfType<RingFence>().MaxBy(one => one.Generation);
-        if (_seeds.IsOwn && answers is [{ Lead.Shard: not "" } first, ..] && fence is not { Other: null })
-            silent.Add(new(first.Lead.Place, "its ring is being formed or changed", IsNeeded: true));
-        return new([.. answers.Select(answer => answer.Server!)], silent, _seeds.IsOwn ? fence?.Ring : _seeds.Ring);
+            .DistinctBy(answer => (answer.Server!.Id, answer.Candidate.Shard))
+            .ToList();
+
+        var unreachable = new List<UnreachableServer>();
+        foreach (var candidates in UnresolvedCandidates().GroupBy(candidate => candidate.Location))
+        {
+            var answer = _answers[candidates.Key];
+            if (answer.Server is null)
+                unreachable.Add(new(candidates.Key, answer.Problem, candidates.Any(candidate => candidate.IsNeeded)));
+        }
+
+        var newestFence = answers.Select(answer => answer.Fence).OfType<RingFence>().MaxBy(fence => fence.Generation);
+        var isOwnPool = _seeds.IsOwn && answers.Count > 0 && answers[0].Candidate.Shard != "";
+        var isRingSettled = newestFence is { Other: null };
+        if (isOwnPool && !isRingSettled)
+            unreachable.Add(new(answers[0].Candidate.Location, "its ring is being formed or changed", IsNeeded: true));
+
+        var ring = _seeds.IsOwn ? newestFence?.Ring : _seeds.Ring;
+        return new([.. answers.Select(answer => answer.Server!)], unreachable, ring);
     }
 
-    private async Task<Answer> AskAsync(Lead lead, CancellationToken token)
+    private async Task<Answer> QueryAsync(Candidate candidate, CancellationToken cancellationToken)
     {
         // An address that a pod names means nothing on this machine: 127.0.0.1 would be another server here.
-        if (lead.IsFromPod && !lead.Place.IsPod)
-            return new(lead) { Why = $"no pod in the namespace {_access.Directory.Namespace} has this address" };
+        if (candidate.IsNamedByPod && !candidate.Location.IsPod)
+        {
+            var problem = $"no pod in the namespace {_access.Directory.Namespace} has this address";
+            return new(candidate) { Problem = problem };
+        }
+
         try
         {
-            await using var connection = await _access.ConnectAsync(lead.Place, token);
-            RespCommand[] questions =
-            [
-                Create("INFO", "all"), Create("CLIENT", "INFO"), Create("CLUSTER", "NODES"), Create("SENTINEL", "MASTERS"),
-                ServerMarker.Takeover.Read, ServerMarker.Fence.Read, Create("PUBSUB", "NUMSUB", "__sentinel__:hello"),
-            ];
-            var replies = await connection.ExecuteManyAsync(questions, s_answerTime, token);
-            var server = new FoundServer(
-                lead.Place, lead.Shard, InfoText.Parse(replies[0].IsError
-                    ? throw new RedisErrorException("INFO", replies[0].Text) : replies[0].Text));
-            // A tunnel ends at loopback. The server behind a proxy sees the address of the proxy.
-            if (lead.Place.IsPod && AddressesIn(replies[1].Text).Any(address => !IPAddress.IsLoopback(address)))
-                return new(lead) { Why = "it is a proxy" };
-            if (server.Mode == "sentinel")
-                return await OfSentinelAsync(lead, server, replies[3], connection, token);
-            var nodes = server.Mode == "cluster" ? ClusterNodesText.Parse(replies[2].Text) : [];
-            var clients = replies[6].Items is [_, { Integer: > 0 }] && lead.Shard == ""
-                ? (await connection.ExecuteManyAsync([Create("CLIENT", "LIST", "TYPE", "pubsub")], token))[0].Text : "";
-            return new(lead)
-            {
-                Server = server with
-                {
-                    Node = nodes.FirstOrDefault(node => node.IsMyself),
-                    Marker = ServerMarker.TextOf(replies[4]),
-                },
-                Fence = RingFenceText.Read("", ServerMarker.TextOf(replies[5])),
-                Neighbours = [.. nodes is [] ? OfReplication(lead, server.Info, clients) : OfCluster(lead, nodes)],
-            };
+            await using var connection = await _access.ConnectAsync(candidate.Location, cancellationToken);
+            return await ReadServerAsync(candidate, connection, cancellationToken);
         }
         catch (Exception exception) when (exception.IsRequestFailure() || exception is FormatException)
         {
-            return new(lead) { Why = exception.Message };
+            return new(candidate) { Problem = exception.Message };
         }
     }
 
-    private async Task<Answer> OfSentinelAsync(
-        Lead lead, FoundServer server, RespValue masters, RespConnection connection, CancellationToken token)
+    private async Task<Answer> ReadServerAsync(
+        Candidate candidate, RespConnection connection, CancellationToken cancellationToken)
     {
-        var names = masters.Items.Select(master => master.Field("name").Text).ToList();
-        var at = names.Count == 1 && _seeds.MasterName is null ? 0 : names.IndexOf(_seeds.MasterName!);
-        if (at < 0)
+        var replies = await Replies.ReadAsync(connection, cancellationToken);
+        if (replies.Info.IsError)
+            throw new RedisErrorException("INFO", replies.Info.Text);
+        var server = new FoundServer(candidate.Location, candidate.Shard, InfoText.Parse(replies.Info.Text));
+
+        // A tunnel ends at loopback. The server behind a proxy sees the address of the proxy.
+        var isProxy = candidate.Location.IsPod
+            && ClientAddresses(replies.ClientInfo.Text).Any(address => !IPAddress.IsLoopback(address));
+        if (isProxy)
+            return new(candidate) { Problem = "it is a proxy" };
+        if (server.Mode == "sentinel")
+            return await ReadSentinelAsync(candidate, server, replies.SentinelMasters, connection, cancellationToken);
+
+        var members = server.Mode == "cluster" ? ClusterNodesText.Parse(replies.ClusterNodes.Text) : [];
+        var subscribers = "";
+        var hasSentinels = replies.SentinelChannel.Items is [_, { Integer: > 0 }];
+        if (hasSentinels && candidate.Shard == "")
         {
-            return new(lead)
-            {
-                Why = $"it watches {string.Join(", ", names.DefaultIfEmpty("no master"))}; see takeOver.masterName",
-            };
+            var lists = await connection.ExecuteManyAsync(
+                [Create("CLIENT", "LIST", "TYPE", "pubsub")], cancellationToken);
+            subscribers = lists[0].Text;
         }
 
-        var lists = await connection.ExecuteManyAsync(
-            [Create("SENTINEL", "SLAVES", names[at]), Create("SENTINEL", "SENTINELS", names[at])], token);
-        return new(lead)
+        return new(candidate)
         {
-            Server = server with { Watches = names[at] },
-            Neighbours =
-            [
-                .. lists.SelectMany(list => list.Items).Prepend(masters.Items[at]).Select((one, i) =>
-                    lead.To(one.Field("ip").Text, one.Field("port").Integer, isNeeded: i == 0)),
-            ],
+            Server = server with
+            {
+                Node = members.FirstOrDefault(member => member.IsMyself),
+                Marker = ServerMarker.TextOf(replies.TakeoverMarker),
+            },
+            Fence = RingFenceText.Read("", ServerMarker.TextOf(replies.FenceMarker)),
+            Neighbours = members.IsEmpty
+                ? ReplicationNeighbours(candidate, server.Info, subscribers)
+                : ClusterNeighbours(candidate, members),
         };
     }
 
-    private static IEnumerable<Lead> OfCluster(Lead lead, IEnumerable<NodeRecord> nodes) =>
-        from node in nodes
-        where !node.IsMyself && !node.IsHandshake && node.Ip != ""
-        // A certificate usually has the names of servers, and not their IPs.
-        let host = lead.Place.IsPod ? node.Ip : node.Hostname ?? node.Ip
-        select lead.To(host, node.Port, isNeeded: !node.Slots.IsEmpty) with { Node = node };
-
-    private static IEnumerable<Lead> OfReplication(Lead lead, InfoText info, string subscribers) =>
-    [
-        .. info.Text("master_host") is { Length: > 0 } master
-            ? [lead.To(master, info.Number("master_port"), isNeeded: true)] : Array.Empty<Lead>(),
-        .. info.Replicas.Select(replica => lead.To(replica.Text("ip"), replica.Number("port"))),
-        .. subscribers.Split('\n').Where(line => line.Contains(" name=sentinel-")).SelectMany(AddressesIn)
-            // A Sentinel in the same pod may connect to loopback.
-            .Where(address => !IPAddress.IsLoopback(address))
-            .Select(address => lead.To($"{address}", PodLayout.SentinelPort)),
-    ];
-
-    /// <summary>The address of the client in a line of CLIENT LIST.</summary>
-    private static IEnumerable<IPAddress> AddressesIn(string line) =>
-        from field in line.Split(' ')
-        where field.StartsWith("addr=", StringComparison.Ordinal)
-        let address = IPEndPoint.TryParse(field["addr=".Length..], out var endpoint) ? endpoint.Address : null
-        where address is not null
-        select address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
-
-    /// <summary>A place at which a server should be.</summary>
-    private sealed record Lead(ServerLocation Place, string Shard, bool IsNeeded, bool IsFromPod = false)
+    private async Task<Answer> ReadSentinelAsync(
+        Candidate candidate, FoundServer server, RespValue masters, RespConnection connection,
+        CancellationToken cancellationToken)
     {
-        public NodeRecord? Node { get; init; }
+        var names = masters.Items.Select(master => master.Field("name").Text).ToList();
+        var index = names.Count == 1 && _seeds.MasterName is null ? 0 : names.IndexOf(_seeds.MasterName!);
+        if (index < 0)
+        {
+            var watched = string.Join(", ", names.DefaultIfEmpty("no master"));
+            return new(candidate) { Problem = $"it watches {watched}; see takeOver.masterName" };
+        }
 
-        public Lead To(string host, long port, bool isNeeded = false) =>
-            new(new(host, (int)port), Shard, isNeeded, Place.IsPod);
+        var name = names[index];
+        var lists = await connection.ExecuteManyAsync(
+            [Create("SENTINEL", "SLAVES", name), Create("SENTINEL", "SENTINELS", name)], cancellationToken);
+        var others = lists.SelectMany(list => list.Items).Select(entry => Neighbour(entry, isNeeded: false));
+        return new(candidate)
+        {
+            Server = server with { Watches = name },
+            Neighbours = [Neighbour(masters.Items[index], isNeeded: true), .. others],
+        };
+
+        Candidate Neighbour(RespValue entry, bool isNeeded) =>
+            candidate.Neighbour(entry.Field("ip").Text, entry.Field("port").Integer, isNeeded);
     }
 
-    private sealed record Answer(Lead Lead)
+    private static List<Candidate> ClusterNeighbours(Candidate candidate, IEnumerable<NodeRecord> members)
     {
+        var neighbours = new List<Candidate>();
+        foreach (var member in members.Where(member => member is { IsMyself: false, IsHandshake: false, Ip: not "" }))
+        {
+            // A certificate usually has the names of servers, and not their IPs.
+            var name = member.Hostname ?? member.Ip;
+            var host = candidate.Location.IsPod ? member.Ip : name;
+            neighbours.Add(candidate.Neighbour(host, member.Port, isNeeded: member.HasSlots) with { Node = member });
+        }
+
+        return neighbours;
+    }
+
+    /// <summary>A server's master, its replicas, and the Sentinels among its subscribers.</summary>
+    private static List<Candidate> ReplicationNeighbours(Candidate candidate, InfoText info, string subscribers)
+    {
+        var neighbours = new List<Candidate>();
+        if (info.Text("master_host") is { Length: > 0 } master)
+            neighbours.Add(candidate.Neighbour(master, info.Number("master_port"), isNeeded: true));
+        foreach (var replica in info.Replicas)
+            neighbours.Add(candidate.Neighbour(replica.Text("ip"), replica.Number("port")));
+
+        // A Sentinel in the same pod may connect to loopback.
+        var sentinels = subscribers.Split('\n').Where(line => line.Contains(" name=sentinel-"));
+        foreach (var address in sentinels.SelectMany(ClientAddresses).Where(address => !IPAddress.IsLoopback(address)))
+            neighbours.Add(candidate.Neighbour($"{address}", PodLayout.SentinelPort));
+        return neighbours;
+    }
+
+    /// <summary>The address of the client in a line of CLIENT LIST; none if the line has no IP.</summary>
+    private static IEnumerable<IPAddress> ClientAddresses(string line)
+    {
+        const string Prefix = "addr=";
+        foreach (var field in line.Split(' ').Where(field => field.StartsWith(Prefix, StringComparison.Ordinal)))
+        {
+            if (IPEndPoint.TryParse(field[Prefix.Length..], out var endpoint))
+                yield return endpoint.Address.IsIPv4MappedToIPv6 ? endpoint.Address.MapToIPv4() : endpoint.Address;
+        }
+    }
+
+    /// <summary>The replies that tell what a server is. Each kind of server answers some with an error.</summary>
+    private sealed record Replies(
+        RespValue Info, RespValue ClientInfo, RespValue ClusterNodes, RespValue SentinelMasters,
+        RespValue TakeoverMarker, RespValue FenceMarker, RespValue SentinelChannel)
+    {
+        public static async Task<Replies> ReadAsync(RespConnection connection, CancellationToken cancellationToken)
+        {
+            RespCommand[] commands =
+            [
+                Create("INFO", "all"),
+                Create("CLIENT", "INFO"),
+                Create("CLUSTER", "NODES"),
+                Create("SENTINEL", "MASTERS"),
+                ServerMarker.Takeover.Read,
+                ServerMarker.Fence.Read,
+                Create("PUBSUB", "NUMSUB", "__sentinel__:hello"),
+            ];
+            var replies = await connection.ExecuteManyAsync(commands, s_replyTimeout, cancellationToken);
+            return new(replies[0], replies[1], replies[2], replies[3], replies[4], replies[5], replies[6]);
+        }
+    }
+
+    /// <summary>A location at which a server should be.</summary>
+    /// <param name="IsNeeded">Whether keys may be missed if the server is unreachable.</param>
+    /// <param name="IsNamedByPod">Whether a server in a pod has reported this location.</param>
+    private sealed record Candidate(ServerLocation Location, string Shard, bool IsNeeded, bool IsNamedByPod = false)
+    {
+        /// <summary>The line of CLUSTER NODES that has named the location; null outside of a cluster.</summary>
+        public NodeRecord? Node { get; init; }
+
+        public Candidate Neighbour(string host, long port, bool isNeeded = false) =>
+            new(new(host, (int)port), Shard, isNeeded, IsNamedByPod: Location.IsPod);
+    }
+
+    private sealed record Answer(Candidate Candidate)
+    {
+        /// <summary>Null if no usable server has answered. <see cref="Problem"/> then says why.</summary>
         public FoundServer? Server { get; init; }
 
-        public string Why { get; init; } = "";
+        public string Problem { get; init; } = "";
 
         public RingFence? Fence { get; init; }
 
-        public IReadOnlyList<Lead> Neighbours { get; init; } = [];
+        public IReadOnlyList<Candidate> Neighbours { get; init; } = [];
     }
 }

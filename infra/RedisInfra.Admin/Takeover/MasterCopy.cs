@@ -16,11 +16,11 @@ namespace RedisInfra.Admin.Takeover;
 /// </summary>
 internal sealed class MasterCopy : IAsyncDisposable
 {
-    /// <summary>The most names of changed keys that wait while other keys are copied.</summary>
-    private const int MostWaiting = 10_000;
+    /// <summary>The most changed keys that may wait while other keys are copied.</summary>
+    private const int MaxWaitingKeys = 10_000;
 
-    /// <summary>The commands that change a stream without a message to those who track it.</summary>
-    private static readonly string[] s_untracked =
+    /// <summary>The commands of consumer groups. They change a stream, but CLIENT TRACKING doesn't report it.</summary>
+    private static readonly string[] s_groupCommands =
     [
         "xreadgroup", "xack", "xackdel", "xnack", "xclaim", "xautoclaim", "xsetid", "xcfgset", "xgroup",
         "xgroup|create", "xgroup|createconsumer", "xgroup|delconsumer", "xgroup|destroy", "xgroup|setid",
@@ -29,53 +29,61 @@ internal sealed class MasterCopy : IAsyncDisposable
     private readonly FoundServer _master;
     private readonly RespConnection _connection;
     private readonly TargetServers _target;
-    private readonly Func<ReadOnlySpan<byte>, bool> _isOwn;
+
+    /// <summary>Whether clients look for a key at this master.</summary>
+    private readonly Func<ReadOnlySpan<byte>, bool> _ownsKey;
     private readonly ChangedKeys _changed;
     private readonly HashSet<ReadOnlyMemory<byte>> _streams = new(KeyBytes.Instance);
     private readonly SortedSet<int> _databases = [];
     private KeyTracker? _tracker;
-    private Task _writing = Task.CompletedTask;
-    private InfoText _info;
+    private Task _pendingWrites = Task.CompletedTask;
+    private InfoText _lastInfo;
 
     private MasterCopy(
-        FoundServer master, RespConnection connection, TargetServers target, Func<ReadOnlySpan<byte>, bool> isOwn)
+        FoundServer master, RespConnection connection, TargetServers target, Func<ReadOnlySpan<byte>, bool> ownsKey)
     {
-        (_master, _connection, _target, _isOwn, _info) = (master, connection, target, isOwn, master.Info);
-        (_changed, Server) = (new(key => isOwn(key.Span)), KeyServer.From(connection));
+        _master = master;
+        _connection = connection;
+        _target = target;
+        _ownsKey = ownsKey;
+        _lastInfo = master.Info;
+        _changed = new ChangedKeys(key => ownsKey(key.Span));
+        Server = KeyServer.From(connection);
     }
 
     public KeyServer Server { get; }
 
-    /// <summary>The keys that were copied or compared so far.</summary>
-    public long Listed { get; private set; }
+    /// <summary>The number of keys that were copied or compared so far.</summary>
+    public long ProcessedKeys { get; private set; }
 
-    /// <summary>The keys that clients look for at another server. They aren't copied.</summary>
+    /// <summary>The number of keys that clients look for at another server. These keys aren't copied.</summary>
     public long MisplacedKeys { get; private set; }
 
-    /// <summary>The largest key of the last round.</summary>
-    public (string Name, long Bytes) Busiest { get; private set; }
+    /// <summary>The largest key that was copied again in the last round.</summary>
+    public (string Name, long Bytes) LargestChangedKey { get; private set; }
 
-    /// <summary>A key that a client has written since the start. One that is gone may only have expired.</summary>
-    public string? Written { get; private set; }
+    /// <summary>A key that a client has written since the start. A key that is gone may only have expired.</summary>
+    public string? WrittenKey { get; private set; }
 
-    /// <summary>Its libraries of functions in the last round.</summary>
+    /// <summary>The master's libraries of functions in the last round.</summary>
     public IReadOnlyList<FunctionLibrary> Libraries { get; private set; } = [];
 
-    /// <summary>The number of its keys that don't expire in the last round, without those of RedisInfra.</summary>
+    /// <summary>The number of the master's keys without an expiry in the last round.</summary>
     public long PersistentKeys { get; private set; }
 
-    public bool IsBehind => _changed.Count > MostWaiting;
+    public bool IsBehind => _changed.Count > MaxWaitingKeys;
 
-    public static long GroupCalls(InfoText info) => s_untracked.Sum(info.Calls);
+    /// <summary>How often commands of consumer groups have run. If it changes, any stream may have changed.</summary>
+    public static long CountGroupCalls(InfoText info) => s_groupCommands.Sum(info.Calls);
 
-    /// <returns>Null if the server doesn't allow it.</returns>
+    /// <returns>Null if the server doesn't allow tracking.</returns>
     public static async Task<KeyTracker?> TrackAsync(
-        ServerAccess access, ServerLocation place, ChangedKeys changed, CancellationToken token)
+        ServerAccess access, ServerLocation location, ChangedKeys changed, CancellationToken cancellationToken)
     {
         try
         {
-            return await KeyTracker.StartAsync(
-                await access.ConnectAsync(place, token, changed.Told), TargetServers.Name, token);
+            var connection = await access.ConnectAsync(location, cancellationToken, changed.HandlePush);
+            return await KeyTracker.StartAsync(connection, TargetServers.ClientName, cancellationToken);
         }
         catch (RedisErrorException refusal) when (refusal.Code is "ERR" or "NOPERM" or "NOPROTO")
         {
@@ -84,133 +92,181 @@ internal sealed class MasterCopy : IAsyncDisposable
     }
 
     public static async Task<MasterCopy> OpenAsync(
-        ServerAccess access, FoundServer master, Func<ReadOnlySpan<byte>, bool> isOwn, TargetServers target,
-        CancellationToken token) => new(master, await access.ConnectAsync(master.Location, token), target, isOwn);
+        ServerAccess access, FoundServer master, Func<ReadOnlySpan<byte>, bool> ownsKey, TargetServers target,
+        CancellationToken cancellationToken)
+    {
+        var connection = await access.ConnectAsync(master.Location, cancellationToken);
+        return new MasterCopy(master, connection, target, ownsKey);
+    }
 
-    /// <returns>Whether it learns of changes from now on.</returns>
-    public async Task<bool> FollowAsync(ServerAccess access, CancellationToken token) =>
-        (_tracker = await TrackAsync(access, _master.Location, _changed, token)) is not null;
+    /// <returns>Whether the master reports changed keys from now on.</returns>
+    public async Task<bool> TryStartTrackingAsync(ServerAccess access, CancellationToken cancellationToken)
+    {
+        _tracker = await TrackAsync(access, _master.Location, _changed, cancellationToken);
+        return _tracker is not null;
+    }
 
-    public async Task CopyAllAsync(CancellationToken token)
+    public async Task CopyAllAsync(CancellationToken cancellationToken)
     {
         // Keys may have come to a new database before the tracking began.
-        _databases.UnionWith((await Server.InfoAsync("keyspace", token)).Databases);
-        await EachPartAsync(key => _isOwn(key) ? 0 : Stray(), CopyAsync, token);
-        await _writing;
+        var keyspace = await Server.InfoAsync("keyspace", cancellationToken);
+        _databases.UnionWith(keyspace.Databases);
+        await ForEachPartAsync(RouteAndCountMisplaced, CopyPartAsync, cancellationToken);
+        await _pendingWrites;
 
-        int Stray()
+        int RouteAndCountMisplaced(ReadOnlySpan<byte> key)
         {
+            if (_ownsKey(key))
+                return 0;
             MisplacedKeys++;
             return -1;
         }
     }
 
-    /// <summary>Copies what has changed. If nobody has written meanwhile, the target is then equal.</summary>
+    /// <summary>
+    /// One round: copies what has changed since the last round. If nobody has written meanwhile, the target then equals
+    /// the source.
+    /// </summary>
     /// <exception cref="ChangedServersException">The copy must start again.</exception>
-    public async Task RoundAsync(CancellationToken token)
+    public async Task CopyChangesAsync(CancellationToken cancellationToken)
     {
-        await (_tracker?.CatchUpAsync(token) ?? Task.CompletedTask);
+        await CatchUpAsync(cancellationToken);
         var (changed, isFlushed) = _changed.Take();
+        var readSlots = _master.Node is null ? Create("PING") : Create("CLUSTER", "NODES");
         var replies = await Server.SendAsync(
-            [Create("INFO", "all"), FunctionLibrary.Question, _master.Node is null ? Create("PING") : Create("CLUSTER", "NODES")],
-            token);
-        var (before, info) = (_info, _info = InfoText.Parse(replies[0].Text));
-        if (ChangeIn(info, replies[2].Text, isFlushed) is { } change)
-            throw new ChangedServersException($"{_master.Location} {change}");
-        Libraries = replies[1].IsError && info.Number("number_of_libraries") > 0
-            ? throw new RedisErrorException($"FUNCTION LIST at {Server.Name}", replies[1].Text)
-            : [.. TargetServers.LibrariesIn(replies[1])];
+            [Create("INFO", "all"), FunctionLibrary.ListCommand, readSlots], cancellationToken);
+        var previousInfo = _lastInfo;
+        var info = InfoText.Parse(replies[0].Text);
+        _lastInfo = info;
+        if (FindReasonToRestart(info, replies[2].Text, isFlushed) is { } reason)
+            throw new ChangedServersException($"{_master.Location} {reason}");
+
+        var functions = replies[1];
+        if (functions.IsError && info.Number("number_of_libraries") > 0)
+            throw new RedisErrorException($"FUNCTION LIST at {Server.Name}", functions.Text);
+        Libraries = [.. TargetServers.UserLibraries(functions)];
         PersistentKeys = info.KeyCount - info.ExpiringKeyCount;
 
         // A server that doesn't count its commands may have run any.
-        var usesGroups = GroupCalls(info) != GroupCalls(before) || info.Calls("info") == 0;
-        var keys = changed.Union(usesGroups ? _streams : [], KeyBytes.Instance).ToList();
+        var countsCommands = info.Calls("info") > 0;
+        var mayHaveChangedStreams = !countsCommands || CountGroupCalls(info) != CountGroupCalls(previousInfo);
+        var keys = changed.Union(mayHaveChangedStreams ? _streams : [], KeyBytes.Instance).ToList();
         // The tracking doesn't name the database.
         _databases.UnionWith(info.Databases);
-        Busiest = ("none", 0);
+        LargestChangedKey = ("none", 0);
         foreach (var database in _databases)
         {
-            foreach (var some in keys.Chunk(MostWaiting))
-                await CopyAgainAsync(database, some, token);
+            foreach (var batch in keys.Chunk(MaxWaitingKeys))
+                await CopyAgainAsync(database, batch, cancellationToken);
         }
 
-        await _writing;
-        if (Busiest.Bytes > 0 && info.Calls("info") > 0)
-            Written = Busiest.Name;
+        await _pendingWrites;
+        if (LargestChangedKey.Bytes > 0 && countsCommands)
+            WrittenKey = LargestChangedKey.Name;
     }
 
-    /// <summary>Compares all its keys with their copies. One that is in use counts as equal.</summary>
-    /// <param name="differs">Receives the name of each key that doesn't.</param>
-    /// <param name="token">Cancels it.</param>
-    public Task CompareAsync(Action<string> differs, CancellationToken token) => EachPartAsync(
-        key => _isOwn(key) ? 0 : -1,
-        async (database, part, limit) =>
-        {
-            var keys = await KeyComparison.DifferentAsync(Server, _target, database, part, limit);
-            if (keys.Count == 0)
-                return;
-            await (_tracker?.CatchUpAsync(limit) ?? Task.CompletedTask);
-            var usesGroups = GroupCalls(await Server.InfoAsync("all", limit)) != GroupCalls(_info);
-            foreach (var key in keys.Where(key => !_changed.Contains(key) && !(usesGroups && _streams.Contains(key))))
-                differs(KeyText.Format(key.Span));
-        },
-        token);
+    /// <summary>Compares all keys with their copies. A key that clients are changing counts as equal.</summary>
+    /// <param name="reportDifference">Receives the name of each key that differs.</param>
+    public Task CompareAsync(Action<string> reportDifference, CancellationToken cancellationToken) => ForEachPartAsync(
+        key => _ownsKey(key) ? 0 : -1,
+        (database, part, stop) => ComparePartAsync(database, part, reportDifference, stop),
+        cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
-        await (_tracker?.DisposeAsync() ?? ValueTask.CompletedTask);
+        if (_tracker is not null)
+            await _tracker.DisposeAsync();
         await _connection.DisposeAsync();
     }
 
-    private string? ChangeIn(InfoText info, string nodes, bool isFlushed) =>
-        (info.Text("role"), info.Text("run_id")) != ("master", _master.Info.Text("run_id")) ? "is no master any more"
-        : isFlushed || info.Calls("swapdb") != _master.Info.Calls("swapdb") ? "has emptied or swapped a database"
-        : _master.Node is { } node && !(ClusterNodesText.Find(nodes, "myself", one => one.IsMyself)
-            is { OpenSlots: [] } now && now.Slots.Equals(node.Slots)) ? "has moved slots" : null;
+    /// <summary>Returns when all earlier changes have been reported.</summary>
+    private Task CatchUpAsync(CancellationToken cancellationToken) =>
+        _tracker?.CatchUpAsync(cancellationToken) ?? Task.CompletedTask;
 
-    private async Task EachPartAsync(
-        KeyRouter route, Func<int, KeyPart, CancellationToken, Task> act, CancellationToken token)
+    /// <summary>Finds a change of the master that copying single keys can't follow; null if there is none.</summary>
+    private string? FindReasonToRestart(InfoText info, string clusterNodes, bool isFlushed)
     {
-        Listed = 0;
-        foreach (var database in _databases.ToList())
+        var isSameProcess = info.Text("run_id") == _master.Info.Text("run_id");
+        if (info.Text("role") != "master" || !isSameProcess)
+            return "is no master any more";
+        if (isFlushed || info.Calls("swapdb") != _master.Info.Calls("swapdb"))
+            return "has emptied or swapped a database";
+        if (_master.Node is null)
+            return null;
+
+        var self = ClusterNodesText.Find(clusterNodes, "myself", member => member.IsMyself);
+        var hasSameSlots = self is { HasOpenSlots: false } && self.Slots.Equals(_master.Node.Slots);
+        return hasSameSlots ? null : "has moved slots";
+    }
+
+    private async Task ComparePartAsync(
+        int database, KeyPart part, Action<string> reportDifference, CancellationToken cancellationToken)
+    {
+        var keys = await KeyComparison.FindDifferentKeysAsync(Server, _target, database, part, cancellationToken);
+        if (keys.Count == 0)
+            return;
+
+        await CatchUpAsync(cancellationToken);
+        var info = await Server.InfoAsync("all", cancellationToken);
+        var mayHaveChangedStreams = CountGroupCalls(info) != CountGroupCalls(_lastInfo);
+        foreach (var key in keys)
         {
-            await new KeyCopier(Server.In(database), route, _target.Largest).EachPartAsync(
-                async (part, limit) =>
-                {
-                    await act(database, part, limit);
-                    Listed += part.Keys.Count;
-                    if (IsBehind)
-                        await RoundAsync(limit);
-                },
-                token);
+            var isInUse = _changed.Contains(key) || (mayHaveChangedStreams && _streams.Contains(key));
+            if (!isInUse)
+                reportDifference(KeyText.Format(key.Span));
         }
     }
 
-    private async Task CopyAgainAsync(int database, ReadOnlyMemory<byte>[] keys, CancellationToken token)
+    /// <summary>Goes through the keys of all databases, and copies changes between two parts if many wait.</summary>
+    private async Task ForEachPartAsync(
+        KeyRouter route, Func<int, KeyPart, CancellationToken, Task> process, CancellationToken cancellationToken)
     {
-        var copier = new KeyCopier(Server.In(database), _ => 0, _target.Largest);
-        var sizes = await Server.In(database).ExecuteAsync([.. keys.Select(copier.Size)], token);
+        ProcessedKeys = 0;
+        foreach (var database in _databases.ToList())
+        {
+            var copier = new KeyCopier(Server.In(database), route, _target.MaxPartBytes);
+            await copier.EachPartAsync((part, stop) => ProcessAsync(database, part, stop), cancellationToken);
+        }
+
+        async Task ProcessAsync(int database, KeyPart part, CancellationToken stop)
+        {
+            await process(database, part, stop);
+            ProcessedKeys += part.Keys.Count;
+            if (IsBehind)
+                await CopyChangesAsync(stop);
+        }
+    }
+
+    private async Task CopyAgainAsync(int database, ReadOnlyMemory<byte>[] keys, CancellationToken cancellationToken)
+    {
+        var copier = new KeyCopier(Server.In(database), _ => 0, _target.MaxPartBytes);
+        var sizes = await Server.In(database).ExecuteAsync([.. keys.Select(copier.Size)], cancellationToken);
         var measured = keys.Zip(sizes, (key, size) => (Key: key, Bytes: size.Integer)).ToList();
-        if (measured.MaxBy(key => key.Bytes) is var largest && largest.Bytes > Busiest.Bytes)
-            Busiest = (KeyText.Format(largest.Key.Span), largest.Bytes);
+        var largest = measured.MaxBy(key => key.Bytes);
+        if (largest.Bytes > LargestChangedKey.Bytes)
+            LargestChangedKey = (KeyText.Format(largest.Key.Span), largest.Bytes);
         foreach (var part in copier.Parts(0, measured))
-            await CopyAsync(database, part, token);
+            await CopyPartAsync(database, part, cancellationToken);
     }
 
     /// <summary>Reads a part while the target still writes the one before.</summary>
-    private async Task CopyAsync(int database, KeyPart part, CancellationToken token)
+    private async Task CopyPartAsync(int database, KeyPart part, CancellationToken cancellationToken)
     {
         var source = Server.In(database);
-        if (part.Keys is [var only] && part.Bytes > _target.Largest
-            && (await source.ExecuteAsync(FromWords("TYPE", only), token)).Text is not "stream" and var type
-            && KeyRebuilder.Knows(type))
+        if (part.Keys is [var largeKey] && part.Bytes > _target.MaxPartBytes)
         {
-            await RebuildAsync(database, only, part.Bytes, token);
-            return;
+            // A stream is sent whole, because rebuilding it drops some pending entries.
+            var type = (await source.ExecuteAsync(FromWords("TYPE", largeKey), cancellationToken)).Text;
+            if (type != "stream" && KeyRebuilder.Knows(type))
+            {
+                await RebuildAsync(database, largeKey, part.Bytes, cancellationToken);
+                return;
+            }
         }
 
         var writes = new List<(ReadOnlyMemory<byte>, RespCommand)>(part.Keys.Count);
-        foreach (var key in await new KeyCopier(source, _ => 0, 0).DumpAsync(part.Keys, "PTTL", token))
+        var dumps = await new KeyCopier(source, _ => 0, 0).DumpAsync(part.Keys, "PTTL", cancellationToken);
+        foreach (var key in dumps)
         {
             if (!key.IsGone && DumpFormat.MayBeStream(key.Payload.Span))
                 _streams.Add(key.Key);
@@ -219,40 +275,48 @@ internal sealed class MasterCopy : IAsyncDisposable
             else if (_target.Format.Convert(key.Payload) is { } payload)
                 writes.Add((key.Key, (key with { Payload = payload }).Restore("REPLACE")));
             else
-                await RebuildAsync(database, key.Key, key.Payload.Length, token);
+                await RebuildAsync(database, key.Key, key.Payload.Length, cancellationToken);
         }
 
-        await _writing;
-        _writing = _target.ExecuteAsync(database, writes, token);
+        await _pendingWrites;
+        _pendingWrites = _target.ExecuteAsync(database, writes, cancellationToken);
     }
 
-    private async Task RebuildAsync(int database, ReadOnlyMemory<byte> key, long bytes, CancellationToken token)
+    /// <summary>Copies a key in pieces, because it is too large or has a format that the target can't read.</summary>
+    private async Task RebuildAsync(
+        int database, ReadOnlyMemory<byte> key, long bytes, CancellationToken cancellationToken)
     {
-        var (source, target) = (Server.In(database), _target.For(key).In(database));
-        await _writing;
-        await _target.Rebuilding.WaitAsync(token);
+        var source = Server.In(database);
+        var target = _target.MasterOf(key).In(database);
+        await _pendingWrites;
+        await _target.RebuildLock.WaitAsync(cancellationToken);
         try
         {
-            var about = await source.ExecuteAsync([FromWords("TYPE", key), FromWords("PTTL", key)], token);
-            var now = (await target.ExecuteAsync([FromWords("UNLINK", key), Create("TIME")], token))[1].Items;
-            var (type, left) = (about[0].Text, about[1].Integer);
-            var expiry = left < 0 ? -1 : (now[0].Integer * 1000) + (now[1].Integer / 1000) + left;
+            var original = await source.ExecuteAsync(
+                [FromWords("TYPE", key), FromWords("PTTL", key)], cancellationToken);
+            var replies = await target.ExecuteAsync([FromWords("UNLINK", key), Create("TIME")], cancellationToken);
+            var type = original[0].Text;
+            var ttl = original[1].Integer;
+            var expiry = ttl < 0 ? DumpedKey.NoExpiry : ToUnixMs(replies[1]) + ttl;
             if (KeyRebuilder.Knows(type))
-                await new KeyRebuilder(source, target, token).AddAsync(key, type, expiry, bytes);
+                await new KeyRebuilder(source, target, cancellationToken).AddAsync(key, type, expiry, bytes);
             else if (type != "none")
                 throw new IOException($"{target.Name} can't read the {type} {KeyText.Format(key.Span)}");
         }
         catch (Exception exception) when (exception is RedisErrorException or IOException && _tracker is not null)
         {
             // A key that a client has replaced meanwhile is copied again.
-            await _tracker.CatchUpAsync(token);
+            await _tracker.CatchUpAsync(cancellationToken);
             if (!_changed.Contains(key))
                 throw;
-            await target.ExecuteAsync(FromWords("UNLINK", KeyRebuilder.NameFor(key)), token);
+            await target.ExecuteAsync(FromWords("UNLINK", KeyRebuilder.NameFor(key)), cancellationToken);
         }
         finally
         {
-            _target.Rebuilding.Release();
+            _target.RebuildLock.Release();
         }
     }
+
+    /// <summary>Reads a reply to TIME, which has seconds and microseconds.</summary>
+    private static long ToUnixMs(RespValue time) => (time.Items[0].Integer * 1000) + (time.Items[1].Integer / 1000);
 }

@@ -6,7 +6,7 @@ namespace RedisInfra.Admin.Takeover;
 /// Follows up on the clients of an old cluster after they were disconnected, until none of them sends it commands.
 /// See docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.
 /// </summary>
-internal sealed class OldClusterClients(OldServers old, TimeProvider time)
+internal sealed class OldClusterClients(OldServers oldServers, TimeProvider time)
 {
     private const int MaxRounds = 10;
 
@@ -15,8 +15,7 @@ internal sealed class OldClusterClients(OldServers old, TimeProvider time)
 
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <param name="servers">The old servers that have answered. Only members of a cluster are looked at.</param>
-    /// <param name="cancellationToken">Cancels it.</param>
+    /// <param name="servers">The old servers that have answered. Only members of a cluster are observed.</param>
     /// <returns>The members that still get commands from clients after the last round.</returns>
     public async Task<List<OldServer>> MoveAsync(IEnumerable<OldServer> servers, CancellationToken cancellationToken)
     {
@@ -28,7 +27,7 @@ internal sealed class OldClusterClients(OldServers old, TimeProvider time)
         for (var round = 1; round < MaxRounds && inUse.Count > 0; round++)
         {
             // A refresh doesn't help a client whose connection to the Service still ends at an old member.
-            var unreachable = await old.CloseAsync(members, cancellationToken);
+            var unreachable = await oldServers.CloseAsync(members, cancellationToken);
             members = [.. members.Except(unreachable)];
             inUse = await FindInUseAsync(members, cancellationToken);
         }
@@ -40,9 +39,9 @@ internal sealed class OldClusterClients(OldServers old, TimeProvider time)
     private async Task<List<OldServer>> FindInUseAsync(List<OldServer> members, CancellationToken cancellationToken)
     {
         await RequestRefreshesAsync(members, cancellationToken);
-        var before = await old.CountRefusalsAsync(members, cancellationToken);
+        var before = await oldServers.CountRefusalsAsync(members, cancellationToken);
         await RequestRefreshesAsync(members, cancellationToken);
-        var after = await old.CountRefusalsAsync(members, cancellationToken);
+        var after = await oldServers.CountRefusalsAsync(members, cancellationToken);
         return [.. members.Where(member => after.GetValueOrDefault(member) > before.GetValueOrDefault(member))];
     }
 
@@ -51,7 +50,7 @@ internal sealed class OldClusterClients(OldServers old, TimeProvider time)
         for (var request = 0; request < RefreshRequests; request++)
         {
             await Task.Delay(s_refreshInterval, time, cancellationToken);
-            await old.RequestRefreshAsync(members, cancellationToken);
+            await oldServers.RequestRefreshAsync(members, cancellationToken);
         }
     }
 }

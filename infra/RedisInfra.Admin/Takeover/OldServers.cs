@@ -10,142 +10,119 @@ using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>Stops the writes at the source, and lets them in again or sends its clients away.</summary>
+/// <summary>Controls the source's servers: stops writes, allows them again, or disconnects clients.</summary>
 internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_answerTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Clients should have reached the new Sentinels when they lose the master.</summary>
-    private static readonly TimeSpan s_reconnecting = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_reconnectTime = TimeSpan.FromMilliseconds(100);
 
     private static readonly RespCommand s_unpause = Create("CLIENT", "UNPAUSE");
 
     /// <summary>StackExchange.Redis listens to this channel, and refreshes its topology after each message.</summary>
     private static readonly RespCommand s_requestRefresh = Create("PUBLISH", "__Booksleeve_MasterChanged", "*");
 
-    private static readonly RespCommand[] s_kill =
-        [Create("CLIENT", "KILL", "TYPE", "normal"), Create("CLIENT", "KILL", "TYPE", "pubsub")];
+    private static readonly RespCommand s_killNormalClients = Create("CLIENT", "KILL", "TYPE", "normal");
+
+    private static readonly RespCommand[] s_killAllClients =
+        [s_killNormalClients, Create("CLIENT", "KILL", "TYPE", "pubsub")];
+
+    private static readonly RespCommand[] s_readFence =
+        [Create("CONFIG", "GET", ReplicasSetting), Create("CONFIG", "GET", LagSetting)];
 
     private readonly Dictionary<ServerLocation, Task<RespConnection>> _connections = [];
 
-    private static RespCommand[] Question => [Create("CONFIG", "GET", ReplicasSetting), Create("CONFIG", "GET", LagSetting)];
-
     /// <returns>The settings of a server; null if it blocks CONFIG.</returns>
-    public static async Task<WriteFence?> ReadFenceAsync(RespConnection connection, CancellationToken token) =>
-        FenceIn(await connection.ExecuteManyAsync(Question, s_answerTime, token));
+    public static async Task<WriteFence?> ReadFenceAsync(
+        RespConnection connection, CancellationToken cancellationToken) =>
+        ParseFence(await connection.ExecuteManyAsync(s_readFence, s_replyTimeout, cancellationToken));
 
-    /// <summary>Connects to all, and reads what is needed to lift the fence later.</summary>
-    public async Task<IReadOnlyList<OldServer>> ReadAsync(Installation source, CancellationToken token) =>
-        await Task.WhenAll(source.Servers.Select(async server =>
-        {
-            var settings = FenceIn(await SendAsync(server.Location, Question, token));
-            return new OldServer(
-                server.Location,
-                // That of another takeover is refused before. Ours is only left if it couldn't be lifted.
-                settings == fence ? WriteFence.None : settings,
-                server.Watches, access.Directory.OwnerOf(server.Location), server.Marker)
-            {
-                Slots = server.Node?.Slots.ToString(),
-                IsMaster = server.IsMaster,
-                Hides = source.MasterName is not null && access.Directory.MayClose(server.Location),
-            };
-        }));
+    /// <summary>Connects to all servers, and reads what is needed to lift the fence later.</summary>
+    public async Task<IReadOnlyList<OldServer>> ReadAsync(Installation source, CancellationToken cancellationToken) =>
+        await Task.WhenAll(source.Servers.Select(server => ReadServerAsync(source, server, cancellationToken)));
 
-    /// <summary>Lets writers wait. The fence would give them errors, also during a pause.</summary>
-    public Task PauseAsync(IEnumerable<FoundServer> masters, TimeSpan time, CancellationToken token) =>
-        Task.WhenAll(masters.Select(master =>
-            ExecuteAsync(master.Location, [Create("CLIENT", "PAUSE", $"{(long)time.TotalMilliseconds}", "WRITE")], token)));
+    /// <summary>Makes writers wait. The fence would give them errors, also during a pause.</summary>
+    public Task PauseAsync(IEnumerable<FoundServer> masters, TimeSpan duration, CancellationToken cancellationToken)
+    {
+        var pause = Create("CLIENT", "PAUSE", $"{(long)duration.TotalMilliseconds}", "WRITE");
+        return Task.WhenAll(masters.Select(master => ExecuteAsync(master.Location, [pause], cancellationToken)));
+    }
 
     /// <summary>Fences servers, so that none of them takes writes as a master.</summary>
-    /// <exception cref="ChangedServersException">One has another role than it had when it was found.</exception>
-    public Task FenceAsync(IEnumerable<FoundServer> servers, CancellationToken token) =>
-        Task.WhenAll(servers.Select(async server =>
-        {
-            if (FenceIn(await SendAsync(server.Location, Question, token)) is { IsClosed: true } other && other != fence)
-                throw new IOException($"another takeover has fenced {server.Location}");
-            var replies = await ExecuteAsync(server.Location, [.. Set(fence), Create("INFO", "replication")], token);
-            if (InfoText.Parse(replies[^1].Text).Text("role") != server.Info.Text("role"))
-                throw new ChangedServersException($"{server.Location} has another role now");
-        }));
+    /// <exception cref="ChangedServersException">A server has another role than it had when it was found.</exception>
+    public Task FenceAsync(IEnumerable<FoundServer> servers, CancellationToken cancellationToken) =>
+        Task.WhenAll(servers.Select(server => FenceServerAsync(server, cancellationToken)));
 
-    /// <returns>The servers that may still have the fence, because they can't be asked.</returns>
-    public async Task<IReadOnlyList<OldServer>> LiftAsync(IEnumerable<OldServer> servers, CancellationToken token) =>
-        await FailedAsync(servers.Where(server => server.Settings is not null), async server =>
-        {
-            // The first of the two settings already marks it as ours.
-            var found = FenceIn(await SendAsync(server.Location, Question, token));
-            if (found is null)
-                return false;
-            RespCommand[] commands =
-            [
-                .. found.Lag == fence.Lag ? Set(server.Settings!).Reverse() : [],
-                .. found.IsClosed && found != fence ? [] : new[] { s_unpause },
-            ];
-            return await ExecuteAsync(server.Location, commands, token) is not null;
-        });
-
-    /// <summary>The masters that answer, had the fence, and take writes again.</summary>
-    public async Task<IReadOnlyList<OldServer>> WritableAsync(IEnumerable<OldServer> servers, CancellationToken token)
+    /// <summary>Restores the settings that the servers had before the fence, and ends their pause.</summary>
+    /// <returns>The servers that may still have the fence, because they are unreachable.</returns>
+    public async Task<IReadOnlyList<OldServer>> LiftAsync(
+        IEnumerable<OldServer> servers, CancellationToken cancellationToken)
     {
-        var asked = servers.Where(server => server.Settings is not null).ToList();
-        var others = await FailedAsync(asked, async server =>
-        {
-            var replies = await SendAsync(
-                server.Location, [.. Question, Create("INFO", "replication"), ServerMarker.Takeover.Read], token);
-            // With another note, it has taken over our keys in turn.
-            return FenceIn(replies) is { IsClosed: false } && InfoText.Parse(replies[2].Text).Text("role") == "master"
-                && ServerMarker.TextOf(replies[3]) == server.Marker;
-        });
-        return [.. asked.Except(others)];
+        var fenced = servers.Where(server => server.Settings is not null);
+        return await FindFailuresAsync(fenced, server => TryLiftAsync(server, cancellationToken));
     }
 
-    /// <summary>Sends the clients of Sentinels away. These forget the master, so they start no failover.</summary>
-    /// <returns>Those that can't be asked.</returns>
-    public async Task<List<OldServer>> CloseSentinelsAsync(IEnumerable<OldServer> servers, CancellationToken token)
+    /// <summary>Finds the masters that answer, had the fence, and take writes again.</summary>
+    public async Task<IReadOnlyList<OldServer>> FindWritableAsync(
+        IEnumerable<OldServer> servers, CancellationToken cancellationToken)
     {
-        var sentinels = servers.Where(one => one.Watches is not null).ToList();
-        var silent = await TryAsync(sentinels, one => [Create("SENTINEL", "REMOVE", one.Watches!), .. s_kill], token);
-        await Task.Delay(sentinels is [] ? TimeSpan.Zero : s_reconnecting, token);
-        return silent;
+        var fenced = servers.Where(server => server.Settings is not null).ToList();
+        var notWritable = await FindFailuresAsync(fenced, server => IsWritableAsync(server, cancellationToken));
+        return [.. fenced.Except(notWritable)];
     }
 
-    /// <summary>Makes the writers of masters ask Sentinels again. They can still connect, and get errors.</summary>
-    /// <returns>The masters that can't be asked.</returns>
-    public Task<List<OldServer>> DisconnectWritersAsync(IEnumerable<OldServer> servers, CancellationToken token) =>
-        TryAsync(servers.Where(one => one.IsMaster), _ => [s_kill[0], s_unpause], token);
+    /// <summary>Disconnects the clients of Sentinels. The Sentinels forget the master, so no failover starts.</summary>
+    /// <returns>The Sentinels that are unreachable.</returns>
+    public async Task<List<OldServer>> CloseSentinelsAsync(
+        IEnumerable<OldServer> servers, CancellationToken cancellationToken)
+    {
+        var sentinels = servers.Where(server => server.Watches is not null).ToList();
+        var unreachable = await TrySendAsync(
+            sentinels, sentinel => [Create("SENTINEL", "REMOVE", sentinel.Watches!), .. s_killAllClients],
+            cancellationToken);
+        await Task.Delay(sentinels.Count == 0 ? TimeSpan.Zero : s_reconnectTime, cancellationToken);
+        return unreachable;
+    }
+
+    /// <summary>Makes the writers of masters query Sentinels again. They can still connect, and get errors.</summary>
+    /// <returns>The masters that are unreachable.</returns>
+    public Task<List<OldServer>> DisconnectWritersAsync(
+        IEnumerable<OldServer> servers, CancellationToken cancellationToken)
+    {
+        var masters = servers.Where(server => server.IsMaster);
+        return TrySendAsync(masters, _ => [s_killNormalClients, s_unpause], cancellationToken);
+    }
 
     /// <summary>
-    /// Sends all clients away, as far as the servers allow it, also those that remember the address of a server.
-    /// Members of a cluster forget all slots, so that clients ask their first address again.
+    /// Disconnects all clients, as far as the servers allow it, including clients that remember a server's address.
+    /// Members of a cluster forget all slots, so that clients connect to their first address again.
     /// </summary>
-    /// <returns>The servers that can't be asked.</returns>
-    public async Task<List<OldServer>> CloseAsync(IReadOnlyList<OldServer> servers, CancellationToken token)
+    /// <returns>The servers that are unreachable.</returns>
+    public async Task<List<OldServer>> CloseAsync(IReadOnlyList<OldServer> servers, CancellationToken cancellationToken)
     {
-        var silent = await CloseSentinelsAsync(servers, token);
-        var members = servers.Where(one => one.Slots is not null);
-        // A message that is on its way can give a member some slots back.
+        var unreachable = await CloseSentinelsAsync(servers, cancellationToken);
+
+        // A gossip message that is on its way can give a member some slots back, so they are dropped twice.
+        var members = servers.Where(server => server.Slots is not null);
         for (var round = 0; round < 2; round++)
-            silent.AddRange(await FailedAsync(members.Except(silent), DropSlotsAsync));
-        silent.AddRange(await TryAsync(
-            servers.Except(silent).Where(one => one.Watches is null),
-            one =>
-            [
-                .. Set(fence), Create("CONFIG", "REWRITE"),
-                one.Hides ? Create("CONFIG", "SET", "bind", "127.0.0.1") : Create("PING"), .. s_kill, s_unpause,
-            ],
-            token));
-        return silent;
+        {
+            var failed = await FindFailuresAsync(members.Except(unreachable), DropSlotsAsync);
+            unreachable.AddRange(failed);
+        }
+
+        var dataServers = servers.Except(unreachable).Where(server => server.Watches is null);
+        var notClosed = await TrySendAsync(dataServers, CloseCommands, cancellationToken);
+        unreachable.AddRange(notClosed);
+        return unreachable;
 
         async Task<bool> DropSlotsAsync(OldServer member)
         {
-            string[] slots =
-            [
-                .. from range in (await SendAsync(member.Location, [Create("CLUSTER", "SLOTS")], token))[0].Items
-                   let first = (int)range.Items[0].Integer
-                   from slot in Enumerable.Range(first, (int)range.Items[1].Integer - first + 1)
-                   select $"{slot}",
-            ];
-            return slots is [] || await SendAsync(member.Location, [Create(["CLUSTER", "DELSLOTS", .. slots])], token) is [_];
+            var replies = await SendAsync(member.Location, [Create("CLUSTER", "SLOTS")], cancellationToken);
+            var slots = replies[0].Items.SelectMany(SlotsInRange).Select(slot => $"{slot}").ToList();
+            if (slots.Count > 0)
+                await SendAsync(member.Location, [Create(["CLUSTER", "DELSLOTS", .. slots])], cancellationToken);
+            return true;
         }
     }
 
@@ -155,7 +132,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         // One member is enough, because it passes the message on to the others.
         foreach (var member in members)
         {
-            var unreachable = await TryAsync([member], _ => [s_requestRefresh], cancellationToken);
+            var unreachable = await TrySendAsync([member], _ => [s_requestRefresh], cancellationToken);
             if (unreachable.Count == 0)
                 return;
         }
@@ -166,7 +143,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         IEnumerable<OldServer> members, CancellationToken cancellationToken)
     {
         var counts = new ConcurrentDictionary<OldServer, long>();
-        await FailedAsync(members, async member =>
+        await FindFailuresAsync(members, async member =>
         {
             var replies = await SendAsync(member.Location, [Create("INFO", "errorstats")], cancellationToken);
             counts[member] = InfoText.Parse(replies[0].Text).Errors("CLUSTERDOWN");
@@ -181,26 +158,107 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             await (await connection).DisposeAsync();
     }
 
-    private static WriteFence? FenceIn(RespValue[] replies) =>
-        replies is [{ Items: [_, var replicas] }, { Items: [_, var lag] }, ..]
-            ? new((int)replicas.Integer, (int)lag.Integer) : null;
+    /// <summary>Reads replies that begin with those to <see cref="s_readFence"/>; null if CONFIG is blocked.</summary>
+    private static WriteFence? ParseFence(RespValue[] replies)
+    {
+        if (replies is not [{ Items: [_, var replicas] }, { Items: [_, var lag] }, ..])
+            return null;
+        return new WriteFence((int)replicas.Integer, (int)lag.Integer);
+    }
+
+    /// <summary>Reads an entry of CLUSTER SLOTS, which begins with the first and the last slot.</summary>
+    private static IEnumerable<int> SlotsInRange(RespValue range)
+    {
+        var first = (int)range.Items[0].Integer;
+        var last = (int)range.Items[1].Integer;
+        return Enumerable.Range(first, last - first + 1);
+    }
+
+    private async Task<OldServer> ReadServerAsync(
+        Installation source, FoundServer server, CancellationToken cancellationToken)
+    {
+        var settings = ParseFence(await SendAsync(server.Location, s_readFence, cancellationToken));
+
+        // The fence of another takeover was refused earlier. Our own is only still there if it couldn't be lifted.
+        if (settings == fence)
+            settings = WriteFence.None;
+        var owner = access.Directory.OwnerOf(server.Location);
+        return new OldServer(server.Location, settings, server.Watches, owner, server.Marker)
+        {
+            Slots = server.Node?.Slots.ToString(),
+            IsMaster = server.IsMaster,
+            Hides = source.MasterName is not null && access.Directory.MayClose(server.Location),
+        };
+    }
+
+    private async Task FenceServerAsync(FoundServer server, CancellationToken cancellationToken)
+    {
+        var settings = ParseFence(await SendAsync(server.Location, s_readFence, cancellationToken));
+        if (IsForeignFence(settings))
+            throw new IOException($"another takeover has fenced {server.Location}");
+
+        RespCommand[] commands = [.. SetCommands(fence), Create("INFO", "replication")];
+        var replies = await ExecuteAsync(server.Location, commands, cancellationToken);
+        if (InfoText.Parse(replies[^1].Text).Text("role") != server.Info.Text("role"))
+            throw new ChangedServersException($"{server.Location} has another role now");
+    }
+
+    private async Task<bool> TryLiftAsync(OldServer server, CancellationToken cancellationToken)
+    {
+        var settings = ParseFence(await SendAsync(server.Location, s_readFence, cancellationToken));
+        if (settings is null)
+            return false;
+
+        // The lag marks the fence as ours. So it is set first and restored last.
+        var commands = new List<RespCommand>();
+        if (settings.Lag == fence.Lag)
+            commands.AddRange(Enumerable.Reverse(SetCommands(server.Settings!)));
+        if (!IsForeignFence(settings))
+            commands.Add(s_unpause);
+        await ExecuteAsync(server.Location, [.. commands], cancellationToken);
+        return true;
+    }
+
+    private async Task<bool> IsWritableAsync(OldServer server, CancellationToken cancellationToken)
+    {
+        RespCommand[] commands = [.. s_readFence, Create("INFO", "replication"), ServerMarker.Takeover.Read];
+        var replies = await SendAsync(server.Location, commands, cancellationToken);
+        if (ParseFence(replies) is not { IsClosed: false })
+            return false;
+
+        // A server with another marker has taken over our keys in turn, so it is meant to take writes.
+        var isMaster = InfoText.Parse(replies[2].Text).Text("role") == "master";
+        return isMaster && ServerMarker.TextOf(replies[3]) == server.Marker;
+    }
+
+    private bool IsForeignFence(WriteFence? settings) => settings is { IsClosed: true } && settings != fence;
+
+    /// <summary>The commands that fence a server for good, and disconnect its clients.</summary>
+    private RespCommand[] CloseCommands(OldServer server) =>
+    [
+        .. SetCommands(fence),
+        Create("CONFIG", "REWRITE"),
+        server.Hides ? Create("CONFIG", "SET", "bind", "127.0.0.1") : Create("PING"),
+        .. s_killAllClients,
+        s_unpause,
+    ];
 
     /// <summary>Redis 6.2 takes one setting at a time.</summary>
-    private static RespCommand[] Set(WriteFence settings) =>
+    private static RespCommand[] SetCommands(WriteFence settings) =>
     [
         Create("CONFIG", "SET", LagSetting, settings.Lag.ToString(CultureInfo.InvariantCulture)),
         Create("CONFIG", "SET", ReplicasSetting, settings.Replicas.ToString(CultureInfo.InvariantCulture)),
     ];
 
-    /// <summary>The servers for which an action gives false, or which can't be asked.</summary>
-    private static async Task<List<OldServer>> FailedAsync(
-        IEnumerable<OldServer> servers, Func<OldServer, Task<bool>> act)
+    /// <summary>Runs an action at all servers. Returns those where it gives false, or that are unreachable.</summary>
+    private static async Task<List<OldServer>> FindFailuresAsync(
+        IEnumerable<OldServer> servers, Func<OldServer, Task<bool>> action)
     {
         var results = await Task.WhenAll(servers.Select(async server =>
         {
             try
             {
-                return await act(server) ? null : server;
+                return await action(server) ? null : server;
             }
             catch (Exception exception) when (exception.IsRequestFailure() || exception is FormatException)
             {
@@ -210,26 +268,39 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         return [.. results.OfType<OldServer>()];
     }
 
-    /// <summary>Sends commands that a server may refuse.</summary>
-    private Task<List<OldServer>> TryAsync(
-        IEnumerable<OldServer> servers, Func<OldServer, RespCommand[]> commands, CancellationToken token) =>
-        FailedAsync(servers, async one => await SendAsync(one.Location, commands(one), token) is [_, ..]);
-
-    private Task<RespValue[]> ExecuteAsync(ServerLocation place, RespCommand[] commands, CancellationToken token) =>
-        new KeyServer($"{place}", (_, limit) => SendAsync(place, commands, limit)).ExecuteAsync(commands, token);
-
-    private async Task<RespValue[]> SendAsync(ServerLocation place, RespCommand[] commands, CancellationToken token)
+    /// <summary>Sends commands that a server may refuse. Returns the servers that are unreachable.</summary>
+    private Task<List<OldServer>> TrySendAsync(
+        IEnumerable<OldServer> servers, Func<OldServer, RespCommand[]> commands, CancellationToken cancellationToken)
     {
-        Task<RespConnection>? opened;
-        lock (_connections)
-            opened = _connections.GetValueOrDefault(place);
-        if (opened is not { IsCompletedSuccessfully: true } || !(await opened).IsOpen)
+        return FindFailuresAsync(servers, async server =>
         {
-            opened = access.ConnectAsync(place, token);
+            await SendAsync(server.Location, commands(server), cancellationToken);
+            return true;
+        });
+    }
+
+    /// <exception cref="RedisErrorException">The first error among the replies.</exception>
+    private Task<RespValue[]> ExecuteAsync(
+        ServerLocation location, RespCommand[] commands, CancellationToken cancellationToken)
+    {
+        var server = new KeyServer($"{location}", (_, stop) => SendAsync(location, commands, stop));
+        return server.ExecuteAsync(commands, cancellationToken);
+    }
+
+    private async Task<RespValue[]> SendAsync(
+        ServerLocation location, RespCommand[] commands, CancellationToken cancellationToken)
+    {
+        Task<RespConnection>? connecting;
+        lock (_connections)
+            connecting = _connections.GetValueOrDefault(location);
+        if (connecting is not { IsCompletedSuccessfully: true } || !(await connecting).IsOpen)
+        {
+            connecting = access.ConnectAsync(location, cancellationToken);
             lock (_connections)
-                _connections[place] = opened;
+                _connections[location] = connecting;
         }
 
-        return await (await opened).ExecuteManyAsync(commands, s_answerTime, token);
+        var connection = await connecting;
+        return await connection.ExecuteManyAsync(commands, s_replyTimeout, cancellationToken);
     }
 }

@@ -8,8 +8,10 @@ namespace RedisInfra.Admin.Takeover;
 /// <summary>How the servers of an installation are reached: pods by tunnels, and other hosts directly.</summary>
 public sealed record ServerAccess
 {
+    private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>A command may wait behind a large key, or behind a pause.</summary>
-    private static readonly TimeSpan s_connect = TimeSpan.FromSeconds(10), s_command = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_commandTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>The namespace of the servers.</summary>
     public PodDirectory Directory { get; init; } = PodDirectory.Empty;
@@ -26,42 +28,44 @@ public sealed record ServerAccess
     /// <summary>The login; null for none.</summary>
     public Login? Login { get; init; }
 
-    /// <summary>The login that is tried if that is refused.</summary>
+    /// <summary>The login that is tried if a server refuses <see cref="Login"/>.</summary>
     public Login? SentinelLogin { get; init; }
 
     /// <summary>Whether a server lets clients in without a password.</summary>
-    public async Task<bool> IsOpenAsync(ServerLocation place, CancellationToken token)
+    public async Task<bool> IsOpenAsync(ServerLocation location, CancellationToken cancellationToken)
     {
         var anonymous = this with { Login = null, SentinelLogin = null };
-        await using var connection = await anonymous.ConnectAsync(place, token);
-        return !(await connection.ExecuteManyAsync([RespCommand.Create("PING")], token))[0].IsError;
+        await using var connection = await anonymous.ConnectAsync(location, cancellationToken);
+        var replies = await connection.ExecuteManyAsync([RespCommand.Create("PING")], cancellationToken);
+        return !replies[0].IsError;
     }
 
     /// <summary>Connects and signs in. Sentinels often have no password although their servers do.</summary>
     internal async Task<RespConnection> ConnectAsync(
-        ServerLocation place, CancellationToken token, Action<RespValue>? push = null)
+        ServerLocation location, CancellationToken cancellationToken, Action<RespValue>? push = null)
     {
-        var member = new Member(place.Host, 0, 0, place.Host, place.Port);
+        var member = new Member(location.Host, 0, 0, location.Host, location.Port);
+        var connector = location.IsPod ? Pods : Hosts;
         var options = new RespConnectionOptions
         {
-            Name = $"{place}",
-            Host = place.Host,
-            Connect = limit => (place.IsPod ? Pods : Hosts).ConnectAsync(member, limit),
-            Tls = place.IsPod && Tls is not null ? Tls with { SkipNameCheck = true } : Tls,
+            Name = $"{location}",
+            Host = location.Host,
+            Connect = timeout => connector.ConnectAsync(member, timeout),
+            Tls = location.IsPod && Tls is not null ? Tls with { SkipNameCheck = true } : Tls,
             User = Login?.User,
             Password = (Login ?? SentinelLogin)?.Password,
             Other = SentinelLogin,
-            ConnectTimeout = s_connect,
-            CommandTimeout = s_command,
+            ConnectTimeout = s_connectTimeout,
+            CommandTimeout = s_commandTimeout,
             Push = push,
         };
         try
         {
-            return await RespConnection.ConnectAsync(options, token);
+            return await RespConnection.ConnectAsync(options, cancellationToken);
         }
         catch (RedisErrorException refusal) when (refusal.Error.Contains("without any password configured"))
         {
-            return await RespConnection.ConnectAsync(options with { Password = null }, token);
+            return await RespConnection.ConnectAsync(options with { Password = null }, cancellationToken);
         }
     }
 }

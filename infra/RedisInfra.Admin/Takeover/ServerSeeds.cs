@@ -5,11 +5,11 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>The places at which the search for the servers of an installation begins.</summary>
-/// <param name="Places">Each with the name of its shard in a ring, or "".</param>
+/// <summary>The locations at which the search for the servers of an installation begins.</summary>
+/// <param name="Places">Each location with the name of its shard in a ring, or with "".</param>
 public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Place)> Places)
 {
-    /// <summary>Whether they are all pods of a deployment of RedisInfra. Its masters store their ring.</summary>
+    /// <summary>Whether the seeds are all pods of a deployment of RedisInfra, whose masters store their ring.</summary>
     public bool IsOwn { get; private init; }
 
     /// <summary>The ring of a nutcracker.yml.</summary>
@@ -18,49 +18,83 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Pla
     /// <summary>The name of the master, if Sentinels watch several.</summary>
     public string? MasterName { get; private init; }
 
-    /// <summary>The source of a takeover.</summary>
-    /// <exception cref="DiagnosticException">It doesn't exist, or it is a pool that can't be taken over.</exception>
+    /// <summary>The seeds for the source of a takeover.</summary>
+    /// <exception cref="DiagnosticException">The source doesn't exist, or is a pool that can't be copied.</exception>
     public static ServerSeeds From(TakeoverRequest request, PodDirectory directory)
     {
-        if (request.Deployment is { } name)
-        {
-            var own = OfDeployment(directory, name, request.Pool);
-            return directory.OfDeployment(name).Any(pod => pod.Pool != "") && own.Places.Count == 0
-                ? throw Refuse("it has several pools or none of this name, so takeOver.pool must name one") : own;
-        }
-
+        if (request.Deployment is { } deployment)
+            return FromSourceDeployment(request, directory, deployment);
         if (request.NutcrackerFile is { } file)
-        {
-            var pools = File.Exists(file) ? NutcrackerFile.Read(File.ReadAllText(file), file)
-                : throw Refuse("the file doesn't exist");
-            var ring = NutcrackerFile.Choose(pools, request.Pool, file);
-            var others = pools.Where(pool => pool != ring).SelectMany(pool => pool.Servers);
-            return !ring.IsRedis || !ring.IsCertain || ring.Database != 0 || ring.Servers.Any(one => one.IsSocket)
-                ? throw Refuse("the pool has memcached, a random distribution, redis_db or Unix sockets")
-                : others.IntersectBy(ring.Servers.Select(one => one.Endpoint), one => one.Endpoint).Any()
-                ? throw Refuse("another pool of the file uses the same servers")
-                : new([.. ring.Servers.SelectMany(one => Locate(one.Name, new(one.Host, one.Port)))]) { Ring = ring };
-        }
+            return FromNutcrackerFile(request, directory, file);
 
-        var places = request.Service is not { } service
-            ? request.Nodes.SelectMany(node => Locate("", ServerLocation.Parse(node) ?? throw Refuse("it is no address")))
-            : directory.Behind(directory.Service(service) ?? throw Refuse("it doesn't exist"))
-                .Select(place => ("", place));
-        return new([.. places]) { MasterName = request.MasterName };
-
-        IEnumerable<(string, ServerLocation)> Locate(string shard, ServerLocation address) =>
-            directory.Locate(address).DefaultIfEmpty(address).Select(place => (shard, place));
-
-        DiagnosticException Refuse(string why) => new(TakeoverPlanner.Unhealthy(request, [why]));
+        var locations = request.Service is { } service
+            ? LocateService(request, directory, service)
+            : request.Nodes.SelectMany(address => LocateAddress(request, directory, address));
+        return new([.. locations.Select(location => ("", location))]) { MasterName = request.MasterName };
     }
 
     /// <summary>The pods of a deployment of RedisInfra; none if it has several pools and none is named.</summary>
     public static ServerSeeds OfDeployment(PodDirectory directory, string name, string? pool = null)
     {
-        var pods = directory.OfDeployment(name).Where(pod => pod.Pool == (pool ?? pod.Pool)).ToList();
-        return new(pods.DistinctBy(pod => pod.Pool).Count() > 1 ? [] : [.. pods.Select(pod => (pod.Shard, pod.Place))])
-        {
-            IsOwn = true,
-        };
+        var pods = directory.OfDeployment(name).Where(pod => pool is null || pod.Pool == pool).ToList();
+        var hasSeveralPools = pods.DistinctBy(pod => pod.Pool).Count() > 1;
+        return new(hasSeveralPools ? [] : [.. pods.Select(pod => (pod.Shard, pod.Place))]) { IsOwn = true };
     }
+
+    private static ServerSeeds FromSourceDeployment(TakeoverRequest request, PodDirectory directory, string name)
+    {
+        var seeds = OfDeployment(directory, name, request.Pool);
+        var hasPools = directory.OfDeployment(name).Any(pod => pod.Pool != "");
+        if (hasPools && seeds.Places.Count == 0)
+            throw Refusal(request, "it has several pools or none of this name, so takeOver.pool must name one");
+        return seeds;
+    }
+
+    private static ServerSeeds FromNutcrackerFile(TakeoverRequest request, PodDirectory directory, string file)
+    {
+        if (!File.Exists(file))
+            throw Refusal(request, "the file doesn't exist");
+        var pools = NutcrackerFile.Read(File.ReadAllText(file), file);
+        var ring = NutcrackerFile.Choose(pools, request.Pool, file);
+
+        var isSupported = ring is { IsRedis: true, IsCertain: true, Database: 0 }
+            && !ring.Servers.Any(server => server.IsSocket);
+        if (!isSupported)
+            throw Refusal(request, "the pool has memcached, a random distribution, redis_db or Unix sockets");
+
+        var endpoints = ring.Servers.Select(server => server.Endpoint).ToHashSet();
+        var otherServers = pools.Where(pool => pool != ring).SelectMany(pool => pool.Servers);
+        if (otherServers.Any(server => endpoints.Contains(server.Endpoint)))
+            throw Refusal(request, "another pool of the file uses the same servers");
+
+        var seeds = new List<(string Shard, ServerLocation Location)>();
+        foreach (var server in ring.Servers)
+        {
+            foreach (var location in Locate(directory, new(server.Host, server.Port)))
+                seeds.Add((server.Name, location));
+        }
+
+        return new(seeds) { Ring = ring };
+    }
+
+    private static IEnumerable<ServerLocation> LocateService(
+        TakeoverRequest request, PodDirectory directory, string name)
+    {
+        var service = directory.Service(name) ?? throw Refusal(request, "it doesn't exist");
+        return directory.Behind(service);
+    }
+
+    private static IEnumerable<ServerLocation> LocateAddress(
+        TakeoverRequest request, PodDirectory directory, string text)
+    {
+        var address = ServerLocation.Parse(text) ?? throw Refusal(request, "it is no address");
+        return Locate(directory, address);
+    }
+
+    /// <summary>The pods behind an address, or the address itself if it leads to no pod.</summary>
+    private static IEnumerable<ServerLocation> Locate(PodDirectory directory, ServerLocation address) =>
+        directory.Locate(address).DefaultIfEmpty(address);
+
+    private static DiagnosticException Refusal(TakeoverRequest request, string reason) =>
+        new(TakeoverPlanner.Unhealthy(request, [reason]));
 }

@@ -10,117 +10,165 @@ namespace RedisInfra.Admin.Takeover;
 /// <summary>Tries the commands of a takeover without any effect, and measures some keys.</summary>
 public static class SourceSurveyor
 {
-    private const int MostKept = 3;
-    private const string NoKey = "redisinfra:no-key";
+    private const int MaxLargestKeys = 3;
+    private const int Pings = 3;
+    private const string MissingKey = "redisinfra:no-key";
 
-    /// <summary>The times for which keys are measured, and for which writers are watched.</summary>
-    private static readonly TimeSpan s_sampling = TimeSpan.FromSeconds(3), s_watching = TimeSpan.FromSeconds(1);
+    /// <summary>The time for which the keys of a master are measured.</summary>
+    private static readonly TimeSpan s_sampleTime = TimeSpan.FromSeconds(3);
 
+    /// <summary>The time for which the writers of a master are watched.</summary>
+    private static readonly TimeSpan s_watchTime = TimeSpan.FromSeconds(1);
+
+    /// <summary>Commands that a takeover needs, with arguments that make them harmless.</summary>
     private static readonly (string Name, RespCommand Command)[] s_probes =
     [
-        ("SCAN", Create("SCAN", "0", "COUNT", "1")), ("DUMP", Create("DUMP", NoKey)), ("PTTL", Create("PTTL", NoKey)),
-        ("TYPE", Create("TYPE", NoKey)), ("MEMORY USAGE", Create("MEMORY", "USAGE", NoKey)),
+        ("SCAN", Create("SCAN", "0", "COUNT", "1")),
+        ("DUMP", Create("DUMP", MissingKey)),
+        ("PTTL", Create("PTTL", MissingKey)),
+        ("TYPE", Create("TYPE", MissingKey)),
+        ("MEMORY USAGE", Create("MEMORY", "USAGE", MissingKey)),
         (SourceSurvey.Pause, Create("CLIENT", "PAUSE", "0", "WRITE")),
         (SourceSurvey.Kill, Create("CLIENT", "KILL", "ID", $"{long.MaxValue}")),
     ];
 
-    /// <summary>Looks at all masters at once. It takes a few seconds.</summary>
+    /// <summary>Surveys all masters in parallel, which takes a few seconds.</summary>
     /// <exception cref="RedisConnectionException">A master no longer answers.</exception>
     public static async Task<SourceSurvey> ReadAsync(
-        ServerAccess access, Installation source, TimeProvider time, CancellationToken token)
+        ServerAccess access, Installation source, TimeProvider time, CancellationToken cancellationToken)
     {
-        var all = await Task.WhenAll(source.Masters.Select(master => ReadAsync(access, master, time, token)));
+        var surveys = await Task.WhenAll(
+            source.Masters.Select(master => ReadMasterAsync(access, master, time, cancellationToken)));
         return new()
         {
-            Blocked = Union(one => one.Blocked),
-            Sampled = all.Sum(one => one.Sampled),
-            Largest = Largest(Union(one => one.Largest)),
-            ModuleTypes = Union(one => one.ModuleTypes),
-            Busy = Union(one => one.Busy),
-            Modules = Union(one => one.Modules),
-            Indexes = Union(one => one.Indexes),
-            Users = Union(one => one.Users),
-            ActiveUsers = Union(one => one.ActiveUsers),
-            Fences = Union(one => one.Fences),
-            RoundTrip = all.Max(one => one.RoundTrip),
+            Blocked = Union(survey => survey.Blocked),
+            Sampled = surveys.Sum(survey => survey.Sampled),
+            Largest = KeepLargest(Union(survey => survey.Largest)),
+            ModuleTypes = Union(survey => survey.ModuleTypes),
+            Busy = Union(survey => survey.Busy),
+            Modules = Union(survey => survey.Modules),
+            Indexes = Union(survey => survey.Indexes),
+            Users = Union(survey => survey.Users),
+            ActiveUsers = Union(survey => survey.ActiveUsers),
+            Fences = Union(survey => survey.Fences),
+            RoundTrip = surveys.Max(survey => survey.RoundTrip),
         };
 
-        T[] Union<T>(Func<SourceSurvey, IEnumerable<T>> part) => [.. all.SelectMany(part).Distinct()];
+        T[] Union<T>(Func<SourceSurvey, IEnumerable<T>> part) => [.. surveys.SelectMany(part).Distinct()];
     }
 
-    private static async Task<SourceSurvey> ReadAsync(
-        ServerAccess access, FoundServer master, TimeProvider time, CancellationToken token)
+    /// <summary>Whether RedisInfra itself needs this user.</summary>
+    internal static bool IsInternalUser(string user) => user.StartsWith("redisinfra-", StringComparison.Ordinal);
+
+    private static async Task<SourceSurvey> ReadMasterAsync(
+        ServerAccess access, FoundServer master, TimeProvider time, CancellationToken cancellationToken)
     {
-        await using var connection = await access.ConnectAsync(master.Location, token);
+        await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
         var server = KeyServer.From(connection);
-        var lists = await server.SendAsync(
-            [Create("MODULE", "LIST"), Create("FT._LIST"), Create("ACL", "USERS"), Create("CLIENT", "LIST", "TYPE", "normal")], token);
-        var roundTrip = TimeSpan.MaxValue;
-        for (var i = 0; i < 3; i++)
+        var survey = await ReadModulesAndUsersAsync(access, server, cancellationToken);
+        var roundTrip = await MeasureRoundTripAsync(server, time, cancellationToken);
+        var fence = await OldServers.ReadFenceAsync(connection, cancellationToken);
+        survey = survey with
+        {
+            Blocked = await FindBlockedCommandsAsync(server, master, fence, cancellationToken),
+            Fences = fence is { IsClosed: true } ? [fence] : [],
+            RoundTrip = roundTrip,
+        };
+        var canReadKeys = !survey.Blocked.Except(survey.BlockedForSwitch).Any();
+        if (!canReadKeys)
+            return survey;
+
+        var streams = new List<(string Name, long Bytes)>();
+        survey = await SampleAsync(server, master, survey, streams, time, cancellationToken);
+        var busy = await WatchAsync(access, server, master, time, cancellationToken);
+        var info = await server.InfoAsync("all", cancellationToken);
+        if (busy is null)
+            return survey with { Blocked = [.. survey.Blocked, SourceSurvey.Tracking] };
+
+        // Tracking doesn't report which stream a consumer group has changed, so all streams count as busy.
+        if (MasterCopy.CountGroupCalls(info) != MasterCopy.CountGroupCalls(master.Info))
+            busy.AddRange(streams);
+        return survey with { Busy = [.. busy.DistinctBy(key => key.Name)] };
+    }
+
+    private static async Task<SourceSurvey> ReadModulesAndUsersAsync(
+        ServerAccess access, KeyServer server, CancellationToken cancellationToken)
+    {
+        RespCommand[] commands =
+        [
+            Create("MODULE", "LIST"),
+            Create("FT._LIST"),
+            Create("ACL", "USERS"),
+            Create("CLIENT", "LIST", "TYPE", "normal"),
+        ];
+        var replies = await server.SendAsync(commands, cancellationToken);
+        var activeUsers = TargetServers.ParseClients(replies[3])
+            .Where(client => client.Text("name").Split('-')[0] is not ("sentinel" or "redis_exporter"))
+            .Select(client => client.Text("user"))
+            .Where(user => user != "" && user != access.Login?.User);
+        return new SourceSurvey
+        {
+            Modules = [.. replies[0].Items.Select(module => module.Field("name").Text)],
+            Indexes = [.. replies[1].Items.Select(index => index.Text)],
+            Users = [.. replies[2].Items.Select(user => user.Text).Where(IsCustomUser)],
+            ActiveUsers = [.. activeUsers.Where(IsCustomUser)],
+        };
+
+        static bool IsCustomUser(string user) => user != "default" && !IsInternalUser(user);
+    }
+
+    private static async Task<TimeSpan> MeasureRoundTripAsync(
+        KeyServer server, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var roundTrips = new List<TimeSpan>();
+        while (roundTrips.Count < Pings)
         {
             var start = time.GetTimestamp();
-            await server.ExecuteAsync(Create("PING"), token);
-            roundTrip = new[] { roundTrip, time.GetElapsedTime(start) }.Min();
+            await server.ExecuteAsync(Create("PING"), cancellationToken);
+            roundTrips.Add(time.GetElapsedTime(start));
         }
 
-        var fence = await OldServers.ReadFenceAsync(connection, token);
+        return roundTrips.Min();
+    }
+
+    private static async Task<string[]> FindBlockedCommandsAsync(
+        KeyServer server, FoundServer master, WriteFence? fence, CancellationToken cancellationToken)
+    {
+        var hasFunctions = master.Info.Number("number_of_libraries") > 0;
         (string Name, RespCommand Command)[] probes =
         [
             .. s_probes,
             (SourceSurvey.Config, Create("CONFIG", "SET", WriteFence.LagSetting, $"{fence?.Lag}")),
-            ("FUNCTION LIST", master.Info.Number("number_of_libraries") > 0 ? Create("FUNCTION", "LIST") : Create("PING")),
+            ("FUNCTION LIST", hasFunctions ? Create("FUNCTION", "LIST") : Create("PING")),
         ];
-        var replies = await server.SendAsync([.. probes.Select(probe => probe.Command)], token);
-        var survey = new SourceSurvey
-        {
-            // The member of a cluster only redirects a command that it would run.
-            Blocked = [.. probes.Where((_, i) => replies[i].ErrorCode is "ERR" or "NOPERM").Select(one => one.Name)],
-            Modules = [.. lists[0].Items.Select(module => module.Field("name").Text)],
-            Indexes = [.. lists[1].Items.Select(index => index.Text)],
-            Users = [.. lists[2].Items.Select(user => user.Text).Where(user => user != "default" && !IsOurs(user))],
-            ActiveUsers =
-            [
-                .. from client in TargetServers.ClientsIn(lists[3])
-                   where client.Text("name").Split('-')[0] is not ("sentinel" or "redis_exporter")
-                   let user = client.Text("user")
-                   where user is not ("default" or "") && user != access.Login?.User && !IsOurs(user)
-                   select user,
-            ],
-            Fences = fence is { IsClosed: true } ? [fence] : [],
-            RoundTrip = roundTrip,
-        };
-        if (survey.Blocked.Except(survey.BlockedForSwitch).Any())
-            return survey;
-        var streams = new List<(string, long)>();
-        survey = await SampleAsync(server, master, survey, streams, time, token);
-        var busy = await WatchAsync(access, server, master, time, token);
-        var usesGroups = MasterCopy.GroupCalls(await server.InfoAsync("all", token))
-            != MasterCopy.GroupCalls(master.Info);
-        return busy is null ? survey with { Blocked = [.. survey.Blocked, SourceSurvey.Tracking] }
-            : survey with { Busy = [.. busy.Concat(usesGroups ? streams : []).DistinctBy(key => key.Item1)] };
+        var replies = await server.SendAsync([.. probes.Select(probe => probe.Command)], cancellationToken);
+
+        // MOVED doesn't count, because the member of a cluster only redirects a command that it would run.
+        return [.. probes.Where((_, i) => replies[i].ErrorCode is "ERR" or "NOPERM").Select(probe => probe.Name)];
     }
 
-    /// <summary>Whether a user is one that RedisInfra itself needs.</summary>
-    internal static bool IsOurs(string user) => user.StartsWith("redisinfra-", StringComparison.Ordinal);
-
+    /// <summary>Adds a sample of each database to the survey, and its streams to <paramref name="streams"/>.</summary>
     private static async Task<SourceSurvey> SampleAsync(
-        KeyServer server, FoundServer master, SourceSurvey survey, List<(string, long)> streams, TimeProvider time,
-        CancellationToken token)
+        KeyServer server, FoundServer master, SourceSurvey survey, List<(string Name, long Bytes)> streams,
+        TimeProvider time, CancellationToken cancellationToken)
     {
-        foreach (var number in master.Info.Databases)
+        var numbers = master.Info.Databases.ToList();
+        foreach (var number in numbers)
         {
-            var (start, database) = (time.GetTimestamp(), server.In(number));
-            var listing = new KeyScan(database);
-            while (!listing.IsDone && time.GetElapsedTime(start) < s_sampling / master.Info.Databases.Count())
+            var start = time.GetTimestamp();
+            var database = server.In(number);
+            var scan = new KeyScan(database);
+            while (!scan.IsDone && time.GetElapsedTime(start) < s_sampleTime / numbers.Count)
             {
-                var keys = await MeasureAsync(database, await listing.NextAsync(token), token);
+                var names = await scan.NextAsync(cancellationToken);
+                var keys = await MeasureAsync(database, names, cancellationToken);
                 streams.AddRange(keys.Where(key => key.Type == "stream").Select(key => (key.Name, key.Bytes)));
+                var moduleTypes = keys.Select(key => key.Type).Where(type => !KeyRebuilder.Knows(type));
                 survey = survey with
                 {
                     Sampled = survey.Sampled + keys.Count,
-                    Largest = Largest(survey.Largest.Concat(keys.Select(key => (key.Name, key.Bytes)))),
-                    ModuleTypes =
-                        [.. survey.ModuleTypes.Union(keys.Select(key => key.Type).Where(t => !KeyRebuilder.Knows(t)))],
+                    Largest = KeepLargest(survey.Largest.Concat(keys.Select(key => (key.Name, key.Bytes)))),
+                    ModuleTypes = [.. survey.ModuleTypes.Union(moduleTypes)],
                 };
             }
         }
@@ -129,36 +177,47 @@ public static class SourceSurveyor
     }
 
     /// <returns>The keys that clients change meanwhile; null if the server doesn't report them.</returns>
-    private static async Task<List<(string, long)>?> WatchAsync(
-        ServerAccess access, KeyServer server, FoundServer master, TimeProvider time, CancellationToken token)
+    private static async Task<List<(string Name, long Bytes)>?> WatchAsync(
+        ServerAccess access, KeyServer server, FoundServer master, TimeProvider time,
+        CancellationToken cancellationToken)
     {
         var changed = new ChangedKeys(_ => true);
-        await using (var tracker = await MasterCopy.TrackAsync(access, master.Location, changed, token))
+        await using (var tracker = await MasterCopy.TrackAsync(access, master.Location, changed, cancellationToken))
         {
             if (tracker is null)
                 return null;
-            await Task.Delay(s_watching, time, token);
+            await Task.Delay(s_watchTime, time, cancellationToken);
         }
 
-        var (keys, busy) = (changed.Take().Keys.ToList(), new List<(string, long)>());
+        var names = changed.Take().Keys.ToList();
+        var busy = new List<(string Name, long Bytes)>();
         foreach (var database in master.Info.Databases)
-            busy.AddRange((await MeasureAsync(server.In(database), keys, token)).Select(key => (key.Name, key.Bytes)));
+        {
+            var keys = await MeasureAsync(server.In(database), names, cancellationToken);
+            busy.AddRange(keys.Select(key => (key.Name, key.Bytes)));
+        }
+
         return busy;
     }
 
+    /// <summary>Reads the size and the type of keys. Keys that don't exist are left out.</summary>
     private static async Task<List<(string Name, long Bytes, string Type)>> MeasureAsync(
-        KeyServer server, List<ReadOnlyMemory<byte>> keys, CancellationToken token)
+        KeyServer server, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {
-        var replies = await server.SendAsync(
-            [.. keys.SelectMany(key => new[] { FromWords("MEMORY", "USAGE", key), FromWords("TYPE", key) })], token);
-        return
-        [
-            .. keys.Zip(replies.Chunk(2))
-                .Where(key => key.Second is [{ Integer: > 0 }, { IsError: false, Text: not "none" }])
-                .Select(key => (KeyText.Format(key.First.Span), key.Second[0].Integer, key.Second[1].Text)),
-        ];
+        var commands = keys.SelectMany(key => new[] { FromWords("MEMORY", "USAGE", key), FromWords("TYPE", key) });
+        var replies = await server.SendAsync([.. commands], cancellationToken);
+        var measured = new List<(string Name, long Bytes, string Type)>();
+        foreach (var (i, key) in keys.Index())
+        {
+            var bytes = replies[2 * i].Integer;
+            var type = replies[(2 * i) + 1];
+            if (bytes > 0 && type is { IsError: false, Text: not "none" })
+                measured.Add((KeyText.Format(key.Span), bytes, type.Text));
+        }
+
+        return measured;
     }
 
-    private static (string Name, long Bytes)[] Largest(IEnumerable<(string Name, long Bytes)> keys) =>
-        [.. keys.OrderByDescending(key => key.Bytes).Take(MostKept)];
+    private static (string Name, long Bytes)[] KeepLargest(IEnumerable<(string Name, long Bytes)> keys) =>
+        [.. keys.OrderByDescending(key => key.Bytes).Take(MaxLargestKeys)];
 }

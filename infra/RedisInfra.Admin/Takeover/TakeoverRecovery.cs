@@ -7,99 +7,111 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Leaves exactly one side writable, whenever a run has ended: the source before the record of the switch, and the
-/// target after it.
+/// Leaves exactly one side writable, no matter where a run has ended: the source until the switch is recorded, and the
+/// target from then on.
 /// </summary>
 internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
-    private const string GoingBack = "docs/how-to/take-over.md#back-to-the-old-servers";
+    private const string RollbackGuide = "docs/how-to/take-over.md#back-to-the-old-servers";
 
-    /// <summary>kube-proxy applies changes once a second.</summary>
-    private static readonly TimeSpan s_lateNodes = TimeSpan.FromSeconds(1.2);
+    /// <summary>The time until all nodes have the new endpoints: kube-proxy applies changes once a second.</summary>
+    private static readonly TimeSpan s_endpointDelay = TimeSpan.FromSeconds(1.2);
 
     /// <summary>A client needs this time to connect again. Less made StackExchange.Redis slower.</summary>
-    private static readonly TimeSpan s_betweenDisconnects = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_disconnectInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The time at which the clients of the source were disconnected.</summary>
-    public long Closed { get; private set; }
+    /// <summary>The timestamp at which the clients of the source were disconnected.</summary>
+    public long DisconnectedAt { get; private set; }
 
     public Func<Diagnostic, Task> Warn { get; set; } = _ => Task.CompletedTask;
 
-    public async Task<(ServerAccess Access, Installation Found)> TargetAsync(CancellationToken token)
+    public async Task<(ServerAccess Access, Installation Target)> ReadTargetAsync(CancellationToken cancellationToken)
     {
-        var (access, seeds) = await site.TargetAsync(token);
-        return (access, await InstallationReader.ReadAsync(access, seeds, token));
+        var (access, seeds) = await site.TargetAsync(cancellationToken);
+        return (access, await InstallationReader.ReadAsync(access, seeds, cancellationToken));
     }
 
     /// <exception cref="DiagnosticException">The deployment has taken over another source.</exception>
-    public async Task<TakeoverRecord?> ReadAsync(CancellationToken token)
+    public async Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken)
     {
-        var record = await StoredAsync(token);
-        if (record is null or { Stage: TakeoverStage.Copying } || record.Source == request.Source)
+        var record = await ReadRecordOrMarkerAsync(cancellationToken);
+        if (record is null || record.Stage == TakeoverStage.Copying)
+            return record;
+        if (record.Source == request.Source)
             return record;
         throw new DiagnosticException(TakeoverErrors.OtherSource.At(
             request.Target.Name,
             $"This deployment has already taken over {record.Source}, and takeOver now names {request.Source}."));
     }
 
-    /// <returns>The record afterwards, and what is to tell about a switch that it has finished.</returns>
-    public async Task<(TakeoverRecord? Record, string? Said)> RunAsync(CancellationToken token)
+    /// <summary>Rolls an unrecorded switch back, finishes a recorded one, or renews the fence after it.</summary>
+    /// <returns>The record afterwards, and a message for the user if a switch was finished.</returns>
+    public async Task<(TakeoverRecord? Record, string? Message)> RunAsync(CancellationToken cancellationToken)
     {
-        if (await ReadAsync(token) is not { } record)
+        if (await ReadAsync(cancellationToken) is not { } record)
             return (null, null);
         if (record is { Stage: not TakeoverStage.Switching, Old: [] })
             return (record, null);
         if (record.Stage == TakeoverStage.Done)
         {
-            await FenceAgainAsync(record, token);
+            await FenceAgainAsync(record, cancellationToken);
             return (record, null);
         }
 
-        await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
+        await using var oldServers = new OldServers(await site.SourceAsync(cancellationToken), record.Fence);
         if (record.Stage == TakeoverStage.Copying)
-            return (await UndoAsync(record, old, token), null);
-        if (await old.WritableAsync(record.Old, token) is [_, ..] writable)
+            return (await UndoAsync(record, oldServers, cancellationToken), null);
+
+        var writable = await oldServers.FindWritableAsync(record.Old, cancellationToken);
+        if (writable.Count > 0)
         {
             throw new DiagnosticException(TakeoverErrors.BothSidesWritable.At(
-                request.Target.Name, $"The switch was interrupted, and {Names(writable)} has lost its fence since."));
+                request.Target.Name,
+                $"The switch was interrupted, and {FormatNames(writable)} has lost its fence since."));
         }
 
-        var (access, found) = await TargetAsync(token);
-        await using var target = found.Problems().Any() ? null : new TargetServers(found, time);
-        await (target?.ConnectAsync(access, token) ?? Task.CompletedTask);
-        return (record with { Stage = TakeoverStage.Done }, await FinishAsync(record, old, target, token));
+        // The switch is also finished while the target is unhealthy. Its masters then get no marker.
+        var (access, installation) = await ReadTargetAsync(cancellationToken);
+        await using var target = installation.Problems().Any() ? null : new TargetServers(installation, time);
+        if (target is not null)
+            await target.ConnectAsync(access, cancellationToken);
+        var message = await FinishAsync(record, oldServers, target, cancellationToken);
+        return (record with { Stage = TakeoverStage.Done }, message);
     }
 
-    public async Task<TakeoverRecord> LiftAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    /// <summary>Lifts the fence. Stores and returns a record with only the servers that may still have it.</summary>
+    public async Task<TakeoverRecord> LiftAsync(
+        TakeoverRecord record, OldServers oldServers, CancellationToken cancellationToken)
     {
-        record = record with { Old = await old.LiftAsync(record.Old, token) };
+        record = record with { Old = await oldServers.LiftAsync(record.Old, cancellationToken) };
         if (record.Old.Count > 0)
         {
             var stillFenced = TakeoverErrors.FenceNotLifted.At(
-                request.Target.Name, $"The fence of {Names(record.Old)} couldn't be lifted, so writes may be refused.",
-                remedy: $"Run up again, or send {Lifting(record.Old)} to these servers.");
+                request.Target.Name,
+                $"The fence of {FormatNames(record.Old)} couldn't be lifted, so writes may be refused.",
+                remedy: $"Run up again, or send {FormatLiftCommands(record.Old)} to these servers.");
             await Warn(stillFenced with { Severity = Severity.Warning });
         }
 
-        await site.WriteAsync(record, token);
+        await site.WriteAsync(record, cancellationToken);
         return record;
     }
 
     /// <summary>Records the switch, and carries it out.</summary>
     public async Task<string> FinishAsync(
-        TakeoverRecord record, OldServers old, TargetServers? target, CancellationToken token)
+        TakeoverRecord record, OldServers oldServers, TargetServers? target, CancellationToken cancellationToken)
     {
-        IReadOnlyList<OldServer> silent;
+        IReadOnlyList<OldServer> unreachable;
         try
         {
-            await site.WriteAsync(record, token);
-            await site.SwitchAsync(record, token);
-            var noting = target?.NoteAsync(record.Source, token) ?? Task.CompletedTask;
-            silent = await SendAwayAsync(record.Old, old, token);
-            await noting;
-            await Task.WhenAll(record.StatefulSets.Select(name => HoldAsync(name, token)));
-            await MoveClusterClientsAsync(record.Old.Except(silent), old, token);
-            await site.WriteAsync(record with { Stage = TakeoverStage.Done }, token);
+            await site.WriteAsync(record, cancellationToken);
+            await site.SwitchAsync(record, cancellationToken);
+            var marking = target?.WriteMarkerAsync(record.Source, cancellationToken) ?? Task.CompletedTask;
+            unreachable = await DisconnectClientsAsync(record.Old, oldServers, cancellationToken);
+            await marking;
+            await Task.WhenAll(record.StatefulSets.Select(name => HoldAsync(name, cancellationToken)));
+            await MoveClusterClientsAsync(record.Old.Except(unreachable), oldServers, cancellationToken);
+            await site.WriteAsync(record with { Stage = TakeoverStage.Done }, cancellationToken);
         }
         catch (Exception failure)
         {
@@ -109,130 +121,173 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 remedy: "Run up again now, because clients may be unable to write until then."));
         }
 
-        if (silent.Count > 0)
+        if (unreachable.Count > 0)
         {
             await Warn(TakeoverErrors.OldServerMayReturn.At(
-                request.Target.Name, $"{Names(silent)} is unreachable, so its clients couldn't be disconnected.",
+                request.Target.Name,
+                $"{FormatNames(unreachable)} is unreachable, so its clients couldn't be disconnected.",
                 remedy: "Make sure that this server is stopped."));
         }
 
-        return $"Clients now use this deployment. {record.Advice}{SlotsIn(record)}";
+        return $"Clients now use this deployment. {record.Advice}{FormatOldSlots(record)}";
     }
 
-    /// <summary>The old pods that take writes again after the switch, because they have restarted.</summary>
-    public async Task<IReadOnlyList<OldServer>> RestartedAsync(TakeoverRecord record, CancellationToken token)
+    /// <summary>Finds the old pods that take writes again after the switch, because they have restarted.</summary>
+    public async Task<IReadOnlyList<OldServer>> FindRestartedAsync(
+        TakeoverRecord record, CancellationToken cancellationToken)
     {
-        var access = await site.SourceAsync(token);
-        await using var old = new OldServers(access, record.Fence);
-        return await old.WritableAsync(StillThere(record, access), token);
+        var access = await site.SourceAsync(cancellationToken);
+        await using var oldServers = new OldServers(access, record.Fence);
+        return await oldServers.FindWritableAsync(RemainingPods(record, access), cancellationToken);
     }
 
-    public async Task ForgetAsync(CancellationToken token)
+    /// <inheritdoc cref="TakeoverRun.ForgetAsync"/>
+    public async Task ForgetAsync(CancellationToken cancellationToken)
     {
-        var record = await StoredAsync(token);
+        var record = await ReadRecordOrMarkerAsync(cancellationToken);
         var removed = $"The takeover of {record?.Source} is removed";
-        // If the target is destroyed, only the source is left to write to. A silent server may come back.
-        if (record?.Stage == TakeoverStage.Switching
-            && (await TargetAsync(token)).Found is not { Servers: [], Unreachable: [] })
+
+        // If the target is destroyed, only the source is left to write to.
+        if (record?.Stage == TakeoverStage.Switching && !await IsTargetDestroyedAsync(cancellationToken))
         {
             throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
                 request.Target.Name, $"{removed}, and its switch was interrupted, so clients may be unable to write.",
-                remedy: $"Declare takeOver again, and run up: it finishes the switch. Or go back: see {GoingBack}."));
+                remedy: "Declare takeOver again, and run up: it finishes the switch. "
+                    + $"Or go back: see {RollbackGuide}."));
         }
 
         if (record is { Stage: not TakeoverStage.Done })
         {
-            await using var old = new OldServers(await site.SourceAsync(token), record.Fence);
+            await using var oldServers = new OldServers(await site.SourceAsync(cancellationToken), record.Fence);
             // If a fence stays, so does the record. It must not finish a switch to servers that were destroyed.
-            var left = await UndoAsync(record with { Stage = TakeoverStage.Copying }, old, token);
+            var remaining = await UndoAsync(
+                record with { Stage = TakeoverStage.Copying }, oldServers, cancellationToken);
             var remedy = record.Stage == TakeoverStage.Copying
                 ? "The source has all keys. This deployment may lack some."
                 : "The source lacks all that clients have written here. It may not serve yet: see "
-                    + $"{GoingBack}.{SlotsIn(record)}";
+                    + $"{RollbackGuide}.{FormatOldSlots(record)}";
             await Warn(TakeoverErrors.RemovedUnfinished.At(
                 request.Target.Name, $"{removed}, although it hasn't finished.", remedy: remedy));
-            if (left.Old.Count > 0)
-                throw new DiagnosticException(StillFenced(left));
+            if (remaining.Old.Count > 0)
+                throw new DiagnosticException(StillFenced(remaining));
         }
 
-        await site.WriteAsync(null, token);
+        await site.WriteAsync(null, cancellationToken);
     }
 
     /// <summary>The refusal to drop a record that is the only way to lift a fence.</summary>
     public Diagnostic StillFenced(TakeoverRecord record) => TakeoverErrors.FenceNotLifted.At(
         request.Target.Name,
-        $"The takeover of {record.Source} is given up, and {Names(record.Old)} may still refuse writes, because the "
-        + "fence couldn't be lifted.");
+        $"The takeover of {record.Source} is given up, and {FormatNames(record.Old)} may still refuse writes, "
+        + "because the fence couldn't be lifted.");
 
-    /// <summary>The record. The target's servers have a note, too, so a lost or older record causes no copy.</summary>
-    private async Task<TakeoverRecord?> StoredAsync(CancellationToken token)
+    /// <summary>A server that is unreachable may come back, so only a target without any pods counts.</summary>
+    private async Task<bool> IsTargetDestroyedAsync(CancellationToken cancellationToken)
     {
-        var record = await site.ReadAsync(token);
-        return record is null or { Stage: TakeoverStage.Copying }
-            && (await TargetAsync(token)).Found.Servers.FirstOrDefault(server => server.Marker != "") is { } noted
-            ? new(noted.Marker, TakeoverStage.Done, new(WriteFence.Closed, 1), []) : record;
+        var (_, target) = await ReadTargetAsync(cancellationToken);
+        return target.Servers.Count == 0 && target.Unreachable.Count == 0;
     }
 
-    /// <summary>The run that has set the fence may only hang. It must not record the switch afterwards.</summary>
-    private async Task<TakeoverRecord> UndoAsync(TakeoverRecord record, OldServers old, CancellationToken token)
+    /// <summary>
+    /// Reads the record. After the switch, the target's servers also have a marker. It wins over a record that is lost
+    /// or outdated, which would otherwise cause another copy.
+    /// </summary>
+    private async Task<TakeoverRecord?> ReadRecordOrMarkerAsync(CancellationToken cancellationToken)
     {
-        await site.WriteAsync(record = record with { Recoveries = record.Recoveries + 1 }, token);
-        return await LiftAsync(record, old, token);
+        var record = await site.ReadAsync(cancellationToken);
+        if (record is { Stage: not TakeoverStage.Copying })
+            return record;
+
+        var (_, target) = await ReadTargetAsync(cancellationToken);
+        var marked = target.Servers.FirstOrDefault(server => server.Marker != "");
+        if (marked is null)
+            return record;
+        return new TakeoverRecord(marked.Marker, TakeoverStage.Done, new WriteFence(WriteFence.Closed, 1), []);
     }
 
-    /// <summary>Nothing says that a host, or a pod of another workload, is still the old server.</summary>
-    private static List<OldServer> StillThere(TakeoverRecord record, ServerAccess access) =>
-        [.. record.Old.Where(one => one.Owner is not null && one.Owner == access.Directory.OwnerOf(one.Location))];
+    /// <summary>
+    /// Lifts the fence of an earlier run. That run may only hang, so the record is changed first: the run then fails
+    /// if it wakes up and tries to record the switch.
+    /// </summary>
+    private async Task<TakeoverRecord> UndoAsync(
+        TakeoverRecord record, OldServers oldServers, CancellationToken cancellationToken)
+    {
+        record = record with { Recoveries = record.Recoveries + 1 };
+        await site.WriteAsync(record, cancellationToken);
+        return await LiftAsync(record, oldServers, cancellationToken);
+    }
+
+    /// <summary>
+    /// The old servers whose pods still belong to the same workload. Nothing proves that a host, or a pod of another
+    /// workload, is still the old server.
+    /// </summary>
+    private static List<OldServer> RemainingPods(TakeoverRecord record, ServerAccess access)
+    {
+        var pods = record.Old.Where(server => server.Owner is not null);
+        return [.. pods.Where(pod => pod.Owner == access.Directory.OwnerOf(pod.Location))];
+    }
 
     /// <summary>Nothing else tells which slots the members of an old cluster have dropped.</summary>
-    private static string SlotsIn(TakeoverRecord record) =>
-        record.Old.Where(one => one.Slots is [_, ..]).Select(one => $"\n  {one.Location} {one.Slots}").ToList()
-            is [_, ..] lines ? $"\nTo go back, you need the slots of the old masters:{string.Concat(lines)}" : "";
-
-    private static string Lifting(IEnumerable<OldServer> servers)
+    private static string FormatOldSlots(TakeoverRecord record)
     {
-        var own = servers.Select(server => server.Settings).OfType<WriteFence>().FirstOrDefault() ?? WriteFence.None;
-        return $"CONFIG SET {WriteFence.ReplicasSetting} {own.Replicas} and "
-            + $"CONFIG SET {WriteFence.LagSetting} {own.Lag}";
+        var masters = record.Old.Where(server => !string.IsNullOrEmpty(server.Slots));
+        var lines = string.Concat(masters.Select(master => $"\n  {master.Location} {master.Slots}"));
+        return lines == "" ? "" : $"\nTo go back, you need the slots of the old masters:{lines}";
     }
 
-    private static string Names(IEnumerable<OldServer> servers) =>
+    private static string FormatLiftCommands(IEnumerable<OldServer> servers)
+    {
+        var original = servers.Select(server => server.Settings).OfType<WriteFence>().FirstOrDefault(WriteFence.None);
+        return $"CONFIG SET {WriteFence.ReplicasSetting} {original.Replicas} and "
+            + $"CONFIG SET {WriteFence.LagSetting} {original.Lag}";
+    }
+
+    private static string FormatNames(IEnumerable<OldServer> servers) =>
         Amounts.List(servers.Select(server => $"{server.Location}"));
 
     /// <summary>See docs/explanation/takeover.md#clients-that-remember-servers.</summary>
-    /// <returns>The servers that can't be asked.</returns>
-    private async Task<List<OldServer>> SendAwayAsync(
-        IReadOnlyList<OldServer> servers, OldServers old, CancellationToken token)
+    /// <returns>The servers that are unreachable.</returns>
+    private async Task<List<OldServer>> DisconnectClientsAsync(
+        IReadOnlyList<OldServer> servers, OldServers oldServers, CancellationToken cancellationToken)
     {
-        var hasSentinels = servers.Any(one => one.Watches is not null);
-        var silent = await (hasSentinels ? old.CloseSentinelsAsync(servers, token) : old.CloseAsync(servers, token));
-        for (Closed = time.GetTimestamp(); time.GetElapsedTime(Closed) < s_lateNodes;)
+        var hasSentinels = servers.Any(server => server.Watches is not null);
+        var unreachable = hasSentinels
+            ? await oldServers.CloseSentinelsAsync(servers, cancellationToken)
+            : await oldServers.CloseAsync(servers, cancellationToken);
+        DisconnectedAt = time.GetTimestamp();
+        while (time.GetElapsedTime(DisconnectedAt) < s_endpointDelay)
         {
             if (hasSentinels)
-                silent.AddRange(await old.DisconnectWritersAsync(servers.Except(silent), token));
-            await Task.Delay(s_betweenDisconnects, time, token);
+            {
+                var failed = await oldServers.DisconnectWritersAsync(servers.Except(unreachable), cancellationToken);
+                unreachable.AddRange(failed);
+            }
+
+
+            await Task.Delay(s_disconnectInterval, time, cancellationToken);
         }
 
         // A node that is late with the new endpoints may have led a client to an old server again.
-        return [.. silent, .. await old.CloseAsync([.. servers.Except(silent)], token)];
+        var notClosed = await oldServers.CloseAsync([.. servers.Except(unreachable)], cancellationToken);
+        return [.. unreachable, .. notClosed];
     }
 
     private async Task MoveClusterClientsAsync(
-        IEnumerable<OldServer> servers, OldServers old, CancellationToken cancellationToken)
+        IEnumerable<OldServer> servers, OldServers oldServers, CancellationToken cancellationToken)
     {
-        var inUse = await new OldClusterClients(old, time).MoveAsync(servers, cancellationToken);
+        var inUse = await new OldClusterClients(oldServers, time).MoveAsync(servers, cancellationToken);
         if (inUse.Count == 0)
             return;
 
         await Warn(TakeoverErrors.ClientsStayBehind.At(
-            request.Target.Name, $"Some clients still send commands to {Names(inUse)}, and get CLUSTERDOWN."));
+            request.Target.Name, $"Some clients still send commands to {FormatNames(inUse)}, and get CLUSTERDOWN."));
     }
 
-    private async Task HoldAsync(string statefulSet, CancellationToken token)
+    private async Task HoldAsync(string statefulSet, CancellationToken cancellationToken)
     {
         try
         {
-            await site.HoldAsync(statefulSet, token);
+            await site.HoldAsync(statefulSet, cancellationToken);
         }
         catch (IOException failure)
         {
@@ -242,17 +297,20 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         }
     }
 
-    private async Task FenceAgainAsync(TakeoverRecord record, CancellationToken token)
+    private async Task FenceAgainAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
-        var access = await site.SourceAsync(token);
-        await using var old = new OldServers(access, record.Fence);
-        if (await old.WritableAsync(StillThere(record, access), token) is not [_, ..] restarted)
+        var access = await site.SourceAsync(cancellationToken);
+        await using var oldServers = new OldServers(access, record.Fence);
+        var pods = RemainingPods(record, access);
+        var restarted = await oldServers.FindWritableAsync(pods, cancellationToken);
+        if (restarted.Count == 0)
             return;
-        var unreachable = await old.CloseAsync(StillThere(record, access), token);
+
+        var unreachable = await oldServers.CloseAsync(pods, cancellationToken);
         await Warn(TakeoverErrors.FenceRenewed.At(
-            request.Target.Name, $"The old server {Names(restarted)} had lost its fence, and has it again now.",
+            request.Target.Name, $"The old server {FormatNames(restarted)} had lost its fence, and has it again now.",
             remedy: "Copy these writes to this deployment before you remove the old servers. "
-                + $"{DestructiveAdvice.EmptyServer(Names(restarted), Evidence.None)}."));
-        await MoveClusterClientsAsync(StillThere(record, access).Except(unreachable), old, token);
+                + $"{DestructiveAdvice.EmptyServer(FormatNames(restarted), Evidence.None)}."));
+        await MoveClusterClientsAsync(pods.Except(unreachable), oldServers, cancellationToken);
     }
 }

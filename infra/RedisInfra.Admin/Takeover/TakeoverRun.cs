@@ -14,10 +14,12 @@ namespace RedisInfra.Admin.Takeover;
 /// </summary>
 public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
-    private const int MostCopies = 5;
+    private const int MaxAttempts = 5;
 
     /// <summary>The time in which a failover should be over.</summary>
-    private static readonly TimeSpan s_healthy = TimeSpan.FromMinutes(2), s_poll = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_failoverTimeout = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The time for updating the record after a failure, which may be a cancellation.</summary>
     private static readonly TimeSpan s_recordTimeout = TimeSpan.FromSeconds(10);
@@ -31,52 +33,61 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     /// <summary>The time for which an update waits at first until the source is healthy.</summary>
     public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Receives what it is doing, many times a second.</summary>
+    /// <summary>Receives the progress, many times a second.</summary>
     public Action<string> Report { get; init; } = _ => { };
 
-    /// <summary>Receives what the user must know although it goes on.</summary>
+    /// <summary>Receives problems that the user must know although the takeover continues.</summary>
     public Func<Diagnostic, Task> Warn { get => _recovery.Warn; init => _recovery.Warn = value; }
 
-    /// <summary>Plans it, and changes nothing.</summary>
-    /// <param name="patience">The time for which it waits until the source is healthy.</param>
-    /// <param name="token">Cancels it.</param>
+    /// <summary>Plans the takeover, and changes nothing.</summary>
+    /// <param name="timeout">The time to wait until the source is healthy.</param>
     /// <returns>Null if the switch has happened.</returns>
-    /// <exception cref="DiagnosticException">The source or the target isn't fit to be planned for.</exception>
-    public async Task<TakeoverPlan?> PlanAsync(TimeSpan patience, CancellationToken token)
+    /// <exception cref="DiagnosticException">The source is unhealthy, or is the target itself.</exception>
+    public async Task<TakeoverPlan?> PlanAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var record = await _recovery.ReadAsync(token);
-        return record is { Stage: not TakeoverStage.Copying } ? null
-            : (await LookAsync(record, patience, token)).Plan;
+        var record = await _recovery.ReadAsync(cancellationToken);
+        if (record is { Stage: not TakeoverStage.Copying })
+            return null;
+
+        var observation = await ObserveAsync(record, timeout, cancellationToken);
+        return observation.Plan;
     }
 
     /// <summary>Whether <see cref="RunAsync"/> has anything to do.</summary>
-    public async Task<bool> HasWorkAsync(CancellationToken token) =>
-        await _recovery.ReadAsync(token) is not { Stage: TakeoverStage.Done } record
-        || (await _recovery.RestartedAsync(record, token)).Count > 0;
+    public async Task<bool> HasWorkAsync(CancellationToken cancellationToken)
+    {
+        var record = await _recovery.ReadAsync(cancellationToken);
+        if (record is not { Stage: TakeoverStage.Done })
+            return true;
+
+        var restarted = await _recovery.FindRestartedAsync(record, cancellationToken);
+        return restarted.Count > 0;
+    }
 
     /// <summary>Gives clients a side to write to, if an earlier run has ended during the switch.</summary>
-    /// <returns>What is left to tell, if it has finished a switch.</returns>
-    public async Task<string?> RecoverAsync(CancellationToken token) => (await _recovery.RunAsync(token)).Said;
+    /// <returns>A message for the user if a switch was finished; otherwise null.</returns>
+    public async Task<string?> RecoverAsync(CancellationToken cancellationToken) =>
+        (await _recovery.RunAsync(cancellationToken)).Message;
 
     /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
     /// <exception cref="DiagnosticException">
     /// The switch was interrupted, and the target still exists; or a fence can't be lifted. The record stays.
     /// </exception>
-    public Task ForgetAsync(CancellationToken token) => _recovery.ForgetAsync(token);
+    public Task ForgetAsync(CancellationToken cancellationToken) => _recovery.ForgetAsync(cancellationToken);
 
-    /// <summary>Does all that is left.</summary>
-    /// <returns>What it has done; null if nothing.</returns>
-    /// <exception cref="DiagnosticException">It is refused, or has stopped.</exception>
-    public async Task<string?> RunAsync(CancellationToken token)
+    /// <summary>Does all steps that are left. The copy starts again after a failover or a restart.</summary>
+    /// <returns>A summary for the user; null if there was nothing to do.</returns>
+    /// <exception cref="DiagnosticException">The takeover is refused, or has stopped.</exception>
+    public async Task<string?> RunAsync(CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {
-            var (record, said) = await _recovery.RunAsync(token);
+            var (record, message) = await _recovery.RunAsync(cancellationToken);
             if (record is { Stage: TakeoverStage.Done })
-                return said;
+                return message;
             try
             {
-                return await CopyAsync(record, attempt == 1 ? Timeout : s_healthy, token);
+                return await CopyAsync(record, attempt == 1 ? Timeout : s_failoverTimeout, cancellationToken);
             }
             catch (Exception failure)
                 when (failure.IsRequestFailure() || failure is ChangedServersException or FormatException)
@@ -86,47 +97,51 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
                 var stopped = TakeoverErrors.CopyStopped.At(
                     request.Target.Name,
                     $"The copy of the keys of {request.Source} has stopped: {failure.Describe()}.");
-                if (!mayRetry || attempt == MostCopies)
+                if (!mayRetry || attempt == MaxAttempts)
                     throw new DiagnosticException(stopped);
                 await Warn(stopped with { Remedy = "The copy starts again.", Severity = Severity.Warning });
             }
         }
     }
 
-    private async Task<(ServerAccess Access, Installation Found)> SourceAsync(CancellationToken token)
+    private async Task<(ServerAccess Access, Installation Source)> ReadSourceAsync(CancellationToken cancellationToken)
     {
-        var access = await site.SourceAsync(token);
-        return (access, await InstallationReader.ReadAsync(access, ServerSeeds.From(request, access.Directory), token));
+        var access = await site.SourceAsync(cancellationToken);
+        var seeds = ServerSeeds.From(request, access.Directory);
+        return (access, await InstallationReader.ReadAsync(access, seeds, cancellationToken));
     }
 
-    private async Task<Look> LookAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
+    private async Task<Observation> ObserveAsync(
+        TakeoverRecord? record, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (access, source) = await HealthyAsync(
-            SourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), patience, token);
-        var survey = await SourceSurveyor.ReadAsync(access, source, time, token);
-        var clients = await site.CheckClientsAsync(access, source, token);
+        var (access, source) = await WaitUntilHealthyAsync(
+            ReadSourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), timeout, cancellationToken);
+        var survey = await SourceSurveyor.ReadAsync(access, source, time, cancellationToken);
+        var clients = await site.CheckClientsAsync(access, source, cancellationToken);
         var plan = new TakeoverPlanner(request, source, survey).Plan(clients, record?.Fence);
-        var (targetAccess, target) = await _recovery.TargetAsync(token);
-        if (target.Servers.IntersectBy(source.Servers.Select(server => server.Id), server => server.Id).Any())
+        var (targetAccess, target) = await _recovery.ReadTargetAsync(cancellationToken);
+        var sourceIds = source.Servers.Select(server => server.Id).ToHashSet();
+        if (target.Servers.Any(server => sourceIds.Contains(server.Id)))
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, ["it leads to this deployment itself"]));
         if (target.Keys > 0)
-            plan = await PlanEmptyingAsync(plan, record, targetAccess, target, token);
+            plan = await PlanEmptyingAsync(plan, record, targetAccess, target, cancellationToken);
         return new(plan, access, source, survey, clients);
     }
 
     /// <summary>Adds to a plan what happens to the keys that the target already has.</summary>
     private async Task<TakeoverPlan> PlanEmptyingAsync(
-        TakeoverPlan plan, TakeoverRecord? record, ServerAccess access, Installation found, CancellationToken token)
+        TakeoverPlan plan, TakeoverRecord? record, ServerAccess access, Installation installation,
+        CancellationToken cancellationToken)
     {
-        var keys = Amounts.Count(found.Keys, "key");
+        var keys = Amounts.Count(installation.Keys, "key");
         if (record is null)
             return WithRefusal(NotEmpty($"they have {keys}"));
-        if (found.Problems().Any())
+        if (installation.Problems().Any())
             return WithWarning($"the servers have {keys}, which up only deletes if it finds that they are all copies");
 
-        await using var target = new TargetServers(found, time);
-        await target.ConnectAsync(access, token);
-        if (await target.FindDoubtAsync(record.TargetWrites, token) is { } doubt)
+        await using var target = new TargetServers(installation, time);
+        await target.ConnectAsync(access, cancellationToken);
+        if (await target.FindDoubtAsync(record.TargetWrites, cancellationToken) is { } doubt)
             return WithRefusal(NotOnlyCopies(doubt));
         return WithWarning($"it first deletes {keys} that an unfinished copy left here");
 
@@ -135,38 +150,41 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         TakeoverPlan WithWarning(string warning) => plan with { Warnings = [warning, .. plan.Warnings] };
     }
 
-    private async Task<string> CopyAsync(TakeoverRecord? record, TimeSpan patience, CancellationToken token)
+    private async Task<string> CopyAsync(TakeoverRecord? record, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        if (record is { Old: [_, ..] } && record.Source != request.Source)
+        if (record is { Old.Count: > 0 } && record.Source != request.Source)
             throw new DiagnosticException(_recovery.StillFenced(record));
-        var look = await LookAsync(record, patience, token);
-        if (look.Plan.Refusals.Count > 0)
-            throw new DiagnosticException(look.Plan.Refusals);
+        var observation = await ObserveAsync(record, timeout, cancellationToken);
+        if (observation.Plan.Refusals.Count > 0)
+            throw new DiagnosticException(observation.Plan.Refusals);
         var start = time.GetTimestamp();
-        await using var target = await OpenTargetAsync(token);
-        // A server may have been silent when the plan was made.
-        if (await target.HasDataAsync(isCopy: record is not null, token))
+        await using var target = await OpenTargetAsync(cancellationToken);
+        // A server may have been unreachable when the plan was made.
+        if (await target.HasDataAsync(isCopy: record is not null, cancellationToken))
             throw new DiagnosticException(NotEmpty("they have keys or functions"));
         var earlierWrites = record?.TargetWrites ?? [];
-        await RefuseClientsAsync(target, earlierWrites, token);
-        var fence = record is { Old: [_, ..] } ? record.Fence
-            : new(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
+        await RefuseClientsAsync(target, earlierWrites, cancellationToken);
+
+        // A fence that couldn't be lifted must still be recognized as ours. Otherwise a random lag makes a new one.
+        var fence = record is { Old.Count: > 0 }
+            ? record.Fence
+            : new WriteFence(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
         record = new(request.Source, TakeoverStage.Copying, fence, record?.Old ?? [])
         {
-            Advice = look.Clients.Advice,
-            Proxies = look.Clients.Proxies,
-            StatefulSets = look.Clients.StatefulSets,
+            Advice = observation.Clients.Advice,
+            Proxies = observation.Clients.Proxies,
+            StatefulSets = observation.Clients.StatefulSets,
             TargetWrites = earlierWrites,
         };
-        await site.WriteAsync(record, token);
-        await target.EmptyAsync(token);
-        if (!await target.StartCountingAsync(token))
+        await site.WriteAsync(record, cancellationToken);
+        await target.EmptyAsync(cancellationToken);
+        if (!await target.StartCountingAsync(cancellationToken))
             throw new DiagnosticException(NotEmpty("a client has just written to them"));
         record = record with { TargetWrites = target.ExpectedWrites };
-        await site.WriteAsync(record, token);
+        await site.WriteAsync(record, cancellationToken);
         try
         {
-            return await CopyAndSwitchAsync(record, look, target, start, token);
+            return await CopyAndSwitchAsync(record, observation, target, start, cancellationToken);
         }
         catch
         {
@@ -176,76 +194,89 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     }
 
     private async Task<string> CopyAndSwitchAsync(
-        TakeoverRecord record, Look look, TargetServers target, long start, CancellationToken token)
+        TakeoverRecord record, Observation observation, TargetServers target, long start,
+        CancellationToken cancellationToken)
     {
-        var source = look.Source;
+        var source = observation.Source;
         await using var copy = new InstallationCopy(source, target, time);
-        await copy.StartAsync(look.Access, token);
-        await copy.CopyAllAsync(() => Count("copied"), token);
-        var done = $"copied {Amounts.Count(copy.Listed, "key")} of {request.Source} in "
-            + Amounts.Time(time.GetElapsedTime(start)) + (copy.MisplacedKeys == 0 ? ""
-                : $", but not {Amounts.Count(copy.MisplacedKeys, "key")} on shards where no client looks for them");
-        var isLive = copy.IsFollowing && !look.Survey.BlockedForSwitch.Any();
-        if (request.Rehearse || !isLive)
-            await copy.CompareAsync(() => Count("compared"), token);
-        if (!request.Rehearse)
-            return $"{done}. {await SwitchAsync(record, source, target, copy, isLive, token)}";
-        await target.CheckAsync(token);
-        await RefuseClientsAsync(target, target.ExpectedWrites, token);
-        await target.EmptyAsync(token);
-        await site.WriteAsync(record.Old.Count > 0 ? record : null, token);
-        return $"rehearsal: {done}. None differs, and the copies are deleted again";
+        await copy.StartAsync(observation.Access, cancellationToken);
+        await copy.CopyAllAsync(() => ReportCount("copied"), cancellationToken);
+        var summary = $"copied {Amounts.Count(copy.ProcessedKeys, "key")} of {request.Source} in "
+            + Amounts.Time(time.GetElapsedTime(start));
+        if (copy.MisplacedKeys > 0)
+            summary += $", but not {Amounts.Count(copy.MisplacedKeys, "key")} on shards where no client looks for them";
 
-        void Count(string verb) =>
-            Report($"{verb} {Amounts.Count(copy.Listed)} of {Amounts.Count(source.Keys, "key")}");
+        // A live switch needs a source that reports changes, and that can be paused and fenced.
+        var isLive = copy.IsTracking && !observation.Survey.BlockedForSwitch.Any();
+        if (request.Rehearse || !isLive)
+            await copy.CompareAsync(() => ReportCount("compared"), cancellationToken);
+        if (!request.Rehearse)
+        {
+            var message = await SwitchAsync(record, source, target, copy, isLive, cancellationToken);
+            return $"{summary}. {message}";
+        }
+
+        await target.CheckAndCountAsync(cancellationToken);
+        await RefuseClientsAsync(target, target.ExpectedWrites, cancellationToken);
+        await target.EmptyAsync(cancellationToken);
+        await site.WriteAsync(record.Old.Count > 0 ? record : null, cancellationToken);
+        return $"rehearsal: {summary}. None differs, and the copies are deleted again";
+
+        void ReportCount(string verb) =>
+            Report($"{verb} {Amounts.Count(copy.ProcessedKeys)} of {Amounts.Count(source.Keys, "key")}");
     }
 
     private async Task<string> SwitchAsync(
         TakeoverRecord record, Installation source, TargetServers target, InstallationCopy copy, bool isLive,
-        CancellationToken token)
+        CancellationToken cancellationToken)
     {
         Report("waiting until the keys are saved and replicated");
-        await copy.KeepAsync(request.Target.ReplicasPerShard, Report, token);
-        await RefuseClientsAsync(target, target.ExpectedWrites, token);
+        await copy.WaitUntilDurableAsync(request.Target.ReplicasPerShard, Report, cancellationToken);
+        await RefuseClientsAsync(target, target.ExpectedWrites, cancellationToken);
         record = record with { TargetWrites = target.ExpectedWrites };
-        var (access, now) = await SourceAsync(token);
-        if (now.Problems().Any() || !now.HasMastersOf(source))
+        var (access, currentSource) = await ReadSourceAsync(cancellationToken);
+        if (currentSource.Problems().Any() || !currentSource.HasMastersOf(source))
             throw new ChangedServersException("it has other masters now");
         Report("switching");
-        await using var old = new OldServers(access, record.Fence);
-        var servers = await old.ReadAsync(now, token);
+        await using var oldServers = new OldServers(access, record.Fence);
+        var servers = await oldServers.ReadAsync(currentSource, cancellationToken);
         if (!isLive)
             servers = [.. servers.Select(server => server with { Settings = null })];
         record = record with { Old = record.IncludeStillFenced(servers) };
-        var stop = new TakeoverSwitch(site, request, old, copy, time);
+        var writeStop = new TakeoverSwitch(site, request, oldServers, copy, time);
         try
         {
-            await (isLive ? stop.StopWritesAsync(now, record, token) : stop.CheckStoppedAsync(token));
+            if (isLive)
+                await writeStop.StopWritesAsync(currentSource, record, cancellationToken);
+            else
+                await writeStop.CheckStoppedAsync(cancellationToken);
         }
         catch
         {
-            await _recovery.LiftAsync(record, old, CancellationToken.None);
+            await _recovery.LiftAsync(record, oldServers, CancellationToken.None);
             throw;
         }
 
         // Nobody can write now, so a cancelled run goes on until somebody can.
-        var said = await _recovery.FinishAsync(
-            record with { Stage = TakeoverStage.Switching }, old, target, CancellationToken.None);
-        return isLive ? $"Writers waited {Amounts.Time(time.GetElapsedTime(stop.Paused, _recovery.Closed))}. {said}"
-            : said;
+        var message = await _recovery.FinishAsync(
+            record with { Stage = TakeoverStage.Switching }, oldServers, target, CancellationToken.None);
+        if (!isLive)
+            return message;
+        var pause = time.GetElapsedTime(writeStop.PausedAt, _recovery.DisconnectedAt);
+        return $"Writers waited {Amounts.Time(pause)}. {message}";
     }
 
-    private async Task<TargetServers> OpenTargetAsync(CancellationToken token)
+    private async Task<TargetServers> OpenTargetAsync(CancellationToken cancellationToken)
     {
-        var (access, found) = await HealthyAsync(
-            _recovery.TargetAsync,
+        var (access, installation) = await WaitUntilHealthyAsync(
+            _recovery.ReadTargetAsync,
             problems => TakeoverErrors.CopyStopped.At(
                 request.Target.Name, $"Not all new servers are ready for keys: {string.Join("; ", problems)}."),
-            s_healthy, token);
-        var target = new TargetServers(found, time);
+            s_failoverTimeout, cancellationToken);
+        var target = new TargetServers(installation, time);
         try
         {
-            await target.ConnectAsync(access, token);
+            await target.ConnectAsync(access, cancellationToken);
             return target;
         }
         catch
@@ -255,43 +286,46 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         }
     }
 
-    private async Task<(ServerAccess, Installation)> HealthyAsync(
+    private async Task<(ServerAccess, Installation)> WaitUntilHealthyAsync(
         Func<CancellationToken, Task<(ServerAccess, Installation)>> read, Func<List<string>, Diagnostic> refusal,
-        TimeSpan patience, CancellationToken token)
+        TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var wait = new Wait("all servers to be healthy", patience, s_poll, time);
+        var wait = new Wait("all servers to be healthy", timeout, s_pollInterval, time);
         while (true)
         {
-            var (access, found) = await read(token);
-            if (found.Problems().ToList() is not [var first, ..] problems)
-                return (access, found);
+            var (access, installation) = await read(cancellationToken);
+            var problems = installation.Problems().ToList();
+            if (problems.Count == 0)
+                return (access, installation);
             if (!wait.IsExpired)
-                Report($"waiting, because {first}");
-            if (!await wait.TryPauseAsync(token))
+                Report($"waiting, because {problems[0]}");
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new DiagnosticException(refusal(problems));
         }
     }
 
     /// <summary>The target's own Service exists during the copy, and what clients write there would be lost.</summary>
     private async Task RefuseClientsAsync(
-        TargetServers target, IReadOnlyList<WriteCounters> expected, CancellationToken token)
+        TargetServers target, IReadOnlyList<WriteCounters> expected, CancellationToken cancellationToken)
     {
-        if (await target.ClientsAsync(token) is [_, ..] clients)
+        var clients = await target.FindClientsAsync(cancellationToken);
+        if (clients.Count > 0)
             throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients)}"));
-        if (await target.FindDoubtAsync(expected, token) is { } doubt)
+        if (await target.FindDoubtAsync(expected, cancellationToken) is { } doubt)
             throw new DiagnosticException(NotOnlyCopies(doubt));
     }
 
-    /// <summary>Lets the next attempt tell the commands with which this one has rebuilt keys from a client's.</summary>
-    private async Task RecordOwnWritesAsync(TakeoverRecord own, TargetServers target)
+    /// <summary>Stores this attempt's writes, so that the next attempt doesn't take them for a client's.</summary>
+    private async Task RecordOwnWritesAsync(TakeoverRecord record, TargetServers target)
     {
         using var deadline = new CancellationTokenSource(s_recordTimeout, time);
         try
         {
             // A record with another fence or another recovery belongs to a newer run.
             var stored = await site.ReadAsync(deadline.Token);
-            var isOwn = stored?.Fence == own.Fence && stored.Recoveries == own.Recoveries;
-            if (isOwn && stored!.Stage == TakeoverStage.Copying)
+            if (stored is not { Stage: TakeoverStage.Copying })
+                return;
+            if (stored.Fence == record.Fence && stored.Recoveries == record.Recoveries)
                 await site.WriteAsync(stored with { TargetWrites = target.ExpectedWrites }, deadline.Token);
         }
         catch (Exception exception) when (exception is OperationCanceledException || exception.IsRequestFailure())
@@ -300,8 +334,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         }
     }
 
-    private Diagnostic NotEmpty(string why) => TakeoverErrors.TargetNotEmpty.At(
-        request.Target.Name, $"A takeover needs servers without keys and clients, but {why}.",
+    private Diagnostic NotEmpty(string reason) => TakeoverErrors.TargetNotEmpty.At(
+        request.Target.Name, $"A takeover needs servers without keys and clients, but {reason}.",
         remedy: "Take over into a new deployment, or stop the clients of this one. "
             + $"{DestructiveAdvice.EmptyServer("its masters", Evidence.None)}.");
 
@@ -311,6 +345,6 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         remedy: "The source still has all keys that were copied. "
             + $"{DestructiveAdvice.EmptyServer("the masters of this deployment", Evidence.None)}.");
 
-    private sealed record Look(
+    private sealed record Observation(
         TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);
 }

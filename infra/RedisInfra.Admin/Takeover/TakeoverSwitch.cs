@@ -8,60 +8,71 @@ namespace RedisInfra.Admin.Takeover;
 /// a failure.
 /// </summary>
 internal sealed class TakeoverSwitch(
-    ITakeoverSite site, TakeoverRequest request, OldServers old, InstallationCopy copy, TimeProvider time)
+    ITakeoverSite site, TakeoverRequest request, OldServers oldServers, InstallationCopy copy, TimeProvider time)
 {
-    private const int MostRounds = 10, MostPauses = 3;
+    private const int MaxRounds = 10;
+    private const int MaxPauses = 3;
 
     /// <summary>In this time busy connections run into the pause. They then get no error from the fence.</summary>
-    private static readonly TimeSpan s_gathering = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_minPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The start of the pause.</summary>
-    public long Paused { get; private set; }
+    /// <summary>The timestamp at which the last pause began.</summary>
+    public long PausedAt { get; private set; }
 
     /// <summary>Returns with a fenced source that equals the target.</summary>
     /// <exception cref="DiagnosticException">The rest never fits into the pause.</exception>
-    public async Task StopWritesAsync(Installation source, TakeoverRecord record, CancellationToken token)
+    public async Task StopWritesAsync(Installation source, TakeoverRecord record, CancellationToken cancellationToken)
     {
-        await site.WriteAsync(record, token);
+        await site.WriteAsync(record, cancellationToken);
         var took = TimeSpan.Zero;
-        for (var (rounds, pauses) = (0, 0); rounds < MostRounds && pauses < MostPauses; rounds++)
+        var pauses = 0;
+        for (var round = 0; round < MaxRounds && pauses < MaxPauses; round++)
         {
+            // Writers are only paused after a round that would have fitted into the pause.
             var start = time.GetTimestamp();
-            await copy.RoundAsync(token);
-            if ((took = time.GetElapsedTime(start)) > request.CopyTime)
+            await copy.CopyChangesAsync(cancellationToken);
+            took = time.GetElapsedTime(start);
+            if (took > request.CopyTime)
                 continue;
+
             // A replica that becomes a master from now on takes no write.
-            await old.FenceAsync(source.Servers.Where(one => !one.IsMaster && one.Watches is null), token);
-            (Paused, pauses) = (time.GetTimestamp(), pauses + 1);
-            await old.PauseAsync(source.Masters, request.MaxPause * 2, token);
-            var rest = Task.WhenAll(copy.RoundAsync(token), Task.Delay(s_gathering, time, token));
-            if (await Task.WhenAny(rest, Task.Delay(request.CopyTime, time, token)) == rest)
+            var replicas = source.Servers.Where(server => !server.IsMaster && server.Watches is null);
+            await oldServers.FenceAsync(replicas, cancellationToken);
+            PausedAt = time.GetTimestamp();
+            pauses++;
+            await oldServers.PauseAsync(source.Masters, request.MaxPause * 2, cancellationToken);
+
+            var lastRound = Task.WhenAll(
+                copy.CopyChangesAsync(cancellationToken), Task.Delay(s_minPause, time, cancellationToken));
+            var timeout = Task.Delay(request.CopyTime, time, cancellationToken);
+            if (await Task.WhenAny(lastRound, timeout) == lastRound)
             {
-                await rest;
-                await old.FenceAsync(source.Masters, token);
+                await lastRound;
+                await oldServers.FenceAsync(source.Masters, cancellationToken);
                 // Only a pause that has ended early leaves anything for this round.
-                await copy.RoundAsync(token);
-                await copy.CountAsync(token);
+                await copy.CopyChangesAsync(cancellationToken);
+                await copy.CheckKeyCountAsync(cancellationToken);
                 return;
             }
 
-            await old.LiftAsync(record.Old, token);
-            await rest;
-            took = time.GetElapsedTime(Paused);
+            // The rest takes too long, so writers may continue until the next try.
+            await oldServers.LiftAsync(record.Old, cancellationToken);
+            await lastRound;
+            took = time.GetElapsedTime(PausedAt);
         }
 
-        throw new DiagnosticException(TakeoverPlanner.TooBusy(request, took, copy.Busiest));
+        throw new DiagnosticException(TakeoverPlanner.TooBusy(request, took, copy.LargestChangedKeys));
     }
 
-    /// <summary>The same for a source that can't be paused and fenced. The user has stopped its writers.</summary>
+    /// <summary>For a source that can't be paused and fenced: checks that the user has stopped its writers.</summary>
     /// <exception cref="IOException">A client still writes.</exception>
-    public async Task CheckStoppedAsync(CancellationToken token)
+    public async Task CheckStoppedAsync(CancellationToken cancellationToken)
     {
         if (!request.WritersStopped)
             throw new IOException("it no longer reports changes");
-        await copy.RoundAsync(token);
-        if (copy.Written is { } key)
+        await copy.CopyChangesAsync(cancellationToken);
+        if (copy.WrittenKey is { } key)
             throw new IOException($"takeOver.writersStopped is set, and a client has changed {key}");
-        await copy.CountAsync(token);
+        await copy.CheckKeyCountAsync(cancellationToken);
     }
 }

@@ -16,53 +16,63 @@ namespace RedisInfra.Admin.Twemproxy;
 public static class RingReader
 {
     /// <summary>Counts the keys of all servers of a change.</summary>
-    /// <param name="nodes">The servers.</param>
-    /// <param name="change">The change.</param>
-    /// <param name="cancellationToken">Cancels counting.</param>
     /// <param name="exists">Whether the server with this name exists. By default, all exist.</param>
     /// <exception cref="DiagnosticException">A server doesn't answer or can't be part of a ring.</exception>
     public static async Task<RingLoad> ReadAsync(
         INodes nodes, RingChange change, CancellationToken cancellationToken, Func<string, bool>? exists = null)
     {
         var existing = change.Members.Where(member => exists?.Invoke(member.Name) ?? true).ToImmutableArray();
-        var infos = await LookAsync(nodes, existing, cancellationToken);
-        var bytes = existing.Zip(infos).ToDictionary(
-            one => one.First, one => one.Second.Number("used_memory_dataset"));
-        var counts = await Task.WhenAll(change.Members.Select((member, index) => bytes.ContainsKey(member)
-            ? CountAsync(nodes, change, member, index, cancellationToken) : Task.FromResult(new ServerCount())));
-        var moves = counts.SelectMany((count, from) => count.Moves.Select(move => ((from, move.Key), move.Value)));
-        return new RingLoad(
-            moves.ToImmutableDictionary(move => move.Item1, move => move.Value),
-            [.. counts.Select(count => count.Keys)], [.. counts.Select(count => count.Strays)],
-            [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
+        var infos = await ReadInfosAsync(nodes, existing, cancellationToken);
+        var bytes = existing.Zip(infos, (member, info) => (member, info.Number("used_memory_dataset"))).ToDictionary();
+        var counts = await Task.WhenAll(change.Members.Select(CountIfExistingAsync));
+        var moves = ImmutableDictionary.CreateBuilder<(int From, int To), long>();
+        foreach (var (from, count) in counts.Index())
         {
-            Outsized = [.. (await Task.WhenAll(existing.Zip(infos, OutsizedAsync))).SelectMany(found => found)],
+            foreach (var (to, keys) in count.Moves)
+                moves[(from, to)] = keys;
+        }
+
+        var outsized = await Task.WhenAll(existing.Zip(infos, FindOutsizedAsync));
+        return new RingLoad(
+            moves.ToImmutable(),
+            Keys: [.. counts.Select(count => count.Keys)],
+            MisplacedKeys: [.. counts.Select(count => count.MisplacedKeys)],
+            Bytes: [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
+        {
+            Outsized = [.. outsized.SelectMany(findings => findings)],
         };
 
-        async Task<IEnumerable<Diagnostic>> OutsizedAsync(Member member, InfoText info) =>
-            from key in await OutsizedKeys.FindAsync(nodes, member, info, info.KeyCount, cancellationToken)
-            where change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span)
-            select BigKeySample.ToBigKey(member, key.Name, key.Bytes)
-                .Outsized($"server {member.Name}", MemoryBudget.LargestKey(info.Number("maxmemory")));
+        Task<ServerCount> CountIfExistingAsync(Member member, int index) => bytes.ContainsKey(member)
+            ? CountAsync(nodes, change, member, index, cancellationToken)
+            : Task.FromResult(new ServerCount());
+
+        async Task<IEnumerable<Diagnostic>> FindOutsizedAsync(Member member, InfoText info)
+        {
+            var keys = await OutsizedKeys.FindAsync(nodes, member, info, info.KeyCount, cancellationToken);
+            var limit = MemoryBudget.LargestKey(info.Number("maxmemory"));
+            return keys.Where(key => change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span))
+                .Select(key => BigKeySample.ToBigKey(member, key.Name, key.Bytes))
+                .Select(key => key.Outsized($"server {member.Name}", limit));
+        }
     }
 
     /// <summary>Reads INFO from every server; reports all servers that can't be part of a ring.</summary>
     /// <exception cref="DiagnosticException">A server doesn't answer or can't be part of a ring.</exception>
-    public static async Task<ImmutableArray<InfoText>> LookAsync(
+    public static async Task<ImmutableArray<InfoText>> ReadInfosAsync(
         INodes nodes, ImmutableArray<Member> members, CancellationToken cancellationToken)
     {
-        var found = await Task.WhenAll(members.Select(member => LookAsync(nodes, member, cancellationToken)));
-        var problems = found.Select(one => one.Problem).OfType<Diagnostic>().ToList();
-        problems.AddRange(Twins(members, [.. found.Select(one => one.Info?.Text("run_id"))]));
-        var unreachable = found.Count(server => server.Info is null);
+        var answers = await Task.WhenAll(members.Select(member => ReadInfoAsync(nodes, member, cancellationToken)));
+        var problems = answers.Select(answer => answer.Problem).OfType<Diagnostic>().ToList();
+        problems.AddRange(FindDuplicates(members, [.. answers.Select(answer => answer.Info?.Text("run_id"))]));
+        var unreachable = answers.Count(server => server.Info is null);
         if (problems.Count > unreachable)
             throw new DiagnosticException(problems);
         if (unreachable > 0)
             throw new UnreachableException(problems);
-        return [.. found.Select(one => one.Info!)];
+        return [.. answers.Select(answer => answer.Info!)];
     }
 
-    private static async Task<(InfoText? Info, Diagnostic? Problem)> LookAsync(
+    private static async Task<(InfoText? Info, Diagnostic? Problem)> ReadInfoAsync(
         INodes nodes, Member member, CancellationToken cancellationToken)
     {
         var where = $"server {member.Name} at {member.Endpoint}";
@@ -106,14 +116,15 @@ public static class RingReader
     }
 
     /// <summary>Reports several addresses of the same server.</summary>
-    private static IEnumerable<Diagnostic> Twins(ImmutableArray<Member> members, ImmutableArray<string?> ids) =>
-        from pair in members.Zip(ids)
-        where pair.Second is not null
-        group pair.First by pair.Second into same
-        where same.Count() > 1
-        select ServerErrors.SameServer.At(
-            "servers " + string.Join(", ", same.Select(member => member.Endpoint)),
-            "These addresses lead to the same server.");
+    private static IEnumerable<Diagnostic> FindDuplicates(
+        ImmutableArray<Member> members, ImmutableArray<string?> runIds)
+    {
+        var processes = members.Zip(runIds, (member, runId) => (member.Endpoint, RunId: runId))
+            .Where(server => server.RunId is not null)
+            .GroupBy(server => server.RunId, server => server.Endpoint);
+        return processes.Where(endpoints => endpoints.Count() > 1).Select(endpoints => ServerErrors.SameServer.At(
+            $"servers {string.Join(", ", endpoints)}", "These addresses lead to the same server."));
+    }
 
     private static async Task<ServerCount> CountAsync(
         INodes nodes, RingChange change, Member member, int index, CancellationToken cancellationToken)
@@ -126,7 +137,7 @@ public static class RingReader
                 count.Keys++;
                 var owner = change.NewOwner(key.Span);
                 if (change.OldOwner(key.Span) != index)
-                    count.Strays++;
+                    count.MisplacedKeys++;
                 else if (owner != index)
                     count.Moves[owner] = count.Moves.GetValueOrDefault(owner) + 1;
             }
@@ -140,6 +151,6 @@ public static class RingReader
 
         public long Keys { get; set; }
 
-        public long Strays { get; set; }
+        public long MisplacedKeys { get; set; }
     }
 }

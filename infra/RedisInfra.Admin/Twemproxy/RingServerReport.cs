@@ -4,7 +4,6 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Admin.Twemproxy;
 
 /// <summary>The result of checking one server of a ring.</summary>
-/// <param name="Member">The server.</param>
 public sealed record RingServerReport(Member Member)
 {
     /// <summary>Number of its keys.</summary>

@@ -18,18 +18,18 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
     /// ring.</exception>
     public async Task<ImmutableArray<RingServerReport>> RunAsync(CancellationToken cancellationToken)
     {
-        await RingReader.LookAsync(nodes, change.Members, cancellationToken);
+        await RingReader.ReadInfosAsync(nodes, change.Members, cancellationToken);
         return [.. await Task.WhenAll(change.Members.Select(
-            (member, index) => LookAsync(member, index, cancellationToken)))];
+            (member, index) => CheckServerAsync(member, index, cancellationToken)))];
     }
 
-    private async Task<RingServerReport> LookAsync(Member member, int index, CancellationToken cancellationToken)
+    private async Task<RingServerReport> CheckServerAsync(Member member, int index, CancellationToken cancellationToken)
     {
-        var listing = new KeyScan(nodes.At(member));
+        var scan = new KeyScan(nodes.At(member));
         var report = new RingServerReport(member);
-        while (!listing.IsDone)
+        while (!scan.IsDone)
         {
-            var keys = await listing.NextAsync(cancellationToken);
+            var keys = await scan.NextAsync(cancellationToken);
             var misplaced = keys.Where(key => change.NewOwner(key.Span) != index).ToList();
             var samples = misplaced.Take(MaxSamples - report.Samples.Length).Select(key => KeyText.Format(key.Span));
             report = report with

@@ -52,7 +52,7 @@ public sealed class FunctionsCopyTests
             () => FunctionLibrary.CopyAsync(connections, from, to, deadline.Token));
 
         Assert.StartsWith("FUNCTION LOAD of two: ERR", refused.Message);
-        var left = await connections.ExecuteAsync(to, [FunctionLibrary.Question], deadline.Token);
+        var left = await connections.ExecuteAsync(to, [FunctionLibrary.ListCommand], deadline.Token);
         Assert.Equal("other", Assert.Single(FunctionLibrary.Read(left[0])).Name.Text);
     }
 

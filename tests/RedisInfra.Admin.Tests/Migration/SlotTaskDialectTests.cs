@@ -17,7 +17,7 @@ public sealed class SlotTaskDialectTests
     {
         var dialect = SlotTaskDialect.For(MigrationMethod.RedisImport);
 
-        Assert.Equal("b", dialect.Asked(Window()).Name);
+        Assert.Equal("b", dialect.Coordinator(Window()).Name);
         Assert.Equal(["CLUSTER", "MIGRATION", "CANCEL", "ID", Id], Words(dialect.Cancel(Id)));
     }
 
@@ -29,7 +29,7 @@ public sealed class SlotTaskDialectTests
 
         var words = Words(dialect.Cancel(Id));
 
-        Assert.Equal("a", dialect.Asked(Window()).Name);
+        Assert.Equal("a", dialect.Coordinator(Window()).Name);
         Assert.Equal("EVAL", words[0]);
         Assert.Equal(["0", Id], words[2..]);
         // Else a source that holds writes back holds the script back too.

@@ -15,8 +15,8 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> seeds)
 {
     private readonly Dictionary<NodeId, NodeView.Live> _live = [];
-    private readonly Dictionary<NodeId, NodeView.Unreachable> _silent = [];
-    private readonly List<NodeView.Unreachable> _silentSeeds = [];
+    private readonly Dictionary<NodeId, NodeView.Unreachable> _unreachable = [];
+    private readonly List<NodeView.Unreachable> _unreachableSeeds = [];
 
     /// <summary>Nodes that are down for good and should be ignored; none by default.</summary>
     public IReadOnlyList<ServerAddress> Without { get; init; } = [];
@@ -26,19 +26,23 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
     /// each.</exception>
     public async Task<DiscoveredCluster> FindAsync(CancellationToken cancellationToken)
     {
-        await AskSeedsAsync(cancellationToken);
-        for (var count = -1; count != _live.Count;)
+        await ObserveSeedsAsync(cancellationToken);
+        int answered;
+        do
         {
-            count = _live.Count;
-            await AskOthersAsync(cancellationToken);
+            answered = _live.Count;
+            await ObserveOthersAsync(cancellationToken);
         }
+        while (_live.Count != answered);
+
+
         var known = KnownNode.Gather(_live.Values);
         var gone = known.Where(node => IsGone(node, known)).ToList();
         var layout = MemberLayout.Create([.. known.Except(gone)], _live);
         var views = layout.Members.Select(entry => View(entry.Id, entry.Member)).ToList();
-        foreach (var seed in _silentSeeds)
+        foreach (var seed in _unreachableSeeds)
         {
-            // A silent node that no other node knows at this address. It may be known by another address.
+            // An unreachable seed is added unless a member has its address. It may be known by another address.
             if (views.Any(view => view.Member.Address == seed.Member.Address))
                 continue;
             views.Add(seed with { Member = seed.Member with { Shard = layout.Shards, Index = views.Count } });
@@ -48,27 +52,27 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
             [.. gone.Select(node => node.Record)], DiscoveryProblems.Find($"{seeds[0]}", observed));
     }
 
-    private async Task AskSeedsAsync(CancellationToken cancellationToken)
+    private async Task ObserveSeedsAsync(CancellationToken cancellationToken)
     {
         var members = seeds.Distinct().Select((seed, i) => new Member($"{seed}", 0, i, seed.Host, seed.Port));
         var observed = await nodes.ObserveAsync(members, cancellationToken);
         // Two names for the same node count once.
         foreach (var view in observed.Live)
             _live.TryAdd(view.Self.Id, view);
-        _silentSeeds.AddRange(observed.Unreachable);
+        _unreachableSeeds.AddRange(observed.Unreachable);
         if (_live.Count > 0)
             return;
         throw new DiagnosticException(
-            [.. observed.Unreachable.Select(view => DiscoveryProblems.Silence($"{seeds[0]}", view))]);
+            [.. observed.Unreachable.Select(view => DiscoveryProblems.Unreachable($"{seeds[0]}", view))]);
     }
 
-    private async Task AskOthersAsync(CancellationToken cancellationToken)
+    private async Task ObserveOthersAsync(CancellationToken cancellationToken)
     {
-        var unasked = KnownNode.Gather(_live.Values)
-            .Where(node => !_live.ContainsKey(node.Id) && !_silent.ContainsKey(node.Id) && node.HasAddress
-                && !Without.Contains(node.Address))
+        var unobserved = KnownNode.Gather(_live.Values)
+            .Where(node => !_live.ContainsKey(node.Id) && !_unreachable.ContainsKey(node.Id))
+            .Where(node => node.HasAddress && !Without.Contains(node.Address))
             .ToList();
-        var answers = await Task.WhenAll(unasked.Select(async node =>
+        var answers = await Task.WhenAll(unobserved.Select(async node =>
         {
             var member = new Member($"{node.Address}", 0, 0, node.Address.Host, node.Address.Port);
             return (node.Id, View: await nodes.ObserveAsync(member, cancellationToken));
@@ -78,7 +82,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
             if (view is NodeView.Live live && live.Self.Id == id)
                 _live.TryAdd(id, live);
             else
-                _silent.Add(id, view as NodeView.Unreachable ?? Replaced(view.Member));
+                _unreachable.Add(id, view as NodeView.Unreachable ?? Replaced(view.Member));
         }
     }
 
@@ -86,18 +90,28 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
     private static NodeView.Unreachable Replaced(Member member) =>
         new(member, UnreachableReason.Unreachable, "another node answers at its address");
 
-    private NodeView View(NodeId id, Member member) =>
-        _live.TryGetValue(id, out var live) ? live with { Member = member }
-            : _silent.TryGetValue(id, out var silent) ? silent with { Member = member }
-            : new NodeView.Unreachable(member, UnreachableReason.Unreachable, "no node knows its address");
+    private NodeView View(NodeId id, Member member)
+    {
+        if (_live.TryGetValue(id, out var live))
+            return live with { Member = member };
+        if (_unreachable.TryGetValue(id, out var unreachable))
+            return unreachable with { Member = member };
+        return new NodeView.Unreachable(member, UnreachableReason.Unreachable, "no node knows its address");
+    }
 
     /// <summary>
     /// Whether a node is gone: it doesn't answer, owns nothing, has no replicas, isn't part of an open slot, and either
     /// has no address any more or should be ignored. A node that is only down still counts, because it may come back.
     /// </summary>
-    private bool IsGone(KnownNode node, IReadOnlyList<KnownNode> known) =>
-        !_live.ContainsKey(node.Id) && node.Record.Slots.IsEmpty
-        && (!node.HasAddress || Without.Contains(node.Address))
-        && known.All(other => other.Record.Master != node.Id)
-        && _live.Values.All(view => view.Self.OpenSlots.All(open => open.Peer != node.Id));
+    private bool IsGone(KnownNode node, IReadOnlyList<KnownNode> known)
+    {
+        if (_live.ContainsKey(node.Id) || node.Record.HasSlots)
+            return false;
+        if (node.HasAddress && !Without.Contains(node.Address))
+            return false;
+
+        var hasReplicas = known.Any(other => other.Record.Master == node.Id);
+        var hasOpenSlots = _live.Values.Any(view => view.Self.OpenSlots.Any(open => open.Peer == node.Id));
+        return !hasReplicas && !hasOpenSlots;
+    }
 }

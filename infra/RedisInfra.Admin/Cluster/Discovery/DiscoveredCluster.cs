@@ -26,7 +26,14 @@ public sealed record DiscoveredCluster(
 
     /// <summary>Finds members by "host:port" or by the first 4 or more digits of a node's id.</summary>
     public ImmutableArray<Member> Find(string text) =>
-        [.. Members.Where(member => member.Name == text || member.Address.ToString() == text
-            || (text.Length >= MinIdDigits && Observed.ViewOf(member) is { } view
-                && view.Self.Id.Value.StartsWith(text, StringComparison.Ordinal)))];
+        [.. Members.Where(member => HasAddress(member, text) || HasIdPrefix(member, text))];
+
+    private static bool HasAddress(Member member, string text) => member.Name == text || $"{member.Address}" == text;
+
+    private bool HasIdPrefix(Member member, string text)
+    {
+        if (text.Length < MinIdDigits || Observed.ViewOf(member) is not { } view)
+            return false;
+        return view.Self.Id.Value.StartsWith(text, StringComparison.Ordinal);
+    }
 }

@@ -11,23 +11,23 @@ internal static class DiscoveryProblems
 {
     public static ImmutableArray<Diagnostic> Find(string cluster, ObservedCluster observed)
     {
-        var found = observed.Unreachable.Select(view => Silence(cluster, view)).ToList();
+        var findings = observed.Unreachable.Select(view => Unreachable(cluster, view)).ToList();
         var live = observed.Live.ToList();
         if (live.Count == 0)
-            return [.. found];
-        var parts = Parts(live);
+            return [.. findings];
+        var parts = FindPartitions(live);
         if (parts.Count > 1)
         {
             var names = string.Join(" and ", parts.Select(part => part[0].Member.Name));
-            found.Add(CommandLineErrors.DifferentClusters.At(Where(cluster), $"{names} don't know each other."));
-            return [.. found];
+            findings.Add(CommandLineErrors.DifferentClusters.At(Where(cluster), $"{names} don't know each other."));
+            return [.. findings];
         }
-        found.AddRange(Strangers(cluster, live));
-        return [.. found];
+        findings.AddRange(FindDisagreements(cluster, live));
+        return [.. findings];
     }
 
     /// <summary>The finding for a node that doesn't answer usefully.</summary>
-    public static Diagnostic Silence(string cluster, NodeView.Unreachable view)
+    public static Diagnostic Unreachable(string cluster, NodeView.Unreachable view)
     {
         var where = $"{Where(cluster)}, node {view.Member.Name}";
         return view.Reason switch
@@ -49,23 +49,24 @@ internal static class DiscoveryProblems
     }
 
     /// <summary>Reports members that don't know others; those that lack the same nodes are grouped.</summary>
-    private static IEnumerable<Diagnostic> Strangers(string cluster, List<NodeView.Live> live)
+    private static IEnumerable<Diagnostic> FindDisagreements(string cluster, List<NodeView.Live> live)
     {
-        var lacking = live.Select(view => (view.Member.Name, Unknown: string.Join(", ",
-                live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name))))
-            .Where(pair => pair.Unknown.Length > 0).GroupBy(pair => pair.Unknown, pair => pair.Name);
-        return lacking.Select(group => CommandLineErrors.MembersDisagree.At(
+        var viewsByUnknown = live.GroupBy(UnknownMembers, view => view.Member.Name).Where(group => group.Key != "");
+        return viewsByUnknown.Select(group => CommandLineErrors.MembersDisagree.At(
             Where(cluster),
             $"{string.Join(", ", group)} {(group.Count() == 1 ? "doesn't" : "don't")} know {group.Key}."));
+
+        string UnknownMembers(NodeView.Live view) =>
+            string.Join(", ", live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name));
     }
 
     /// <summary>Groups connected views: one knows the other, or both know a third.</summary>
-    private static List<List<NodeView.Live>> Parts(List<NodeView.Live> live)
+    private static List<List<NodeView.Live>> FindPartitions(List<NodeView.Live> live)
     {
         var parts = new List<List<NodeView.Live>>();
         foreach (var view in live)
         {
-            var same = parts.Where(part => part.Any(other => Related(view, other))).ToList();
+            var same = parts.Where(part => part.Any(other => AreConnected(view, other))).ToList();
             foreach (var part in same)
                 parts.Remove(part);
             // In the order of the views.
@@ -74,8 +75,8 @@ internal static class DiscoveryProblems
         return [.. parts.OrderBy(part => live.IndexOf(part[0]))];
     }
 
-    private static bool Related(NodeView.Live one, NodeView.Live other) =>
-        one.Records.Any(record => !record.IsHandshake && other.Knows(record.Id));
+    private static bool AreConnected(NodeView.Live view, NodeView.Live other) =>
+        view.Records.Any(record => !record.IsHandshake && other.Knows(record.Id));
 
     private static string Where(string cluster) => $"Redis Cluster at {cluster}";
 }

@@ -5,7 +5,6 @@ using RedisInfra.Redis.ClusterNodes;
 namespace RedisInfra.Admin.Cluster.Discovery;
 
 /// <summary>A node according to all views.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Record">Its own record if it answered; else the record with the newest epoch.</param>
 /// <param name="Address">The address at which other nodes reach it; without a host if unknown.</param>
 /// <param name="IsAddressSure">Whether a peer is connected to it there.</param>
@@ -22,13 +21,14 @@ internal sealed record KnownNode(NodeId Id, NodeRecord Record, ServerAddress Add
 
     private static KnownNode From(IGrouping<NodeId, NodeRecord> group)
     {
-        var own = group.FirstOrDefault(record => record.IsMyself)
+        var best = group.FirstOrDefault(record => record.IsMyself)
             ?? group.OrderByDescending(record => record.ConfigEpoch).ThenBy(record => record.IsFailing).First();
         // After a node has moved, others know its old address until they meet it again.
-        var placed = group.Where(record => record.Ip.Length > 0 && !record.Flags.HasFlag(NodeFlags.NoAddress))
+        var withAddress = group.Where(record => record.Ip.Length > 0 && !record.Flags.HasFlag(NodeFlags.NoAddress))
             .OrderByDescending(IsSure).ThenByDescending(record => record.IsMyself).FirstOrDefault();
-        return new KnownNode(group.Key, own, placed is null ? default : placed.Address,
-            placed is not null && IsSure(placed));
+        if (withAddress is null)
+            return new KnownNode(group.Key, best, Address: default, IsAddressSure: false);
+        return new KnownNode(group.Key, best, withAddress.Address, IsSure(withAddress));
     }
 
     private static bool IsSure(NodeRecord record) => record is { IsConnected: true, IsMyself: false, IsFailing: false };

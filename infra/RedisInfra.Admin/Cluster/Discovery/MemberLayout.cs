@@ -10,7 +10,6 @@ namespace RedisInfra.Admin.Cluster.Discovery;
 /// <param name="Shards">Number of shards.</param>
 internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Members, int Shards)
 {
-    /// <param name="known">The nodes.</param>
     /// <param name="live">The nodes that answered, as the members that were asked.</param>
     public static MemberLayout Create(
         IReadOnlyList<KnownNode> known, IReadOnlyDictionary<NodeId, NodeView.Live> live)
@@ -32,11 +31,12 @@ internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Me
     /// </summary>
     private static Member Name(KnownNode node, IReadOnlyDictionary<NodeId, NodeView.Live> live)
     {
-        var asked = live.TryGetValue(node.Id, out var view) ? view.Member.Address : node.Address;
-        var known = node.HasAddress && (node.IsAddressSure || view is null) ? node.Address : asked;
-        var host = string.IsNullOrEmpty(asked.Host) ? node.Id.Short : asked.Host;
+        var queried = live.TryGetValue(node.Id, out var view) ? view.Member.Address : node.Address;
+        var usesGossipAddress = node.HasAddress && (node.IsAddressSure || view is null);
+        var known = usesGossipAddress ? node.Address : queried;
+        var host = string.IsNullOrEmpty(queried.Host) ? node.Id.Short : queried.Host;
         var name = string.IsNullOrEmpty(known.Host) ? node.Id.Short : $"{known}";
-        return new Member(name, 0, 0, host, asked.Port)
+        return new Member(name, 0, 0, host, queried.Port)
         {
             GossipIp = node.IsAddressSure ? known.Host : null,
         };
@@ -49,13 +49,13 @@ internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Me
     private static int ShardOf(KnownNode node, IReadOnlyList<KnownNode> known, List<NodeId> masters)
     {
         const int MaxChain = 10;
-        var at = node;
-        for (var i = 0; i < MaxChain && at is not null; i++)
+        var current = node;
+        for (var i = 0; i < MaxChain && current is not null; i++)
         {
-            var shard = masters.IndexOf(at.Id);
+            var shard = masters.IndexOf(current.Id);
             if (shard >= 0)
                 return shard;
-            at = at.Record.Master is { } master ? known.FirstOrDefault(other => other.Id == master) : null;
+            current = current.Record.Master is { } master ? known.FirstOrDefault(other => other.Id == master) : null;
         }
         return Math.Max(0, masters.Count - 1);
     }

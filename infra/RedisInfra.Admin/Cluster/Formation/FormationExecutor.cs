@@ -22,7 +22,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     /// <summary>Runs the steps of one phase: members in parallel, the steps of each member in order.</summary>
     public async Task RunPhaseAsync(
         ObservedCluster observed, IEnumerable<FormationStep> steps, Action<FormationStep> done,
-            CancellationToken cancellationToken)
+        CancellationToken cancellationToken)
     {
         var members = steps.GroupBy(step => step.Target?.Name ?? "");
         await Task.WhenAll(members.Select(async group =>
@@ -45,14 +45,14 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
             FormationStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
             FormationStep.CopyFunctions copy =>
                 FunctionLibrary.CopyAsync(nodes, copy.From, copy.Member, cancellationToken),
-            FormationStep.TakeOver take => TakeOverAsync(take, cancellationToken),
+            FormationStep.TakeOver promotion => PromoteAsync(promotion, cancellationToken),
             FormationStep.AddSlots add => AddSlotsAsync(observed, add, cancellationToken),
             FormationStep.Meet meet => MeetAsync(observed, meet, cancellationToken),
-            FormationStep.AwaitMembership => SettleAsync(Unknown, cancellationToken),
+            FormationStep.AwaitMembership => SettleAsync(FindUnknownMember, cancellationToken),
             FormationStep.Replicate replicate => SendAsync(replicate.Member, cancellationToken,
                 "CLUSTER", "REPLICATE", IdOf(observed, replicate.Master).Value),
             FormationStep.Forget forget => nodes.ForgetAsync(forget.Member, forget.Gone, cancellationToken),
-            FormationStep.AwaitAgreement => SettleAsync(Disagreement, cancellationToken),
+            FormationStep.AwaitAgreement => SettleAsync(FindDisagreement, cancellationToken),
             _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} can't be carried out"),
         };
 
@@ -66,19 +66,19 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private async Task SendAsync(Member member, CancellationToken cancellationToken, params string[] words) =>
         await nodes.ExecuteAsync(member, [RespCommand.Create(words)], cancellationToken);
 
-    private async Task TakeOverAsync(FormationStep.TakeOver take, CancellationToken cancellationToken)
+    private async Task PromoteAsync(FormationStep.TakeOver promotion, CancellationToken cancellationToken)
     {
-        var heir = await nodes.FurthestAsync(take.Heirs, cancellationToken);
-        await SendAsync(heir, cancellationToken, "CLUSTER", "FAILOVER", "FORCE");
-        await SettleAsync(observed => observed.ViewOf(heir) is { Self.Slots.IsEmpty: false } ? null
-            : $"{heir.Name} doesn't take over slots {take.Slots}", cancellationToken);
+        var replica = await nodes.FurthestAsync(promotion.Heirs, cancellationToken);
+        await SendAsync(replica, cancellationToken, "CLUSTER", "FAILOVER", "FORCE");
+        await SettleAsync(observed => observed.ViewOf(replica) is { Self.Slots.IsEmpty: false } ? null
+            : $"{replica.Name} doesn't take over slots {promotion.Slots}", cancellationToken);
     }
 
     private async Task AddSlotsAsync(
         ObservedCluster observed, FormationStep.AddSlots add, CancellationToken cancellationToken)
     {
-        var hasRanges = observed.ViewOf(add.Member) is { } view && !view.Version.StartsWith('6')
-            && !view.Version.StartsWith('5');
+        // ADDSLOTSRANGE exists since Redis 7.
+        var hasRanges = observed.ViewOf(add.Member) is { Version: not ['5' or '6', ..] };
         string[] words = hasRanges
             ? ["CLUSTER", "ADDSLOTSRANGE",
                 .. add.Slots.Ranges.SelectMany(range => new[] { $"{range.First}", $"{range.Last}" })]
@@ -95,7 +95,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     }
 
     /// <summary>
-    /// The address at which other members reach one: IP, port and bus port. CLUSTER MEET accepts no names.
+    /// The address at which other members reach this member: IP, port and bus port. CLUSTER MEET accepts no names.
     /// </summary>
     private async Task<string[]> AddressAsync(
         ObservedCluster observed, Member member, CancellationToken cancellationToken)
@@ -122,8 +122,8 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     {
         try
         {
-            var found = await Dns.GetHostAddressesAsync(host, cancellationToken);
-            return found.OrderBy(address => address.AddressFamily == AddressFamily.InterNetwork ? 0 : 1)
+            var addresses = await Dns.GetHostAddressesAsync(host, cancellationToken);
+            return addresses.OrderBy(address => address.AddressFamily == AddressFamily.InterNetwork ? 0 : 1)
                 .FirstOrDefault()?.ToString();
         }
         catch (SocketException)
@@ -135,14 +135,14 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
     private static NodeId IdOf(ObservedCluster observed, Member member) =>
         observed.ViewOf(member)?.Self.Id ?? throw new InvalidOperationException("bug in RedisInfra: no view");
 
-    private async Task SettleAsync(Func<ObservedCluster, string?> unsettled, CancellationToken cancellationToken)
+    private async Task SettleAsync(Func<ObservedCluster, string?> findProblem, CancellationToken cancellationToken)
     {
         // Each member lists all others. Asking a large cluster as often would keep it from settling.
         var pause = options.SettlePoll * Math.Clamp(Math.Pow(desired.Members.Count() / 12.0, 2), 1, 100);
         var wait = new Wait("the members to agree", options.SettleTimeout, pause, nodes.Time);
         while (true)
         {
-            var reason = unsettled(await nodes.ObserveAsync(desired, cancellationToken));
+            var reason = findProblem(await nodes.ObserveAsync(desired, cancellationToken));
             if (reason is null)
                 return;
             if (!await wait.TryPauseAsync(cancellationToken))
@@ -150,10 +150,10 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
         }
     }
 
-    private static string? Unknown(ObservedCluster observed)
+    private static string? FindUnknownMember(ObservedCluster observed)
     {
-        foreach (var silent in observed.Unreachable)
-            return $"{silent.Member.Name} {ClusterHealth.Describe(silent.Reason)}";
+        if (observed.Unreachable.FirstOrDefault() is { } unreachable)
+            return $"{unreachable.Member.Name} {ClusterHealth.Describe(unreachable.Reason)}";
         foreach (var view in observed.Live)
         {
             var missing = observed.Live.FirstOrDefault(other => !view.Knows(other.Self.Id));
@@ -163,7 +163,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
         return null;
     }
 
-    private static string? Disagreement(ObservedCluster observed) =>
+    private static string? FindDisagreement(ObservedCluster observed) =>
         ClusterHealth.Check(observed, allowsEmptyShards: true)
             .FirstOrDefault(finding => finding.Severity == Severity.Error)?.ToString();
 }

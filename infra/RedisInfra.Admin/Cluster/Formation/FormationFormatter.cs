@@ -44,7 +44,7 @@ public static class FormationFormatter
                 var leads = steps.NewMasters
                     .Select(member => $"{member.Name} joins as the master of shard {member.Shard}");
                 var parts = slots.Concat(leads).Concat(joins).DefaultIfEmpty(Summary(steps.Items));
-                var onlyJoins = steps.Items.OfType<FormationStep.AddSlots>().FirstOrDefault() is null;
+                var onlyJoins = !steps.Items.OfType<FormationStep.AddSlots>().Any();
                 return $"{(onlyJoins ? "will complete the cluster" : "will finish the half-formed cluster")}: "
                     + string.Join(", ", parts);
             default: throw new InvalidOperationException($"bug in RedisInfra: {plan.GetType().Name}");

@@ -16,12 +16,12 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal sealed class Arrivals(MoveContext context)
 {
     private static readonly RespCommand s_replication = RespCommand.Create("INFO", "replication");
-    private static readonly TimeSpan s_catchUpWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_catchUpTimeout = TimeSpan.FromSeconds(10);
     private readonly Lock _lock = new();
     private readonly List<Arrival> _unconfirmed = [];
 
     /// <summary>The destinations whose replicas have kept up so far.</summary>
-    private readonly HashSet<string> _followed = [];
+    private readonly HashSet<string> _caughtUp = [];
 
     /// <summary>Waits for the destination's replicas, unless they have confirmed an earlier window.</summary>
     public Task ReadyAsync(ClusterMasters masters, SlotWindow window)
@@ -29,13 +29,13 @@ internal sealed class Arrivals(MoveContext context)
         lock (_lock)
         {
             // Slots that are open hinder clients, and waiting wouldn't take their keys back.
-            if (window.IsResumed || _followed.Contains(window.To.Name))
+            if (window.IsResumed || _caughtUp.Contains(window.To.Name))
                 return Task.CompletedTask;
         }
         return CatchUpAsync(masters, window.To);
     }
 
-    /// <summary>Notes that keys are about to move.</summary>
+    /// <summary>Records that keys are about to move.</summary>
     public Arrival Begin(ClusterMasters masters, SlotWindow window, long keys)
     {
         var arrival = new Arrival(masters.ViewOf(window.To), SlotSet.FromSlots(window.Slots), keys);
@@ -53,37 +53,38 @@ internal sealed class Arrivals(MoveContext context)
     }
 
     /// <summary>Counts the keys that were on their way to masters that have failed. No slot may be moving.</summary>
-    /// <returns>The slots that have fewer than before.</returns>
+    /// <returns>A finding for each destination whose slots have fewer keys than before.</returns>
     public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
     {
         var lost = new List<Diagnostic>();
-        foreach (var same in _unconfirmed.Where(one => one.IsInDoubt(observed)).GroupBy(one => one.To.Member.Name))
+        var inDoubt = _unconfirmed.Where(arrival => arrival.IsInDoubt(observed));
+        foreach (var arrivals in inDoubt.GroupBy(arrival => arrival.To.Member.Name))
         {
-            var slots = same.Aggregate(SlotSet.Empty, (all, one) => all.Union(one.Slots));
+            var slots = arrivals.Aggregate(SlotSet.Empty, (union, arrival) => union.Union(arrival.Slots));
             List<RespCommand> counts = [.. slots.Select(SlotCommands.CountKeys)];
             var replies = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster)
                 .Select(view => context.ExecuteAsync(view.Member, counts)));
-            var before = same.Sum(arrival => arrival.Keys);
+            var before = arrivals.Sum(arrival => arrival.Keys);
             var now = replies.Sum(reply => reply.Sum(count => count.Integer));
-            var text = $"{same.Key} failed while it received these slots. They had {Amounts.Count(before, "key")}, and "
-                + $"have {Amounts.Count(now)} now.";
+            var text = $"{arrivals.Key} failed while it received these slots. "
+                + $"They had {Amounts.Count(before, "key")}, and have {Amounts.Count(now)} now.";
             context.Options.Report?.Invoke($"slots {slots}: {text}");
             if (now < before)
                 lost.Add(ClusterErrors.KeysLostInMove.At($"slots {slots}", text));
         }
         _unconfirmed.Clear();
-        _followed.Clear();
+        _caughtUp.Clear();
         return lost;
     }
 
     private async Task CatchUpAsync(ClusterMasters masters, Member master)
     {
         var behind = masters.ReplicasOf(master).ToList();
-        var wait = context.StartWait($"the replicas of {master.Name} to catch up", s_catchUpWithin);
-        var offset = behind.Count == 0 ? 0 : (await AskAsync(master)).Number("master_repl_offset");
+        var wait = context.StartWait($"the replicas of {master.Name} to catch up", s_catchUpTimeout);
+        var offset = behind.Count == 0 ? 0 : (await ReadReplicationAsync(master)).Number("master_repl_offset");
         while (behind.Count > 0)
         {
-            var answers = await Task.WhenAll(behind.Select(AskAsync));
+            var answers = await Task.WhenAll(behind.Select(ReadReplicationAsync));
             if (answers.Any(info => info.Text("role") == "master"))
                 throw new MoveTroubleException($"a replica has taken over from {master.Name}");
             behind = [.. behind.Where((_, i) =>
@@ -96,9 +97,9 @@ internal sealed class Arrivals(MoveContext context)
                 throw new MoveTroubleException(context.Tally.Waiting);
         }
         lock (_lock)
-            _followed.Add(master.Name);
+            _caughtUp.Add(master.Name);
     }
 
-    private async Task<InfoText> AskAsync(Member member) =>
+    private async Task<InfoText> ReadReplicationAsync(Member member) =>
         InfoText.Parse((await context.ExecuteAsync(member, [s_replication]))[0].Text);
 }

@@ -13,8 +13,15 @@ internal sealed class AtomicFailures
     public string? HungIn { get; set; }
 
     /// <summary>Why windows of slots should be used instead; null if there is no reason.</summary>
-    public string? ReasonToGiveUp => HungIn is { } state ? $"made no progress in the state {state}"
-        : Volatile.Read(ref _inARow) >= Limit ? $"failed {Limit} times" : null;
+    public string? ReasonToGiveUp
+    {
+        get
+        {
+            if (HungIn is { } state)
+                return $"made no progress in the state {state}";
+            return Volatile.Read(ref _inARow) >= Limit ? $"failed {Limit} times" : null;
+        }
+    }
 
     /// <summary>Adds a failure, and returns how many there were in a row.</summary>
     public int Add() => Interlocked.Increment(ref _inARow);

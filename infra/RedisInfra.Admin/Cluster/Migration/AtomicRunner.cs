@@ -12,31 +12,37 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
 {
     private const int GentleParts = 8;
 
-    /// <summary>Each forks, and more would take the processors of their host from the clients.</summary>
-    private const int SourcesOnAHost = 4;
+    /// <summary>Each source forks, and more sources would take the processors of their host from clients.</summary>
+    private const int MaxSourcesPerHost = 4;
     private readonly ClusterMasters _masters = new(context, observed);
 
     /// <summary>Carries moves out in order, each as soon as both nodes are free.</summary>
     public async Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
         var dialect = SlotTaskDialect.For(method);
-        var imports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
+        var maxImports = context.Options is { Gentle: false, LatencyLimit: null } ? dialect.MaxImports : 1;
         await Task.WhenAll(moves.Select(move => move.From).Distinct()
             .Select(from => context.Handoffs.LengthenPauseAsync(from, dialect)));
-        await SideBySide.RunAsync(
-            moves,
-            (move, running) => running.Count(other => other.To == move.To) < imports
-                && running.Count(other => other.From.Host == move.From.Host) < SourcesOnAHost
-                && !running.Any(other => other.From == move.From || other.To == move.From || other.From == move.To),
-            move => MoveAsync(move, dialect), context.Stop);
+        await SideBySide.RunAsync(moves, MayStart, move => MoveAsync(move, dialect), context.Stop);
+
+        bool MayStart(SlotMove move, IReadOnlyCollection<SlotMove> running)
+        {
+            if (running.Count(other => other.To == move.To) >= maxImports)
+                return false;
+            if (running.Count(other => other.From.Host == move.From.Host) >= MaxSourcesPerHost)
+                return false;
+
+            var isSourceBusy = running.Any(other => other.From == move.From || other.To == move.From);
+            var isDestinationSending = running.Any(other => other.From == move.To);
+            return !isSourceBusy && !isDestinationSending;
+        }
     }
 
     private async Task MoveAsync(SlotMove move, SlotTaskDialect dialect)
     {
         var slots = new Queue<int>(move.Slots);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
-        var window = new SlotWindow(move.From, _masters.ViewOf(move.From).Self.Id, move.To, _masters.ViewOf(move.To).Self.Id,
-            [], bytesPerKey);
+        var window = _masters.CreateWindow(move.From, move.To, [], bytesPerKey);
         var share = new LatencyShare();
         while (slots.Count > 0 && !context.IsStopping)
         {
@@ -45,8 +51,8 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
             if (context.IsStopping)
                 return;
             var start = context.Nodes.Time.GetTimestamp();
-            var some = Take(slots, share.Value / (context.Options.Gentle ? GentleParts : 1), dialect);
-            await new AtomicTask(context, _masters, window with { Slots = [.. some] }, dialect).RunAsync();
+            var taskSlots = Take(slots, share.Value / (context.Options.Gentle ? GentleParts : 1), dialect);
+            await new AtomicTask(context, _masters, window with { Slots = [.. taskSlots] }, dialect).RunAsync();
             await context.Latency.YieldAsync(window, share, TimeSpan.Zero, context.Abort);
             if (context.Options.Gentle && slots.Count > 0)
                 await context.DelayAsync(context.Nodes.Time.GetElapsedTime(start));
@@ -59,13 +65,14 @@ internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed
     /// </summary>
     private List<int> Take(Queue<int> slots, double share, SlotTaskDialect dialect)
     {
-        var (bytes, keys) = (context.Options.MaxTaskBytes * share, dialect.MaxKeys * share);
+        var bytesLeft = context.Options.MaxTaskBytes * share;
+        var keysLeft = dialect.MaxKeys * share;
         var taken = new List<int>();
         while (slots.TryPeek(out var next))
         {
-            bytes -= load.Slots[next].Bytes;
-            keys -= load.Slots[next].Keys;
-            if (taken.Count > 0 && (bytes < 0 || keys < 0))
+            bytesLeft -= load.Slots[next].Bytes;
+            keysLeft -= load.Slots[next].Keys;
+            if (taken.Count > 0 && (bytesLeft < 0 || keysLeft < 0))
                 break;
             taken.Add(slots.Dequeue());
         }

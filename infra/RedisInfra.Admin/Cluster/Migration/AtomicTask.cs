@@ -14,11 +14,11 @@ internal sealed class AtomicTask(
 {
     private const int PollsBetweenCounts = 10;
     private const int MaxFailures = 10;
-    private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan s_trimWithin = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_cancelWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_finishTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_trimTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_cancelTimeout = TimeSpan.FromSeconds(5);
     private long _counted;
-    private long _mostCounted;
+    private long _maxCounted;
     private long _lastProgress;
 
     /// <summary>Whether it made no progress for so long that the whole move is about to stop.</summary>
@@ -27,8 +27,8 @@ internal sealed class AtomicTask(
     public async Task RunAsync()
     {
         await context.Arrivals.ReadyAsync(masters, window);
-        await EpochIsKnownAsync();
-        var keys = await LookAsync();
+        await WaitUntilEpochIsKnownAsync();
+        var keys = await CheckMembersAsync();
         var arrival = context.Arrivals.Begin(masters, window, keys);
         var requestedAt = context.Nodes.Time.GetTimestamp();
         var id = await StartAsync();
@@ -52,13 +52,14 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>Checks both nodes' views; returns the number of keys to move.</summary>
-    private async Task<long> LookAsync()
+    private async Task<long> CheckMembersAsync()
     {
-        List<RespCommand> questions = [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys)];
-        var atSource = context.SendAsync(window.From, questions);
-        var atDestination = context.SendAsync(window.To, questions);
+        List<RespCommand> commands = [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys)];
+        var atSource = context.SendAsync(window.From, commands);
+        var atDestination = context.SendAsync(window.To, commands);
         await Task.WhenAll(atSource, atDestination);
-        var (source, destination) = (await atSource, await atDestination);
+        var source = await atSource;
+        var destination = await atDestination;
         var problem = WindowRoles.SourceProblem(WindowRoles.Read(window.From, source[0]), window, isOpen: false)
             ?? WindowRoles.DestinationProblem(WindowRoles.Read(window.To, destination[0]), window, isOpen: false);
         if (problem is not null)
@@ -67,18 +68,18 @@ internal sealed class AtomicTask(
         var left = destination.Skip(1).Sum(count => count.Integer);
         if (left > 0)
         {
-            await TrimmedAsync(left);
+            await WaitUntilTrimmedAsync(left);
             throw new MoveTroubleException($"{window.To.Name} held key(s) of slots that it doesn't own");
         }
         return source.Skip(1).Sum(count => count.Integer);
     }
 
     /// <summary>
-    /// Waits until the keys are deleted. A replica that took over keeps the keys that its master was about to delete.
+    /// Waits until the keys are deleted. A promoted replica keeps the keys that its master was about to delete.
     /// </summary>
-    private async Task TrimmedAsync(long left)
+    private async Task WaitUntilTrimmedAsync(long left)
     {
-        var wait = context.StartWait($"{window.To.Name} to delete the keys of a failed migration", s_trimWithin);
+        var wait = context.StartWait($"{window.To.Name} to delete the keys of a failed migration", s_trimTimeout);
         while (left > 0)
         {
             context.Stop.ThrowIfCancellationRequested();
@@ -105,54 +106,58 @@ internal sealed class AtomicTask(
     /// another move that ends at the same time chooses the source's epoch, the source takes a higher one, perhaps
     /// higher than this destination's. Then it would take the slots back, and new writes would be lost (hazard 8).
     /// </summary>
-    private async Task EpochIsKnownAsync()
+    private async Task WaitUntilEpochIsKnownAsync()
     {
         var wait = context.StartWait($"all masters to know the config epoch of {window.From.Name}");
-        while (await UnawareAsync() is { } problem)
+        while (await FindEpochProblemAsync() is { } problem)
         {
             context.Tally.Waiting = problem;
             await wait.PauseAsync(context.Abort);
         }
     }
 
-    private async Task<string?> UnawareAsync()
+    private async Task<string?> FindEpochProblemAsync()
     {
         var replies = await context.ExecuteAsync(window.From, [SlotCommands.Nodes]);
-        var own = new MasterView(window.From, replies[0].Text).Self;
-        if (own.Id != window.FromId)
+        var source = new MasterView(window.From, replies[0].Text).Self;
+        if (source.Id != window.FromId)
             throw new MoveTroubleException($"{window.From.Name} is a different node now");
-        return await masters.UnawareOfEpochAsync(own) is { } unaware
-            ? $"{unaware.Name} hasn't heard of {window.From.Name}'s config epoch {own.ConfigEpoch}" : null;
+        var unaware = await masters.UnawareOfEpochAsync(source);
+        if (unaware is null)
+            return null;
+        return $"{unaware.Name} hasn't heard of {window.From.Name}'s config epoch {source.ConfigEpoch}";
     }
 
     /// <summary>Starts the migration and finds its id in the server's list.</summary>
     private async Task<string> StartAsync()
     {
         context.Tally.Touch();
-        var asked = dialect.Asked(window);
-        var replies = await context.SendAsync(asked, [dialect.List, dialect.Start(window), dialect.List]);
+        var coordinator = dialect.Coordinator(window);
+        var replies = await context.SendAsync(coordinator, [dialect.List, dialect.Start(window), dialect.List]);
         if (replies[1].IsError)
-            throw Failed($"{asked.Name}: {replies[1].Text}");
+            throw Failed($"{coordinator.Name}: {replies[1].Text}");
         var before = dialect.Read(replies[0]).Select(task => task.Id).ToHashSet(StringComparer.Ordinal);
         var slots = SlotSet.FromSlots(window.Slots);
         var begun = dialect.Read(replies[2])
             .FirstOrDefault(task => !before.Contains(task.Id) && SlotSet.Parse(task.Slots).Equals(slots));
-        return begun?.Id ?? throw new MoveTroubleException($"{asked.Name} doesn't list the migration that it started");
+        if (begun is null)
+            throw new MoveTroubleException($"{coordinator.Name} doesn't list the migration that it started");
+        return begun.Id;
     }
 
     private async Task FollowAsync(string id, long keys)
     {
         var state = "";
-        long? stopping = null;
+        long? stoppingSince = null;
         for (var poll = 1; ; poll++)
         {
-            var task = await AskAsync(id);
+            var task = await ReadStateAsync(id);
             if (task is null)
                 return; // A restarted server has forgotten it; the masters show the result.
             if (task.IsDone)
                 return;
             if (task.State != state)
-                Progressed();
+                RecordProgress();
             if (task.HasEnded)
                 throw Ended(task);
             state = task.State;
@@ -161,8 +166,8 @@ internal sealed class AtomicTask(
                 await CountAsync(keys);
             if (context.IsStopping)
             {
-                stopping ??= context.Nodes.Time.GetTimestamp();
-                if (context.Nodes.Time.GetElapsedTime(stopping.Value) > s_finishWithin)
+                stoppingSince ??= context.Nodes.Time.GetTimestamp();
+                if (context.Nodes.Time.GetElapsedTime(stoppingSince.Value) > s_finishTimeout)
                     await CancelAsync(id);
             }
             else if (Hangs && context.Options.Method is null)
@@ -175,13 +180,13 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>Reads the migration's state; null if the server doesn't know it.</summary>
-    private async Task<SlotTaskState?> AskAsync(string id)
+    private async Task<SlotTaskState?> ReadStateAsync(string id)
     {
-        var asked = dialect.Asked(window);
+        var coordinator = dialect.Coordinator(window);
         RespValue[] replies;
         try
         {
-            replies = await context.SendAsync(asked, [dialect.Status(id)]);
+            replies = await context.SendAsync(coordinator, [dialect.Status(id)]);
         }
         catch (OperationCanceledException)
         {
@@ -189,9 +194,11 @@ internal sealed class AtomicTask(
             throw;
         }
         if (replies[0].IsError)
-            throw new MoveTroubleException($"{asked.Name}: {replies[0].Text}");
-        return dialect.Read(replies[0]).FirstOrDefault(task => task.Id == id)
-            ?? (await OwnsAsync() ? null : throw new MoveTroubleException($"{asked.Name} has forgotten the migration"));
+            throw new MoveTroubleException($"{coordinator.Name}: {replies[0].Text}");
+        var task = dialect.Read(replies[0]).FirstOrDefault(candidate => candidate.Id == id);
+        if (task is null && !await DestinationOwnsSlotsAsync())
+            throw new MoveTroubleException($"{coordinator.Name} has forgotten the migration");
+        return task;
     }
 
     private async Task DelayAsync(string id)
@@ -208,7 +215,7 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>Whether the destination reports that it owns all slots.</summary>
-    private async Task<bool> OwnsAsync()
+    private async Task<bool> DestinationOwnsSlotsAsync()
     {
         var replies = await context.ExecuteAsync(window.To, [SlotCommands.Nodes]);
         var self = WindowRoles.Read(window.To, replies[0]).First(record => record.IsMyself);
@@ -216,19 +223,19 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>
-    /// Cancels the migration: all slots and keys stay at the source. One that can't be cancelled any more is about to
-    /// end, which is awaited. If the ACL forbids EVAL, the server finishes the migration by itself.
+    /// Cancels the migration: all slots and keys stay at the source. If it is too late for that, the end of the
+    /// migration is awaited. If the ACL forbids EVAL, the server finishes the migration by itself.
     /// </summary>
     private async Task CancelAsync(string id)
     {
-        using var deadline = new CancellationTokenSource(s_cancelWithin, context.Nodes.Time);
-        var wait = context.StartWait($"the migration {id} to end", s_cancelWithin);
+        using var deadline = new CancellationTokenSource(s_cancelTimeout, context.Nodes.Time);
+        var wait = context.StartWait($"the migration {id} to end", s_cancelTimeout);
         try
         {
             do
             {
                 var replies = await context.Nodes.SendAsync(
-                    dialect.Asked(window), [dialect.Cancel(id), dialect.Status(id)], default, deadline.Token);
+                    dialect.Coordinator(window), [dialect.Cancel(id), dialect.Status(id)], default, deadline.Token);
                 if (replies[1].IsError)
                     return;
                 var task = dialect.Read(replies[1]).FirstOrDefault(task => task.Id == id);
@@ -249,16 +256,16 @@ internal sealed class AtomicTask(
         if (context.IsStopping)
             return new OperationCanceledException(context.Stop);
         var error = task.Error.Trim().TrimEnd('.');
-        var why = error.Length > 0 ? $": {error}" : "";
-        return Failed($"{window.From.Name} to {window.To.Name}: the migration {task.State}{why}");
+        var reason = error.Length > 0 ? $": {error}" : "";
+        return Failed($"{window.From.Name} to {window.To.Name}: the migration {task.State}{reason}");
     }
 
     /// <summary>
     /// The error for a failed migration. It is repeated a few times, because a node may be about to be failed over.
     /// Then <see cref="Rebalancer"/> uses windows, unless the user has chosen this method and must learn why it fails.
     /// </summary>
-    private MoveTroubleException Failed(string why) =>
-        new(why, isFinal: context.Failures.Add() >= MaxFailures && context.Options.Method is not null);
+    private MoveTroubleException Failed(string reason) =>
+        new(reason, isFinal: context.Failures.Add() >= MaxFailures && context.Options.Method is not null);
 
     /// <summary>Counts the keys that have arrived, for progress.</summary>
     private async Task CountAsync(long keys)
@@ -267,7 +274,7 @@ internal sealed class AtomicTask(
         Count(Math.Min(keys, counts.Sum(count => count.Integer)));
     }
 
-    private void Progressed()
+    private void RecordProgress()
     {
         context.Tally.Step();
         _lastProgress = context.Nodes.Time.GetTimestamp();
@@ -275,10 +282,10 @@ internal sealed class AtomicTask(
 
     private void Count(long keys)
     {
-        if (keys > _mostCounted)
+        if (keys > _maxCounted)
         {
-            _mostCounted = keys;
-            Progressed();
+            _maxCounted = keys;
+            RecordProgress();
         }
         context.Tally.Keys(keys - _counted, (keys - _counted) * window.BytesPerKey);
         _counted = keys;

@@ -26,8 +26,8 @@ internal static class BigKeySample
         var held = view.Self.Slots.Where(slot => load[slot].Keys > 0).ToList();
         var step = Math.Max(1, held.Count / MaxSlots);
         var slots = held.Where((_, i) => i % step == 0).Take(MaxSlots).ToList();
-        return [.. (await MeasureAsync(nodes, view.Member, slots, cancellationToken))
-            .Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
+        var keys = await MeasureAsync(nodes, view.Member, slots, cancellationToken);
+        return [.. keys.Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
     }
 
     /// <summary>The sizes of a few keys of each slot, big or not.</summary>
@@ -44,14 +44,14 @@ internal static class BigKeySample
         // A server before version 4, or an ACL without MEMORY, reports no sizes: then no key is known to be big.
         var sizes = await nodes.SendAsync(
             member, [.. keys.Select(key => SlotCommands.MemoryUsage(key.Name))], default, cancellationToken);
-        return keys.Select((key, i) => new BigKey(member.Name, key.Slot, Words(key.Name), sizes[i].Integer));
+        return keys.Select((key, i) => new BigKey(member.Name, key.Slot, FormatName(key.Name), sizes[i].Integer));
     }
 
     public static BigKey ToBigKey(Member member, ReadOnlyMemory<byte> name, long bytes) =>
-        new(member.Name, KeySlot.Compute(name.Span), Words(name), bytes);
+        new(member.Name, KeySlot.Compute(name.Span), FormatName(name), bytes);
 
     /// <summary>A key's name for messages: shortened, and without control characters for terminals.</summary>
-    public static string Words(ReadOnlyMemory<byte> name)
+    private static string FormatName(ReadOnlyMemory<byte> name)
     {
         var text = new StringBuilder();
         foreach (var value in name.Span)

@@ -8,14 +8,18 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>The masters for which a plan was made, and what they know of one another while it is carried out.</summary>
 internal sealed class ClusterMasters(MoveContext context, ObservedCluster observed)
 {
-    private readonly ImmutableArray<NodeView.Live> _all = [.. observed.Live.Where(view => view.Self.IsMaster)];
-    private readonly CommitGate _asking = new();
+    private readonly ImmutableArray<NodeView.Live> _masters = [.. observed.Live.Where(view => view.Self.IsMaster)];
+    private readonly CommitGate _queryGate = new();
     private (int Round, MasterViews? Views) _last;
     private int _rounds;
 
     /// <summary>A master's view when the plan was made.</summary>
-    public NodeView.Live ViewOf(Member member) => _all.FirstOrDefault(view => view.Member.Name == member.Name)
+    public NodeView.Live ViewOf(Member member) => _masters.FirstOrDefault(view => view.Member.Name == member.Name)
         ?? throw new MoveTroubleException($"{member.Name} isn't a master any more");
+
+    /// <summary>A window between two masters, with the ids that they had when the plan was made.</summary>
+    public SlotWindow CreateWindow(Member from, Member to, ImmutableArray<int> slots, double bytesPerKey) =>
+        new(from, ViewOf(from).Self.Id, to, ViewOf(to).Self.Id, slots, bytesPerKey);
 
     /// <summary>A master's replicas when the plan was made.</summary>
     public IEnumerable<Member> ReplicasOf(Member master)
@@ -26,7 +30,7 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
 
     /// <summary>A slot's owner when the plan was made.</summary>
     public Member OwnerOf(int slot) =>
-        _all.Where(view => view.Self.Slots.Contains(slot)).MaxBy(view => view.Self.ConfigEpoch)?.Member
+        _masters.Where(view => view.Self.Slots.Contains(slot)).MaxBy(view => view.Self.ConfigEpoch)?.Member
         ?? throw new MoveTroubleException($"slot {slot} has no owner");
 
     /// <summary>Waits until all masters know the new owner and no two have the same epoch (hazard 8).</summary>
@@ -38,11 +42,11 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
         var wait = context.StartWait($"all masters to know that {window.To.Name} owns its new slots");
         for (var round = 0; ; round++)
         {
-            var views = await AskAsync();
+            var views = await QueryViewsAsync();
             if (views.Disagreement(window) is not { } problem)
                 return;
             context.Tally.Waiting = problem;
-            // The first question often overtakes the announcement, so the second follows at once.
+            // The first query often overtakes the announcement, so the second follows at once.
             if (round == 1 && tell is not null)
                 await Task.WhenAll(views.UnawareOfOwner(window).Select(tell));
             else if (round > 0)
@@ -54,28 +58,34 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     /// Finds a master that doesn't know this epoch of a node; null if all do. Nodes save the epochs that they hear of,
     /// so they are only asked again if their last answers don't have it.
     /// </summary>
-    public async Task<Member?> UnawareOfEpochAsync(NodeRecord node) =>
-        _last.Views is { } last && last.UnawareOfEpoch(node) is null ? null : (await AskAsync()).UnawareOfEpoch(node);
-
-    /// <summary>Answers to questions that were sent after this call. Callers that wait together share them.</summary>
-    private async Task<MasterViews> AskAsync()
+    public async Task<Member?> UnawareOfEpochAsync(NodeRecord node)
     {
-        var begun = Volatile.Read(ref _rounds);
-        await _asking.EnterAsync();
+        if (_last.Views is { } last && last.UnawareOfEpoch(node) is null)
+            return null;
+        var views = await QueryViewsAsync();
+        return views.UnawareOfEpoch(node);
+    }
+
+    /// <summary>Reads views that are newer than this call. Callers that wait together share one query.</summary>
+    private async Task<MasterViews> QueryViewsAsync()
+    {
+        var roundsBeforeCall = Volatile.Read(ref _rounds);
+        await _queryGate.EnterAsync();
         try
         {
-            if (_last.Round <= begun)
+            if (_last.Round <= roundsBeforeCall)
             {
                 var round = Interlocked.Increment(ref _rounds);
                 var replies = await Task.WhenAll(
-                    _all.Select(view => context.ExecuteAsync(view.Member, [SlotCommands.Nodes])));
-                _last = (round, new([.. _all.Select((view, i) => new MasterView(view.Member, replies[i][0].Text))]));
+                    _masters.Select(view => context.ExecuteAsync(view.Member, [SlotCommands.Nodes])));
+                var views = _masters.Select((view, i) => new MasterView(view.Member, replies[i][0].Text));
+                _last = (round, new MasterViews([.. views]));
             }
             return _last.Views!;
         }
         finally
         {
-            _asking.Leave();
+            _queryGate.Leave();
         }
     }
 }

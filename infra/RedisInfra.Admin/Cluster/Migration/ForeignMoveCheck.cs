@@ -12,10 +12,10 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal static class ForeignMoveCheck
 {
-    private static readonly TimeSpan s_betweenLooks = TimeSpan.FromMilliseconds(600);
+    private static readonly TimeSpan s_observationTime = TimeSpan.FromMilliseconds(600);
 
     /// <summary>The counters of commands that only move slots.</summary>
-    private static readonly string[] s_calls = ["migrate", "cluster|setslot"];
+    private static readonly string[] s_moveCommands = ["migrate", "cluster|setslot"];
 
     /// <summary>Compares the counters twice, but only if a slot is open.</summary>
     /// <exception cref="DiagnosticException">Another client is moving slots.</exception>
@@ -25,9 +25,9 @@ internal static class ForeignMoveCheck
         var masters = observed.Live.Where(view => view.Self.IsMaster).ToList();
         if (masters.All(view => view.Self.OpenSlots.IsEmpty))
             return;
-        var before = await CallsAsync(nodes, masters, cancellationToken);
-        await Task.Delay(s_betweenLooks, nodes.Time, cancellationToken);
-        var after = await CallsAsync(nodes, masters, cancellationToken);
+        var before = await CountCallsAsync(nodes, masters, cancellationToken);
+        await Task.Delay(s_observationTime, nodes.Time, cancellationToken);
+        var after = await CountCallsAsync(nodes, masters, cancellationToken);
         for (var i = 0; i < masters.Count; i++)
         {
             if (after[i] <= before[i])
@@ -40,11 +40,11 @@ internal static class ForeignMoveCheck
         }
     }
 
-    private static async Task<long[]> CallsAsync(
+    private static async Task<long[]> CountCallsAsync(
         INodes nodes, IEnumerable<NodeView.Live> masters, CancellationToken cancellationToken) =>
         await Task.WhenAll(masters.Select(async view =>
         {
             var replies = await nodes.ExecuteAsync(view.Member, [SlotCommands.Calls], cancellationToken);
-            return s_calls.Sum(InfoText.Parse(replies[0].Text).Calls);
+            return s_moveCommands.Sum(InfoText.Parse(replies[0].Text).Calls);
         }));
 }

@@ -10,13 +10,13 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// At the end of an atomic migration, the source pauses writes until the destination has taken over. If that pause runs
+/// At the end of an atomic migration, the source pauses writes until the destination has the slots. If that pause runs
 /// out, it takes writes again, and a destination that only hung takes the slots without them (hazard 20). So sources
 /// get a long pause, and are asked afterwards whether they have given up.
 /// </summary>
 internal sealed class Handoffs(MoveContext context)
 {
-    private static readonly TimeSpan s_restoreWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_restoreTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The pause that <see cref="SlotTaskDialect.LongPause"/> gives.</summary>
     private static readonly TimeSpan s_longPause = TimeSpan.FromMinutes(1);
@@ -44,11 +44,8 @@ internal sealed class Handoffs(MoveContext context)
         }
     }
 
-    /// <summary>Notes a migration that a server has accepted.</summary>
-    /// <param name="window">Its slots.</param>
-    /// <param name="dialect">Its commands.</param>
-    /// <param name="id">Its id.</param>
-    /// <param name="requestedAt">A timestamp from before it was requested.</param>
+    /// <summary>Records a migration that a server has accepted.</summary>
+    /// <param name="requestedAt">A timestamp from before the migration was requested.</param>
     public Handoff Started(SlotWindow window, SlotTaskDialect dialect, string id, long requestedAt)
     {
         var handoff = new Handoff(window, dialect, id, requestedAt);
@@ -56,21 +53,23 @@ internal sealed class Handoffs(MoveContext context)
         return handoff;
     }
 
-    /// <summary>Notes that the destination has the slots. A late one is checked before its source forgets it.</summary>
+    /// <summary>
+    /// Records that the destination has the slots. A late migration is checked before its source forgets it.
+    /// </summary>
     public async Task FinishedAsync(Handoff handoff)
     {
-        NoteTaken(handoff);
+        RecordTaken(handoff);
         if (handoff.IsInTime)
             return;
         var reply = (await context.SendAsync(handoff.Window.From, [handoff.Dialect.List]))[0];
         handoff.IsInTime = handoff.AttemptsIn(reply).Any(task => task.IsDone);
     }
 
-    /// <summary>Notes which destinations have their slots, also while other members are unreachable.</summary>
+    /// <summary>Records which destinations have their slots, also while other members are unreachable.</summary>
     public void Observe(ObservedCluster observed)
     {
         foreach (var handoff in _started.Where(handoff => HasMoved(handoff.Window, observed)))
-            NoteTaken(handoff);
+            RecordTaken(handoff);
     }
 
     /// <summary>
@@ -79,27 +78,31 @@ internal sealed class Handoffs(MoveContext context)
     public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
     {
         var moved = _started.Where(handoff => HasMoved(handoff.Window, observed));
-        var found = await Task.WhenAll(moved.GroupBy(handoff => handoff.Window.From).Select(async ofSource =>
-        {
-            var list = observed.ViewOf(ofSource.Key) is null ? RespValue.Create([])
-                : (await context.ExecuteAsync(ofSource.Key, [ofSource.First().Dialect.List]))[0];
-            return ofSource.Select(handoff => FindLoss(handoff, list)).OfType<Diagnostic>();
-        }));
+        var lossesBySource = await Task.WhenAll(moved.GroupBy(handoff => handoff.Window.From).Select(FindLossesAsync));
         _started.Clear();
-        return found.SelectMany(losses => losses);
+        return lossesBySource.SelectMany(losses => losses);
+
+        async Task<IEnumerable<Diagnostic>> FindLossesAsync(IGrouping<Member, Handoff> handoffs)
+        {
+            var source = handoffs.Key;
+            var list = RespValue.Create([]);
+            if (observed.ViewOf(source) is not null)
+                list = (await context.ExecuteAsync(source, [handoffs.First().Dialect.List]))[0];
+            return handoffs.Select(handoff => FindLoss(handoff, list)).OfType<Diagnostic>();
+        }
     }
 
     /// <summary>The late migrations that a run which stops can't check any more.</summary>
     public IEnumerable<Diagnostic> Unchecked() =>
         _started.Where(handoff => handoff.IsTaken && !handoff.IsInTime).Select(handoff => Unconfirmed(handoff.Window));
 
-    /// <summary>Sets the pauses back, except where a migration still needs it.</summary>
+    /// <summary>Restores the original pauses, except at sources whose migrations are still running.</summary>
     public async Task RestoreAsync()
     {
-        using var deadline = new CancellationTokenSource(s_restoreWithin, context.Nodes.Time);
-        await Task.WhenAll(_lengthened.Select(async one =>
+        using var deadline = new CancellationTokenSource(s_restoreTimeout, context.Nodes.Time);
+        await Task.WhenAll(_lengthened.Select(async entry =>
         {
-            var (source, (dialect, before)) = one;
+            var (source, (dialect, before)) = entry;
             try
             {
                 var tasks = dialect.Read((await context.Nodes.ExecuteAsync(source, [dialect.List], deadline.Token))[0]);
@@ -118,7 +121,7 @@ internal sealed class Handoffs(MoveContext context)
     private static bool HasMoved(SlotWindow window, ObservedCluster observed) =>
         observed.Live.Any(view => view.Member.Shard == window.To.Shard && window.Slots.Any(view.Self.Slots.Contains));
 
-    private void NoteTaken(Handoff handoff)
+    private void RecordTaken(Handoff handoff)
     {
         handoff.IsTaken = true;
         // The pause can't have run out if the whole migration was shorter.

@@ -11,7 +11,7 @@ internal sealed class KeyMover(
     MoveContext context, SlotWindow window, ServerAddress destination, SourcePace source, ILookup<int, long> sizes)
 {
     private const int MaxTries = 4;
-    private static readonly TimeSpan s_finishWithin = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan s_finishTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Number of keys that have moved.</summary>
@@ -24,7 +24,7 @@ internal sealed class KeyMover(
     {
         var listing = new KeyListing(slots, source.Limits.Migrates,
             slot => (sizes.Contains(slot) ? sizes[slot].Max() : window.BytesPerKey) / source.Limits.Bytes);
-        List<RespCommand> first = [.. opening, .. listing.Ask(source.Pace.Keys)];
+        List<RespCommand> first = [.. opening, .. listing.NextCommands(source.Pace.Keys)];
         if (first.Count == 0)
             return;
         context.Latency.Watch(window.From, window.To);
@@ -36,14 +36,14 @@ internal sealed class KeyMover(
             if (batch.Count == 0)
             {
                 // A slot that was listed completely has no more keys; others may.
-                var further = listing.Ask(source.Pace.Keys);
+                var further = listing.NextCommands(source.Pace.Keys);
                 if (further.Count == 0)
                     return;
                 batch = listing.Read(await context.ExecuteAsync(window.From, further));
                 continue;
             }
             await context.PauseAsync();
-            LeaveIfLong(listing);
+            StopUnlessNearlyDone(listing);
             var next = await MoveBatchAsync(batch, listing);
             if (next is null)
                 return; // Some keys failed; the check for an empty slot lists the remaining ones.
@@ -54,24 +54,24 @@ internal sealed class KeyMover(
     /// <summary>
     /// Stops if asked to, unless the window is nearly finished. The next run finishes a window that stays open.
     /// </summary>
-    private void LeaveIfLong(KeyListing listing)
+    private void StopUnlessNearlyDone(KeyListing listing)
     {
-        if (context.IsStopping && listing.Left / source.Pace.KeysPerSecond > s_finishWithin.TotalSeconds)
+        if (context.IsStopping && listing.Left / source.Pace.KeysPerSecond > s_finishTimeout.TotalSeconds)
             throw new OperationCanceledException(context.Stop);
     }
 
     private async Task<List<KeyGroup>?> MoveBatchAsync(List<KeyGroup> batch, KeyListing listing)
     {
         var commands = batch.Select(group => Migrate(group, batch.Count, replaces: false)).ToList();
-        commands.AddRange(listing.Ask(source.Pace.Keys));
+        commands.AddRange(listing.NextCommands(source.Pace.Keys));
         var start = context.Nodes.Time.GetTimestamp();
         var replies = await context.SendAsync(window.From, commands, source.Limits.ReplyTimeout);
         var took = context.Nodes.Time.GetElapsedTime(start);
         var keys = batch.Sum(group => group.Keys.Count);
         source.Pace.Took(keys, took, source.RoundTrip);
         foreach (var (group, reply) in batch.Zip(replies))
-            Note(group, group.Keys, reply);
-        var failed = Failed(batch, replies, isRetry: false);
+            TrackTimeouts(group, group.Keys, reply);
+        var failed = SelectForRetry(batch, replies, isRetry: false);
         Count(keys - failed.Sum(group => group.Keys.Count));
         if (failed.Count > 0)
         {
@@ -98,7 +98,7 @@ internal sealed class KeyMover(
             context.Options.Report?.Invoke(
                 $"MIGRATE from {window.From.Name} to {window.To.Name}: {source.LastError}; trying again");
             await context.DelayAsync(s_retryPause * tries);
-            // When it answers, it has processed everything that a broken link left in its buffers.
+            // When the destination answers, it has processed everything that a broken link left in its buffers.
             await context.ExecuteAsync(window.To, [SlotCommands.Ping]);
             source.Pace.Halve();
             // One by one, so that each has the longest timeout.
@@ -109,29 +109,30 @@ internal sealed class KeyMover(
                     window.From,
                     [.. group.Keys.Select(key => SlotCommands.Exists(key.Bytes)), Migrate(group, 1, replaces: true)],
                     source.Limits.ReplyTimeout);
-                Note(group, group.Keys.Where((_, i) => answers[i] is { IsError: false, Integer: 1 }), answers[^1]);
+                TrackTimeouts(
+                    group, group.Keys.Where((_, i) => answers[i] is { IsError: false, Integer: 1 }), answers[^1]);
                 replies.Add(answers[^1]);
             }
             var keys = failed.Sum(group => group.Keys.Count);
-            failed = Failed(failed, [.. replies], isRetry: true);
+            failed = SelectForRetry(failed, [.. replies], isRetry: true);
             Count(keys - failed.Sum(group => group.Keys.Count));
         }
     }
 
     /// <summary>Keeps track of the keys that may be at both nodes.</summary>
     /// <param name="group">The keys of a MIGRATE.</param>
-    /// <param name="present">Those that the source had just before.</param>
-    /// <param name="reply">Its reply.</param>
-    private void Note(KeyGroup group, IEnumerable<RespValue> present, RespValue reply)
+    /// <param name="present">The keys that the source had just before.</param>
+    private void TrackTimeouts(KeyGroup group, IEnumerable<RespValue> present, RespValue reply)
     {
-        if (MigrateReplies.Judge(reply) == MigrateVerdict.Ambiguous)
+        var verdict = MigrateReplies.Judge(reply);
+        if (verdict == MigrateVerdict.Ambiguous)
             context.TimedOut.Add(group, window.To);
-        else if (MigrateReplies.Judge(reply) is MigrateVerdict.Done or MigrateVerdict.Busy)
+        else if (verdict is MigrateVerdict.Done or MigrateVerdict.Busy)
             context.TimedOut.Remove(present);
     }
 
     /// <summary>Returns the groups to repeat; throws for errors that repeating can't fix.</summary>
-    private List<KeyGroup> Failed(List<KeyGroup> batch, RespValue[] replies, bool isRetry)
+    private List<KeyGroup> SelectForRetry(List<KeyGroup> batch, RespValue[] replies, bool isRetry)
     {
         var failed = new List<KeyGroup>();
         for (var i = 0; i < batch.Count; i++)
@@ -144,7 +145,8 @@ internal sealed class KeyMover(
             var mayReplace = isRetry || window.IsResumed;
             if (verdict == MigrateVerdict.Later)
                 throw new MoveTroubleException(where);
-            if (verdict == MigrateVerdict.Never || (verdict == MigrateVerdict.Busy && !mayReplace))
+            var isUnexpectedKey = verdict == MigrateVerdict.Busy && !mayReplace;
+            if (verdict == MigrateVerdict.Never || isUnexpectedKey)
                 throw new MoveTroubleException(where, isFinal: true);
             failed.Add(batch[i]);
         }

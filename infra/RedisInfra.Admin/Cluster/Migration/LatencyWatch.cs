@@ -11,9 +11,9 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limit) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_between = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_pingInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan s_calmPoll = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan s_restAtMost = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_maxRest = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, Probe> _probes = new();
     private readonly CancellationTokenSource _end = new();
 
@@ -26,19 +26,19 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
         {
             var probe = new Probe(nodes, member);
             if (_probes.TryAdd(member.Name, probe))
-                probe.Run(s_between, _end.Token);
+                probe.Run(s_pingInterval, _end.Token);
         }
     }
 
     /// <summary>Adapts the speed after work of this duration between two members, and pauses.</summary>
     public async Task YieldAsync(SlotWindow window, LatencyShare share, TimeSpan took, CancellationToken abort)
     {
-        if (limit is not { } most)
+        if (limit is not { } maxLatency)
             return;
-        share.Seen(Worst(window), most);
+        share.Seen(Worst(window), maxLatency);
         var rest = share.Rest(took);
         if (rest > TimeSpan.Zero)
-            await Task.Delay(rest < s_restAtMost ? rest : s_restAtMost, nodes.Time, abort);
+            await Task.Delay(rest < s_maxRest ? rest : s_maxRest, nodes.Time, abort);
     }
 
     /// <summary>
@@ -46,17 +46,17 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
     /// </summary>
     public async Task CalmAsync(SlotWindow window, CancellationToken stop)
     {
-        if (limit is not { } most)
+        if (limit is not { } maxLatency)
             return;
         Watch(window.From, window.To);
         while (!stop.IsCancellationRequested)
         {
             await Task.Delay(s_calmPoll, nodes.Time, CancellationToken.None);
             var worst = Worst(window);
-            if (worst <= most)
+            if (worst <= maxLatency)
                 return;
             tally.Waiting = $"a PING takes {worst.TotalMilliseconds:0.#} ms at {window.From.Name} or {window.To.Name}, "
-                + $"and the limit is {most.TotalMilliseconds:0.#} ms";
+                + $"and the limit is {maxLatency.TotalMilliseconds:0.#} ms";
         }
     }
 
@@ -70,7 +70,8 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
     /// <summary>The worst latency at both nodes since the last call.</summary>
     private TimeSpan Worst(SlotWindow window)
     {
-        var (from, to) = (_probes[window.From.Name].Take(), _probes[window.To.Name].Take());
+        var from = _probes[window.From.Name].Take();
+        var to = _probes[window.To.Name].Take();
         return from > to ? from : to;
     }
 
@@ -79,11 +80,11 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
     {
         private readonly Lock _lock = new();
         private TimeSpan _worst;
-        private long? _sent;
+        private long? _sentAt;
 
         public Task Running { get; private set; } = Task.CompletedTask;
 
-        public void Run(TimeSpan between, CancellationToken end) => Running = RunAsync(between, end);
+        public void Run(TimeSpan interval, CancellationToken end) => Running = RunAsync(interval, end);
 
         public TimeSpan Take()
         {
@@ -92,43 +93,42 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
                 var worst = _worst;
                 _worst = TimeSpan.Zero;
                 // A PING without a reply has taken at least this long.
-                if (_sent is { } sent && nodes.Time.GetElapsedTime(sent) is var open && open > worst)
-                    worst = open;
-                return worst;
+                var outstanding = _sentAt is { } sent ? nodes.Time.GetElapsedTime(sent) : TimeSpan.Zero;
+                return outstanding > worst ? outstanding : worst;
             }
         }
 
-        private async Task RunAsync(TimeSpan between, CancellationToken end)
+        private async Task RunAsync(TimeSpan interval, CancellationToken end)
         {
             while (!end.IsCancellationRequested)
             {
                 try
                 {
-                    await OnceAsync(end);
-                    await Task.Delay(between, nodes.Time, end);
+                    await PingAsync(end);
+                    await Task.Delay(interval, nodes.Time, end);
                 }
                 catch (Exception exception)
                     when (exception.IsRequestFailure() || exception is OperationCanceledException)
                 {
                     // The mover notices a node that doesn't answer.
                     lock (_lock)
-                        _sent = null;
+                        _sentAt = null;
                     if (!end.IsCancellationRequested)
                         await Task.Delay(s_calmPoll, nodes.Time, CancellationToken.None);
                 }
             }
         }
 
-        private async Task OnceAsync(CancellationToken end)
+        private async Task PingAsync(CancellationToken end)
         {
             var sent = nodes.Time.GetTimestamp();
             lock (_lock)
-                _sent = sent;
+                _sentAt = sent;
             await nodes.SendAsync(member, [SlotCommands.Ping], new SendOptions(Aside: true), end);
             var took = nodes.Time.GetElapsedTime(sent);
             lock (_lock)
             {
-                _sent = null;
+                _sentAt = null;
                 if (took > _worst)
                     _worst = took;
             }

@@ -10,7 +10,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal readonly record struct HeldKey(int Slot, ReadOnlyMemory<byte> Name);
 
 /// <summary>
-/// Finds keys of slots that a node neither owns nor imports. A replica has them if it took over before it learned of
+/// Finds keys of slots that a node neither owns nor imports. A replica has them if it was promoted before it learned of
 /// its master's move, and so has a node that lost its last second in a crash. No client reads them there. If the owner
 /// has the key, too, the copy is outdated, because all writes since the move went to the owner. If the owner lacks the
 /// key, it may have been deleted, or this may be the last copy: that can't be known.
@@ -18,56 +18,53 @@ internal readonly record struct HeldKey(int Slot, ReadOnlyMemory<byte> Name);
 internal static class Leftovers
 {
     /// <summary>The limit up to which keys are compared one by one.</summary>
-    public const int MostKeys = 10_000;
+    public const int MaxKeys = 10_000;
 
-    private const int AtOnce = 500;
+    private const int KeysAtOnce = 500;
     private const int SlotsAtOnce = 1024;
 
-    /// <summary>Lists a member's keys of some slots; stops soon after <see cref="MostKeys"/>.</summary>
+    /// <summary>Lists a member's keys of some slots; stops soon after <see cref="MaxKeys"/>.</summary>
     public static async Task<List<HeldKey>> ListAsync(
         INodes nodes, Member member, IEnumerable<int> slots, CancellationToken cancellationToken)
     {
         var keys = new List<HeldKey>();
-        foreach (var some in slots.Chunk(SlotsAtOnce))
+        foreach (var batch in slots.Chunk(SlotsAtOnce))
         {
             var counts = await nodes.ExecuteAsync(
-                member, [.. some.Select(SlotCommands.CountKeys)], cancellationToken);
-            var filled = some.Where((_, i) => counts[i].Integer > 0).ToList();
+                member, [.. batch.Select(SlotCommands.CountKeys)], cancellationToken);
+            var filled = batch.Where((_, i) => counts[i].Integer > 0).ToList();
             if (filled.Count == 0)
                 continue;
             var lists = await nodes.ExecuteAsync(
-                member, [.. filled.Select(slot => SlotCommands.ListKeys(slot, MostKeys + 1))], cancellationToken);
+                member, [.. filled.Select(slot => SlotCommands.ListKeys(slot, MaxKeys + 1))], cancellationToken);
             for (var i = 0; i < filled.Count; i++)
                 keys.AddRange(lists[i].Items.Select(key => new HeldKey(filled[i], key.Bytes)));
-            if (keys.Count > MostKeys)
+            if (keys.Count > MaxKeys)
                 break;
         }
         return keys;
     }
 
     /// <summary>Finds the slots of which the owner has every key that a member holds, with these keys.</summary>
-    /// <param name="nodes">The nodes.</param>
-    /// <param name="member">The member.</param>
     /// <param name="owner">The owner of the slots.</param>
-    /// <param name="slots">With the member's number of keys. One with more than <see cref="MostKeys"/> is left out.
+    /// <param name="slots">The slots with the member's numbers of keys. Slots with too many are left out.
     /// </param>
-    /// <param name="cancellationToken">Cancels the search.</param>
     public static async IAsyncEnumerable<(int Slot, IEnumerable<HeldKey> Keys)> CopiesAsync(
         INodes nodes, Member member, Member owner, IEnumerable<(int Slot, long Keys)> slots,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        long total = 0;
-        foreach (var some in slots.Where(one => one.Keys <= MostKeys).GroupBy(one => (total += one.Keys) / MostKeys))
+        foreach (var batch in SplitIntoBatches(slots))
         {
             var lists = await nodes.ExecuteAsync(
-                member, [.. some.Select(one => SlotCommands.ListKeys(one.Slot, MostKeys + 1))], cancellationToken);
-            var keys = some.Zip(lists).SelectMany(
-                pair => pair.Second.Items.Select(key => new HeldKey(pair.First.Slot, key.Bytes))).ToList();
+                member, [.. batch.Select(slot => SlotCommands.ListKeys(slot, MaxKeys + 1))], cancellationToken);
+            var keys = batch.Zip(lists, (slot, list) => list.Items.Select(key => new HeldKey(slot, key.Bytes)))
+                .SelectMany(keysOfSlot => keysOfSlot)
+                .ToList();
             var missing = (await MissingAsync(nodes, owner, keys, cancellationToken)).ToLookup(key => key.Slot);
             var held = keys.ToLookup(key => key.Slot);
-            foreach (var (slot, _) in some.Where(one => !missing.Contains(one.Slot)))
+            foreach (var slot in batch.Where(slot => !missing.Contains(slot)))
             {
-                if (held[slot].Count() <= MostKeys)
+                if (held[slot].Count() <= MaxKeys)
                     yield return (slot, held[slot]);
             }
         }
@@ -78,12 +75,26 @@ internal static class Leftovers
         INodes nodes, Member owner, IEnumerable<HeldKey> keys, CancellationToken cancellationToken)
     {
         var missing = new List<HeldKey>();
-        foreach (var some in keys.Chunk(AtOnce))
+        foreach (var batch in keys.Chunk(KeysAtOnce))
         {
             var replies = await nodes.SendAsync(owner,
-                [.. some.Select(key => SlotCommands.Exists(key.Name))], default, cancellationToken);
-            missing.AddRange(some.Where((_, i) => replies[i].IsError || replies[i].Integer == 0));
+                [.. batch.Select(key => SlotCommands.Exists(key.Name))], default, cancellationToken);
+            missing.AddRange(batch.Where((_, i) => replies[i].IsError || replies[i].Integer == 0));
         }
         return missing;
+    }
+
+    /// <summary>Groups slots so that each batch has about <see cref="MaxKeys"/> keys.</summary>
+    private static IEnumerable<IEnumerable<int>> SplitIntoBatches(IEnumerable<(int Slot, long Keys)> slots)
+    {
+        var numbered = new List<(long Batch, int Slot)>();
+        var total = 0L;
+        foreach (var (slot, keys) in slots.Where(entry => entry.Keys <= MaxKeys))
+        {
+            total += keys;
+            numbered.Add((total / MaxKeys, slot));
+        }
+
+        return numbered.GroupBy(entry => entry.Batch, entry => entry.Slot);
     }
 }

@@ -41,6 +41,10 @@ internal sealed class MasterViews(IReadOnlyList<MasterView> views)
             .Select(view => view.Member);
     }
 
-    public Member? UnawareOfEpoch(NodeRecord node) =>
-        views.FirstOrDefault(view => view.Find(node.Id) is not { } known || known.ConfigEpoch < node.ConfigEpoch)?.Member;
+    public Member? UnawareOfEpoch(NodeRecord node)
+    {
+        return views.FirstOrDefault(view => !KnowsEpoch(view))?.Member;
+
+        bool KnowsEpoch(MasterView view) => view.Find(node.Id) is { } known && known.ConfigEpoch >= node.ConfigEpoch;
+    }
 }

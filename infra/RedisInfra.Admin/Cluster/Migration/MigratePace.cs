@@ -14,14 +14,14 @@ internal sealed class MigratePace(TimeSpan budget)
     private const double FirstSecondsPerKey = 20e-6;
 
     /// <summary>The least share of a measured time that counts as work, however long the network took.</summary>
-    private const double LeastShare = 0.1;
+    private const double MinWorkShare = 0.1;
 
     /// <summary>The expected time for a small key, and the expected throughput, on present hardware.</summary>
     private const double ExpectedSecondsPerKey = 10e-6;
     private const double ExpectedBytesPerSecond = 200e6;
 
     /// <summary>The least size of a batch, as a share of the keys that should fit into the budget.</summary>
-    private const double LeastOfExpected = 0.5;
+    private const double MinShareOfExpected = 0.5;
 
     private double _secondsPerKey = FirstSecondsPerKey;
     private double _expectedSecondsPerKey = ExpectedSecondsPerKey;
@@ -50,14 +50,14 @@ internal sealed class MigratePace(TimeSpan budget)
     {
         if (keys <= 0)
             return;
-        var took = Math.Max((elapsed - roundTrip).TotalSeconds, elapsed.TotalSeconds * LeastShare);
+        var took = Math.Max((elapsed - roundTrip).TotalSeconds, elapsed.TotalSeconds * MinWorkShare);
         // A small batch is mostly overhead, so it says little about the cost of a key.
         var weight = Smoothing * Math.Min(1, (double)keys / Keys);
         _secondsPerKey += weight * ((took / keys) - _secondsPerKey);
         _secondsPerKey = Math.Clamp(_secondsPerKey, 1e-7, 10);
         var seconds = budget.TotalSeconds * Share.Value;
-        var least = seconds * LeastOfExpected / _expectedSecondsPerKey;
-        var wanted = Math.Min(Math.Max(seconds / _secondsPerKey, least), MaxKeys);
+        var minKeys = seconds * MinShareOfExpected / _expectedSecondsPerKey;
+        var wanted = Math.Min(Math.Max(seconds / _secondsPerKey, minKeys), MaxKeys);
         // At most twice as many: one lucky measurement must not make the next batch long.
         Keys = (int)Math.Clamp(wanted, 1, Keys * 2.0);
     }

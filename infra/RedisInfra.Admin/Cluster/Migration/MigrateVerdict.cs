@@ -24,7 +24,7 @@ internal enum MigrateVerdict
 /// <summary>Interprets replies to MIGRATE. Pure.</summary>
 internal static class MigrateReplies
 {
-    private static readonly string[] s_later =
+    private static readonly string[] s_temporaryErrors =
     [
         "TRYAGAIN", "CLUSTERDOWN", "LOADING", "MASTERDOWN", "READONLY", "MOVED", "ASK", "NOREPLICAS", "BUSY ",
         "MISCONF",
@@ -40,9 +40,12 @@ internal static class MigrateReplies
         // "ERR Target instance replied with error: BUSYKEY …"; errors of the source start with their code.
         if (text.Contains("BUSYKEY", StringComparison.Ordinal))
             return MigrateVerdict.Busy;
-        var own = text.Contains(": ", StringComparison.Ordinal) ? text[(text.IndexOf(": ",
-            StringComparison.Ordinal) + 2)..] : text;
-        return s_later.Any(code => own.StartsWith(code, StringComparison.Ordinal)
-            || text.StartsWith(code, StringComparison.Ordinal)) ? MigrateVerdict.Later : MigrateVerdict.Never;
+
+        var colon = text.IndexOf(": ", StringComparison.Ordinal);
+        var destinationError = colon < 0 ? text : text[(colon + 2)..];
+        return IsTemporary(destinationError) || IsTemporary(text) ? MigrateVerdict.Later : MigrateVerdict.Never;
+
+        static bool IsTemporary(string error) =>
+            s_temporaryErrors.Any(code => error.StartsWith(code, StringComparison.Ordinal));
     }
 }

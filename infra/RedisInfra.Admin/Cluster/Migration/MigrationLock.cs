@@ -21,17 +21,16 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal sealed class MigrationLock : INodes
 {
     private const string Prefix = "redisinfra-move:";
-    private static readonly TimeSpan s_leaveWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_leaveTimeout = TimeSpan.FromSeconds(2);
     private readonly INodes _nodes;
     private readonly MoveOptions _options;
     private readonly Action<string>? _report;
     private readonly ConcurrentDictionary<(string Member, long Number), bool> _admitted = new();
-    private readonly CommitGate _looking = new();
+    private readonly CommitGate _admissionGate = new();
     private readonly string _name;
     private readonly Random _random;
-    private bool _isBlind;
+    private bool _hasReportedMissingCheck;
 
-    /// <param name="nodes">The nodes.</param>
     /// <param name="where">The cluster, for messages.</param>
     /// <param name="members">All nodes of the cluster.</param>
     /// <param name="options">The name of this run, and how long to wait for others.</param>
@@ -67,7 +66,7 @@ internal sealed class MigrationLock : INodes
     public async Task EnterAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait("another run to finish", _options.WaitForOthers, TimeSpan.Zero, Time);
-        while (await LookAsync(Members, cancellationToken) is { IsEmpty: false } others)
+        while (await FindOtherRunsAsync(Members, cancellationToken) is { IsEmpty: false } others)
         {
             // Two runs that have seen each other both step back, and try again at different times.
             await LeaveAsync();
@@ -88,7 +87,7 @@ internal sealed class MigrationLock : INodes
     {
         IsHeld = false;
         _admitted.Clear();
-        using var deadline = new CancellationTokenSource(s_leaveWithin, Time);
+        using var deadline = new CancellationTokenSource(s_leaveTimeout, Time);
         await Task.WhenAll(Members.Select(async member =>
         {
             try
@@ -130,7 +129,7 @@ internal sealed class MigrationLock : INodes
     /// <summary>Returns the member's connection. If it is new, all members are checked first.</summary>
     private async Task<NamedConnection> AdmitAsync(Member member, CancellationToken cancellationToken)
     {
-        await _looking.EnterAsync();
+        await _admissionGate.EnterAsync();
         try
         {
             while (true)
@@ -138,14 +137,14 @@ internal sealed class MigrationLock : INodes
                 var connection = await _nodes.NameAsync(member, _name, cancellationToken);
                 if (_admitted.ContainsKey((member.Name, connection.Number)))
                     return connection;
-                var all = Members.Any(other => other.Name == member.Name) ? Members : Members.Add(member);
-                if (await LookAsync(all, cancellationToken) is { IsEmpty: false } others)
+                var members = Members.Any(other => other.Name == member.Name) ? Members : Members.Add(member);
+                if (await FindOtherRunsAsync(members, cancellationToken) is { IsEmpty: false } others)
                     throw Refusal(others);
             }
         }
         finally
         {
-            _looking.Leave();
+            _admissionGate.Leave();
         }
     }
 
@@ -153,38 +152,44 @@ internal sealed class MigrationLock : INodes
     /// Names all connections that answer, then checks all members. If there is no other run, the connections are
     /// accepted and the result is empty.
     /// </summary>
-    private async Task<ImmutableArray<OtherRun>> LookAsync(
+    private async Task<ImmutableArray<OtherRun>> FindOtherRunsAsync(
         ImmutableArray<Member> members, CancellationToken cancellationToken)
     {
-        var named = await OfAnsweringAsync(members.Select(
-            async member => new Look(member, await _nodes.NameAsync(member, _name, cancellationToken), [])));
-        var answers = await OfAnsweringAsync(named.Select(
-            async look => look with { Others = await LookAsync(look.Member, look.Connection, cancellationToken) }));
-        ImmutableArray<OtherRun> others = [.. answers.SelectMany(look => look.Others)];
+        var named = await SkipUnreachableAsync(members.Select(NameConnectionAsync));
+        var answers = await SkipUnreachableAsync(named.Select(AddOthersAsync));
+        ImmutableArray<OtherRun> others = [.. answers.SelectMany(check => check.Others)];
         if (!others.IsEmpty)
             return others;
-        foreach (var look in answers)
-            _admitted[(look.Member.Name, look.Connection.Number)] = true;
+        foreach (var check in answers)
+            _admitted[(check.Member.Name, check.Connection.Number)] = true;
         return others;
+
+        async Task<MemberCheck> NameConnectionAsync(Member member) =>
+            new(member, await _nodes.NameAsync(member, _name, cancellationToken), []);
+
+        async Task<MemberCheck> AddOthersAsync(MemberCheck check) =>
+            check with { Others = await ListOtherRunsAsync(check.Member, check.Connection, cancellationToken) };
     }
 
-    private async Task<OtherRun[]> LookAsync(
+    private async Task<OtherRun[]> ListOtherRunsAsync(
         Member member, NamedConnection connection, CancellationToken cancellationToken)
     {
         if (connection.Name != _name)
             return [new OtherRun(member, new("…", "of this process", connection.Name, "0"))];
-        var over = new SendOptions(Connection: connection.Number);
+        var sameConnection = new SendOptions(Connection: connection.Number);
         var replies = await _nodes.SendAsync(
-            member, [RespCommand.Create("CLIENT", "LIST"), RespCommand.Create("CLIENT", "ID")], over, cancellationToken);
+            member, [RespCommand.Create("CLIENT", "LIST"), RespCommand.Create("CLIENT", "ID")], sameConnection,
+            cancellationToken);
         if (replies[0].IsError || connection.Refusal is not null)
-            Blind(member, connection.Refusal ?? replies[0].Text);
+            ReportMissingCheck(member, connection.Refusal ?? replies[0].Text);
         if (replies[0].IsError)
             return [];
         var clients = NamedClient.Read(replies[0].Text, Prefix);
         if (!replies[1].IsError)
         {
-            await EndOwnAsync(member, [.. clients.Where(client => client.Name == _name
-                && client.Id != replies[1].Integer.ToString(CultureInfo.InvariantCulture))], over, cancellationToken);
+            var currentId = replies[1].Integer.ToString(CultureInfo.InvariantCulture);
+            var former = clients.Where(client => client.Name == _name && client.Id != currentId);
+            await CloseFormerConnectionsAsync(member, [.. former], sameConnection, cancellationToken);
         }
         return [.. clients.Where(client => client.Name != _name).Select(client => new OtherRun(member, client))];
     }
@@ -193,38 +198,40 @@ internal sealed class MigrationLock : INodes
     /// Ends former connections of this run. The server may still receive commands that were sent over them, when they
     /// are outdated: a late SETSLOT would take a slot from its present owner.
     /// </summary>
-    private async Task EndOwnAsync(
-        Member member, ImmutableArray<NamedClient> own, SendOptions over, CancellationToken cancellationToken)
+    private async Task CloseFormerConnectionsAsync(
+        Member member, ImmutableArray<NamedClient> former, SendOptions sameConnection,
+        CancellationToken cancellationToken)
     {
-        if (own.IsEmpty)
+        if (former.IsEmpty)
             return;
         var replies = await _nodes.SendAsync(
-            member, [.. own.Select(client => RespCommand.Create("CLIENT", "KILL", "ID", client.Id))], over,
+            member, [.. former.Select(client => RespCommand.Create("CLIENT", "KILL", "ID", client.Id))], sameConnection,
             cancellationToken);
-        if (replies.FirstOrDefault(reply => reply.IsError) is not { IsError: true } error)
+        var error = replies.FirstOrDefault(reply => reply.IsError);
+        if (!error.IsError)
             return;
         throw new RedisConnectionException(ConnectionFailure.Closed,
             $"{member.Name} still has a former connection of this run, and refuses to close it ({error.Text})");
     }
 
     /// <summary>Reports once that the ACL forbids naming connections or listing others.</summary>
-    private void Blind(Member member, string error)
+    private void ReportMissingCheck(Member member, string error)
     {
-        if (_isBlind)
+        if (_hasReportedMissingCheck)
             return;
-        _isBlind = true;
+        _hasReportedMissingCheck = true;
         _report?.Invoke($"can't check whether another run is changing this cluster: {member.Name} reports {error}. "
             + "Allow +client|setname and +client|list for the configured user");
     }
 
-    private static async Task<List<Look>> OfAnsweringAsync(IEnumerable<Task<Look>> looks) =>
-        [.. (await Task.WhenAll(looks.Select(TryAsync))).OfType<Look>()];
+    private static async Task<List<MemberCheck>> SkipUnreachableAsync(IEnumerable<Task<MemberCheck>> checks) =>
+        [.. (await Task.WhenAll(checks.Select(TryAsync))).OfType<MemberCheck>()];
 
-    private static async Task<Look?> TryAsync(Task<Look> look)
+    private static async Task<MemberCheck?> TryAsync(Task<MemberCheck> check)
     {
         try
         {
-            return await look;
+            return await check;
         }
         catch (Exception exception) when (exception.IsRequestFailure())
         {
@@ -241,7 +248,7 @@ internal sealed class MigrationLock : INodes
             + $"{others.MaxBy(other => other.Idle)!.Kill} closes it at once."));
 
     /// <summary>Our connection to a member, and those of other runs there.</summary>
-    private sealed record Look(Member Member, NamedConnection Connection, OtherRun[] Others);
+    private sealed record MemberCheck(Member Member, NamedConnection Connection, OtherRun[] Others);
 
     /// <summary>A connection of another run.</summary>
     private sealed record OtherRun(Member Member, NamedClient Client)

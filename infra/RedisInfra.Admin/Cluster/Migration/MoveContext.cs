@@ -62,7 +62,7 @@ internal sealed class MoveContext(
         return Nodes.Time.GetElapsedTime(start);
     }
 
-    /// <summary>Pauses to slow the move down, or between two looks at work that the watchdog limits.</summary>
+    /// <summary>Pauses to slow the move down, or between two checks of work that the watchdog limits.</summary>
     public Task DelayAsync(TimeSpan time) => Task.Delay(time, Nodes.Time, abort);
 
     public Wait StartWait(string description, TimeSpan timeout) =>

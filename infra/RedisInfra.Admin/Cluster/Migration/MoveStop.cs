@@ -7,18 +7,18 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal sealed class MoveStop : IDisposable
 {
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(10);
-    private readonly CancellationToken _asked;
-    private readonly CancellationTokenSource _whole;
+    private readonly CancellationToken _cancellationToken;
+    private readonly CancellationTokenSource _timeout;
     private readonly CancellationTokenSource _stop;
     private readonly CancellationTokenSource _abort;
     private readonly CancellationTokenRegistration _registration;
-    private string? _stalled;
+    private string? _stallReason;
 
-    public MoveStop(TimeProvider time, TimeSpan timeout, CancellationToken asked)
+    public MoveStop(TimeProvider time, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        _asked = asked;
-        _whole = new CancellationTokenSource(timeout, time);
-        _stop = CancellationTokenSource.CreateLinkedTokenSource(asked, _whole.Token);
+        _cancellationToken = cancellationToken;
+        _timeout = new CancellationTokenSource(timeout, time);
+        _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _timeout.Token);
         _abort = new CancellationTokenSource(System.Threading.Timeout.InfiniteTimeSpan, time);
         _registration = _stop.Token.UnsafeRegister(
             static abort => ((CancellationTokenSource)abort!).CancelAfter(s_grace), _abort);
@@ -29,13 +29,20 @@ internal sealed class MoveStop : IDisposable
     public CancellationToken Abort => _abort.Token;
 
     /// <summary>The reason for the end, as a clause.</summary>
-    public string Reason => _asked.IsCancellationRequested ? "it was cancelled"
-        : _stalled ?? "it took longer than allowed";
+    public string Reason
+    {
+        get
+        {
+            if (_cancellationToken.IsCancellationRequested)
+                return "it was cancelled";
+            return _stallReason ?? "it took longer than allowed";
+        }
+    }
 
     /// <summary>Ends the move because there is no progress.</summary>
     public void Stall(string reason)
     {
-        _stalled ??= reason;
+        _stallReason ??= reason;
         _stop.Cancel();
         _abort.Cancel();
     }
@@ -44,7 +51,7 @@ internal sealed class MoveStop : IDisposable
     {
         _registration.Dispose();
         _stop.Dispose();
-        _whole.Dispose();
+        _timeout.Dispose();
         _abort.Dispose();
     }
 }

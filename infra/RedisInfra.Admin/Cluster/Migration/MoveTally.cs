@@ -85,18 +85,18 @@ internal sealed class MoveTally(TimeProvider time)
             _slotsDone += set.Count;
             if (isResumed)
                 Resumed += set.Count;
-            var at = _done.FindIndex(move => move.From.Name == from.Name && move.To.Name == to.Name);
-            var before = at < 0 ? new SlotMove(from, to, SlotSet.Empty, 0, 0, "moved") : _done[at];
+            var index = _done.FindIndex(move => move.From.Name == from.Name && move.To.Name == to.Name);
+            var before = index < 0 ? new SlotMove(from, to, SlotSet.Empty, 0, 0, "moved") : _done[index];
             var after = before with
             {
                 Slots = before.Slots.Union(set),
                 Keys = before.Keys + keys,
                 Bytes = before.Bytes + bytes,
             };
-            if (at < 0)
+            if (index < 0)
                 _done.Add(after);
             else
-                _done[at] = after;
+                _done[index] = after;
             _lastStep = time.GetTimestamp();
         }
     }

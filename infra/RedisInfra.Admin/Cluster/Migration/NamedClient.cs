@@ -12,17 +12,17 @@ internal sealed record NamedClient(string Id, string Address, string Name, strin
     /// <summary>Reads the clients whose names have a prefix.</summary>
     public static ImmutableArray<NamedClient> Read(string list, string prefix)
     {
-        var found = ImmutableArray.CreateBuilder<NamedClient>();
+        var clients = ImmutableArray.CreateBuilder<NamedClient>();
         // A server has thousands of clients, and rarely one of these.
         var wanted = $" name={prefix}";
         foreach (var line in list.AsSpan().EnumerateLines())
         {
             if (!line.Contains(wanted, StringComparison.Ordinal))
                 continue;
-            found.Add(new NamedClient(
+            clients.Add(new NamedClient(
                 Field(line, "id"), Field(line, "addr"), Field(line, "name"), Field(line, "idle")));
         }
-        return found.ToImmutable();
+        return clients.ToImmutable();
     }
 
     private static string Field(ReadOnlySpan<char> line, string name)
@@ -30,8 +30,8 @@ internal sealed record NamedClient(string Id, string Address, string Name, strin
         foreach (var part in line.Split(' '))
         {
             var field = line[part];
-            var isIt = field.Length > name.Length && field[name.Length] == '=' && field.StartsWith(name);
-            if (isIt)
+            var isMatch = field.Length > name.Length && field[name.Length] == '=' && field.StartsWith(name);
+            if (isMatch)
                 return field[(name.Length + 1)..].ToString();
         }
         return "";

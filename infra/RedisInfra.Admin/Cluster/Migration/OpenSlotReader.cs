@@ -22,20 +22,29 @@ internal static class OpenSlotReader
         if (slots.Count == 0)
             return OpenSlotCounts.None;
         var answers = await Task.WhenAll(observed.Live.Where(view => view.Self.IsMaster).Select(async view =>
-            (view.Member.Name, Replies: await AskAsync(nodes, view.Member, slots, cancellationToken))));
-        var keys = from answer in answers
-                   from count in slots.Zip(answer.Replies)
-                   where !count.Second.IsError
-                   select KeyValuePair.Create((answer.Name, count.First), count.Second.Integer);
-        var counts = new OpenSlotCounts(keys.ToImmutableDictionary())
+            (view.Member.Name, Replies: await CountKeysAsync(nodes, view.Member, slots, cancellationToken))));
+        var keys = ImmutableDictionary.CreateBuilder<(string, int), long>();
+        foreach (var (name, replies) in answers)
         {
-            FromDisk = [.. answers.Where(answer => answer.Replies is [.., var calls]
-                && InfoText.Parse(calls.Text).Calls("restore-asking") == 0).Select(answer => answer.Name)],
+            foreach (var (slot, count) in slots.Zip(replies))
+            {
+                if (!count.IsError)
+                    keys.Add((name, slot), count.Integer);
+            }
+        }
+
+        var counts = new OpenSlotCounts(keys.ToImmutable())
+        {
+            FromDisk = [.. answers.Where(answer => HasReceivedNoKeys(answer.Replies)).Select(answer => answer.Name)],
         };
-        return counts.Without(await RepeatingAsync(nodes, observed, counts, cancellationToken));
+        return counts.Without(await FindRedundantAsync(nodes, observed, counts, cancellationToken));
+
+        // MIGRATE arrives as RESTORE-ASKING. A master without such calls has loaded its keys from its disk.
+        static bool HasReceivedNoKeys(RespValue[] replies) =>
+            replies.Length > 0 && InfoText.Parse(replies[^1].Text).Calls("restore-asking") == 0;
     }
 
-    private static async Task<RespValue[]> AskAsync(
+    private static async Task<RespValue[]> CountKeysAsync(
         INodes nodes, Member member, List<int> slots, CancellationToken cancellationToken)
     {
         try
@@ -49,24 +58,26 @@ internal static class OpenSlotReader
         }
     }
 
-    private static async Task<List<OpenSlotBystander>> RepeatingAsync(
+    /// <summary>Finds the masters outside of a move whose keys of an open slot all exist at the owner, too.</summary>
+    private static async Task<List<OpenSlotBystander>> FindRedundantAsync(
         INodes nodes, ObservedCluster observed, OpenSlotCounts counts, CancellationToken cancellationToken)
     {
-        var repeating = new List<OpenSlotBystander>();
-        foreach (var some in OpenSlotPlan.Bystanders(observed, counts).GroupBy(one => (one.Member, one.Owner)))
+        var redundant = new List<OpenSlotBystander>();
+        var bystanders = OpenSlotPlan.Bystanders(observed, counts);
+        foreach (var group in bystanders.GroupBy(bystander => (bystander.Member, bystander.Owner)))
         {
+            var (member, owner) = group.Key;
+            var slots = group.Select(bystander => (bystander.Slot, counts.KeysAt(member.Name, bystander.Slot) ?? 0));
             try
             {
-                var copies = Leftovers.CopiesAsync(nodes, some.Key.Member, some.Key.Owner,
-                    some.Select(one => (one.Slot, counts.KeysAt(one.Member.Name, one.Slot) ?? 0)), cancellationToken);
-                await foreach (var (slot, _) in copies)
-                    repeating.Add(new OpenSlotBystander(slot, some.Key.Member, some.Key.Owner));
+                await foreach (var (slot, _) in Leftovers.CopiesAsync(nodes, member, owner, slots, cancellationToken))
+                    redundant.Add(new OpenSlotBystander(slot, member, owner));
             }
             catch (Exception exception) when (exception.IsRequestFailure())
             {
-                // In this case they are counted.
+                // Keys that couldn't be compared are counted.
             }
         }
-        return repeating;
+        return redundant;
     }
 }

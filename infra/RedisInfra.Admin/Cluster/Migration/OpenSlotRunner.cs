@@ -17,10 +17,10 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         foreach (var close in steps.OfType<OpenSlotStep.Close>().GroupBy(step => step.At))
             await CloseAsync(close.Key, [.. close.Select(step => step.Slot)]);
         // Slots with the same owner are announced together.
-        foreach (var same in steps.OfType<OpenSlotStep.Announce>().GroupBy(step => step.Owner))
-            await AnnounceAsync(same.Key, [.. same]);
-        foreach (var same in steps.OfType<OpenSlotStep.Finish>().GroupBy(step => (step.From, step.To)))
-            await TellAsync(same.Key.From, same.Key.To, [.. same.Select(step => step.Slot)]);
+        foreach (var group in steps.OfType<OpenSlotStep.Announce>().GroupBy(step => step.Owner))
+            await AnnounceAsync(group.Key, [.. group]);
+        foreach (var group in steps.OfType<OpenSlotStep.Finish>().GroupBy(step => (step.From, step.To)))
+            await TellAsync(group.Key.From, group.Key.To, [.. group.Select(step => step.Slot)]);
         await new WindowRunner(context, observed, load).FinishAsync(steps.OfType<OpenSlotStep.Finish>());
     }
 
@@ -48,8 +48,8 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     private async Task CloseAsync(Member member, ImmutableArray<int> slots)
     {
         await DropCopiesAsync(member, slots);
-        List<RespCommand> questions = [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Nodes];
-        var replies = await context.ExecuteAsync(member, questions);
+        List<RespCommand> commands = [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Nodes];
+        var replies = await context.ExecuteAsync(member, commands);
         var self = WindowRoles.Read(member, replies[^1]).First(record => record.IsMyself);
         for (var i = 0; i < slots.Length; i++)
         {
@@ -65,13 +65,13 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     {
         var counts = await context.ExecuteAsync(member, [.. slots.Select(SlotCommands.CountKeys)]);
         var held = slots.Zip(counts, (slot, count) => (Slot: slot, Keys: count.Integer))
-            .Where(one => one.Keys > 0 && !_masters.ViewOf(member).Self.Slots.Contains(one.Slot));
-        foreach (var some in held.GroupBy(one => _masters.OwnerOf(one.Slot)))
+            .Where(entry => entry.Keys > 0 && !_masters.ViewOf(member).Self.Slots.Contains(entry.Slot));
+        foreach (var group in held.GroupBy(entry => _masters.OwnerOf(entry.Slot)))
         {
-            var drops = await Leftovers.CopiesAsync(context.Nodes, member, some.Key, some, context.Abort)
+            var drops = await Leftovers.CopiesAsync(context.Nodes, member, group.Key, group, context.Abort)
                 .SelectMany(slot => slot.Keys).SelectMany(key => SlotCommands.Drop(key.Name))
                 .ToListAsync(context.Abort);
-            foreach (var batch in drops.Chunk(2 * Leftovers.MostKeys))
+            foreach (var batch in drops.Chunk(2 * Leftovers.MaxKeys))
             {
                 await context.ExecuteAsync(member, batch);
                 context.Tally.Step();
@@ -88,10 +88,10 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
             // In the order of each step's list, in which the old owner comes first.
             for (var turn = 0; turn < steps.Max(step => step.Tell.Length); turn++)
             {
-                foreach (var told in steps.Where(step => step.Tell.Length > turn).GroupBy(step => step.Tell[turn]))
+                foreach (var recipient in steps.Where(step => step.Tell.Length > turn).GroupBy(step => step.Tell[turn]))
                 {
                     await context.ExecuteAsync(
-                        told.Key, [.. told.Select(step => SlotCommands.Owner(step.Slot, id))]);
+                        recipient.Key, [.. recipient.Select(step => SlotCommands.Owner(step.Slot, id))]);
                 }
             }
             context.Tally.Step();

@@ -5,7 +5,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>Runs beside a move: reports its progress several times a second, and cancels it if there is none.</summary>
 internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTally tally, MoveStop stop) : IDisposable
 {
-    private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);
     private readonly CancellationTokenSource _end = new();
 
     /// <summary>Runs until <see cref="End"/>.</summary>
@@ -15,7 +15,7 @@ internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTa
         {
             try
             {
-                await Task.Delay(s_beat, nodes.Time, _end.Token);
+                await Task.Delay(s_interval, nodes.Time, _end.Token);
             }
             catch (OperationCanceledException)
             {
@@ -39,7 +39,7 @@ internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTa
 
     private void Report()
     {
-        if (options.Progress is { } tell && tally.Progress(options.Control is { IsPaused: true }) is { } progress)
-            tell(progress);
+        if (options.Progress is { } report && tally.Progress(options.Control is { IsPaused: true }) is { } progress)
+            report(progress);
     }
 }

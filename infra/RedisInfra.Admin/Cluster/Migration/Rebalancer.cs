@@ -18,7 +18,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 {
     private const int MaxRoundsWithoutSlots = 200;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_measurementLasts = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_measurementLifetime = TimeSpan.FromSeconds(1);
     private static readonly string[] s_accessErrors = ["NOAUTH", "WRONGPASS", "NOPERM"];
     private readonly MoveOptions _options = options ?? new MoveOptions();
 
@@ -27,21 +27,22 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     /// </summary>
     private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
         $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Report);
-    private readonly INodes _given = nodes;
+    private readonly INodes _givenNodes = nodes;
     private MigrationMethod? _method = options?.Method;
-    private bool _isSearched;
-    private string? _output;
+    private bool _hasSearchedKeys;
+    private string? _lastTrouble;
     private Measurement? _measured;
 
-    /// <summary>The same with other options. Right after a plan, it needn't measure the data again.</summary>
-    public Rebalancer With(MoveOptions others) => new(_given, request, others) { _measured = _measured };
+    /// <summary>A copy with other options. Right after a plan, it needn't measure the data again.</summary>
+    public Rebalancer With(MoveOptions otherOptions) =>
+        new(_givenNodes, request, otherOptions) { _measured = _measured };
 
     /// <summary>Plans without changing anything.</summary>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
     public async Task<RebalanceResult> PlanAsync(CancellationToken cancellationToken)
     {
         var observed = await _nodes.ObserveAsync(request.Members, cancellationToken);
-        return (await LookAsync(observed, cancellationToken)).Result;
+        return (await MeasureAndPlanAsync(observed, cancellationToken)).Result;
     }
 
     /// <summary>Moves slots as planned.</summary>
@@ -53,8 +54,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         using var stop = new MoveStop(_nodes.Time, _options.Timeout, cancellationToken);
         var tally = new MoveTally(_nodes.Time);
         var context = new MoveContext(_nodes, _options, tally, stop.Stop, stop.Abort);
-        using var pulse = new ProgressWatchdog(_nodes, _options, tally, stop);
-        var beating = pulse.RunAsync();
+        using var watchdog = new ProgressWatchdog(_nodes, _options, tally, stop);
+        var watching = watchdog.RunAsync();
         try
         {
             return await LoopAsync(context);
@@ -74,8 +75,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         finally
         {
-            pulse.End();
-            await beating;
+            watchdog.End();
+            await watching;
             await context.Latency.DisposeAsync();
             await LeaveAsync(context);
         }
@@ -92,7 +93,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         finally
         {
-            if (_nodes != _given)
+            if (_nodes != _givenNodes)
                 await _nodes.LeaveAsync();
         }
     }
@@ -101,7 +102,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     {
         var start = _nodes.Time.GetTimestamp();
         var rounds = 0;
-        var slots = 0;
+        var movedSlots = 0;
         var isFirst = true;
         var kills = new MoveKills();
         while (true)
@@ -111,13 +112,13 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             try
             {
                 var observed = await ObserveAsync(context);
-                if (kills.See(observed, slots) is { } killed && context.Tally.IsTouched)
+                if (kills.See(observed, movedSlots) is { } killed && context.Tally.IsTouched)
                     throw MoveFormatter.Killed(killed);
-                var look = await LookAsync(observed, context.Stop);
-                if (look.Result is not RebalanceResult.NotReady)
+                var planned = await MeasureAndPlanAsync(observed, context.Stop);
+                if (planned.Result is not RebalanceResult.NotReady)
                     await ReportLossesAsync(context, observed);
                 var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
-                if (isDone || look.Result is RebalanceResult.Balanced)
+                if (isDone || planned.Result is RebalanceResult.Balanced)
                 {
                     // Another run may be active that has changed this setting.
                     if (!_nodes.IsHeld && observed.Live.Any(view => view.IsRoleKept))
@@ -129,9 +130,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     return new RebalanceOutcome(observed, context.Tally.Done(), context.Tally.Resumed,
                         _nodes.Time.GetElapsedTime(start));
                 }
-                if (look.Result is RebalanceResult.Refused refused)
+                if (planned.Result is RebalanceResult.Refused refused)
                     throw new DiagnosticException(refused.Diagnostics);
-                if (look.Result is RebalanceResult.NotReady wait)
+                if (planned.Result is RebalanceResult.NotReady wait)
                 {
                     trouble = wait.Reason;
                 }
@@ -144,28 +145,34 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                     }
                     if (isFirst)
                         await CheckFirstAsync(observed, context.Stop);
-                    (isFirst, _measured) = (false, null);
-                    await ActAsync(context, observed, look.Load, look.Result);
+                    isFirst = false;
+                    _measured = null;
+                    await ActAsync(context, observed, planned.Load, planned.Result);
                     continue;
                 }
             }
             catch (Exception exception) when (MayRetry(exception))
             {
-                trouble = exception.Message;
-                if (_method is null && context.Failures.ReasonToGiveUp is { } why)
-                {
-                    _method = MigrationMethod.Windows;
-                    trouble += $". The servers' own migration {why}, so slots now move with MIGRATE, which is slower";
-                }
+                trouble = exception.Message + FallBackToWindows(context);
             }
             ReportTrouble(context, trouble);
             var done = context.Tally.Done().Sum(move => move.Slots.Count);
-            rounds = done > slots ? 0 : rounds + 1;
-            slots = done;
+            rounds = done > movedSlots ? 0 : rounds + 1;
+            movedSlots = done;
             if (context.Tally.IsTouched && rounds > MaxRoundsWithoutSlots)
                 throw new MoveTroubleException($"no slot moved in {rounds} tries ({trouble})", isFinal: true);
             await Task.Delay(s_retryPause, _nodes.Time, context.Stop);
         }
+    }
+
+    /// <summary>Gives up atomic migrations that keep failing, unless the user has chosen the method.</summary>
+    /// <returns>A sentence to append to the last error; "" if the method stays.</returns>
+    private string FallBackToWindows(MoveContext context)
+    {
+        if (_method is not null || context.Failures.ReasonToGiveUp is not { } reason)
+            return "";
+        _method = MigrationMethod.Windows;
+        return $". The servers' own migration {reason}, so slots now move with MIGRATE, which is slower";
     }
 
     private async Task<ObservedCluster> ObserveAsync(MoveContext context)
@@ -193,53 +200,53 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             throw new DiagnosticException(losses);
     }
 
-    private async Task<(RebalanceResult Result, ClusterLoad Load)> LookAsync(
+    private async Task<(RebalanceResult Result, ClusterLoad Load)> MeasureAndPlanAsync(
         ObservedCluster observed, CancellationToken cancellationToken)
     {
         var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
-        var asked = _method is { } method ? request with { Method = method } : request;
+        var effectiveRequest = _method is { } method ? request with { Method = method } : request;
         var fingerprint = ClusterFingerprint.Compute(observed);
-        if (_measured?.Fingerprint == fingerprint && _nodes.Time.GetElapsedTime(_measured.At) < s_measurementLasts)
-            return (RebalancePlanner.Plan(observed, _measured.Load, counts, asked), _measured.Load);
+        if (_measured?.Fingerprint == fingerprint && _nodes.Time.GetElapsedTime(_measured.At) < s_measurementLifetime)
+            return (RebalancePlanner.Plan(observed, _measured.Load, counts, effectiveRequest), _measured.Load);
 
         // Measuring asks for every slot, but isn't needed to find out whether there is anything to do.
-        var first = RebalancePlanner.Plan(observed, ClusterLoad.Empty, counts, asked);
+        var first = RebalancePlanner.Plan(observed, ClusterLoad.Empty, counts, effectiveRequest);
         if (first is RebalanceResult.NotReady)
             return (first, ClusterLoad.Empty);
-        if (await StrandedAsync(observed, first, cancellationToken) is { } stranded)
+        if (await RefuseStrandedKeysAsync(observed, first, cancellationToken) is { } stranded)
             return (stranded, ClusterLoad.Empty);
         if (first is RebalanceResult.Balanced)
             return (first, ClusterLoad.Empty);
         var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
         _measured = first is RebalanceResult.Steps ? new(fingerprint, _nodes.Time.GetTimestamp(), load) : null;
-        return (RebalancePlanner.Plan(observed, load, counts, asked), load);
+        return (RebalancePlanner.Plan(observed, load, counts, effectiveRequest), load);
     }
 
     /// <summary>
     /// Checks for stranded keys, once before slots move and once at the end. Leaving members are checked when they own
     /// nothing any more.
     /// </summary>
-    private async Task<RebalanceResult?> StrandedAsync(
+    private async Task<RebalanceResult?> RefuseStrandedKeysAsync(
         ObservedCluster observed, RebalanceResult result, CancellationToken cancellationToken)
     {
-        var isDue = result is RebalanceResult.Balanced || (result is RebalanceResult.Steps && !_isSearched);
+        var isDue = result is RebalanceResult.Balanced || (result is RebalanceResult.Steps && !_hasSearchedKeys);
         if (!isDue || _options.OnlyOpenSlots)
             return null;
-        var found = await StrandedKeys.FindAsync(_nodes, $"Redis Cluster \"{request.Desired.Name}\"", observed,
-            request.Desired.Members, cancellationToken);
-        _isSearched = true;
-        return found.IsEmpty ? null : new RebalanceResult.Refused(found);
+        var stranded = await StrandedKeys.FindAsync(
+            _nodes, $"Redis Cluster \"{request.Desired.Name}\"", observed, request.Desired.Members, cancellationToken);
+        _hasSearchedKeys = true;
+        return stranded.IsEmpty ? null : new RebalanceResult.Refused(stranded);
     }
 
     /// <summary>Checks that are made once, before anything is changed.</summary>
     private async Task CheckFirstAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var found = ClusterFingerprint.Compute(observed);
-        if (_options.ExpectedFingerprint is { } expected && expected != found)
+        var actual = ClusterFingerprint.Compute(observed);
+        if (_options.ExpectedFingerprint is { } expected && expected != actual)
         {
             throw new DiagnosticException(ServerErrors.PlanOutdated.At(
                 $"Redis Cluster \"{request.Desired.Name}\"",
-                $"The masters, epochs or slots have changed since the plan was made ({found}, not {expected})."));
+                $"The masters, epochs or slots have changed since the plan was made ({actual}, not {expected})."));
         }
         await ForeignMoveCheck.RefuseAsync(_nodes, request.Desired.Name, observed, cancellationToken);
     }
@@ -266,29 +273,31 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             plan.Method != MigrationMethod.Windows);
     }
 
+    /// <summary>Runs work while these members can't become replicas of other masters.</summary>
+    /// <param name="isByServers">Whether the servers continue the work by themselves if this run fails.</param>
     private async Task GuardedAsync(
         MoveContext context, IEnumerable<Member> keepRole, Func<Task> work, bool isByServers = false)
     {
         var guard = new ReplicaMigrationGuard(_nodes);
-        var goesOn = isByServers;
+        var mayStillMove = isByServers;
         try
         {
             await guard.SetAsync(keepRole, context.Stop);
             await work();
-            goesOn = false;
+            mayStillMove = false;
         }
         finally
         {
-            await guard.RestoreAsync(goesOn);
+            await guard.RestoreAsync(mayStillMove);
         }
     }
 
     private void ReportTrouble(MoveContext context, string trouble)
     {
         context.Tally.Waiting = trouble;
-        if (trouble != _output)
+        if (trouble != _lastTrouble)
             _options.Report?.Invoke(trouble);
-        _output = trouble;
+        _lastTrouble = trouble;
     }
 
     /// <summary>Whether observing again may help.</summary>

@@ -13,9 +13,9 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class ReplicaMigrationGuard(INodes nodes)
 {
-    private static readonly TimeSpan s_restoreWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_restoreTimeout = TimeSpan.FromSeconds(5);
     private readonly List<Member> _changed = [];
-    private readonly ConcurrentBag<string> _noted = [];
+    private readonly ConcurrentBag<string> _marked = [];
 
     public async Task SetAsync(IEnumerable<Member> members, CancellationToken cancellationToken)
     {
@@ -24,11 +24,11 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     }
 
     /// <summary>Restores the setting, even if the move was cancelled.</summary>
-    /// <param name="goesOn">Whether the servers may still be moving slots. Then members with a note keep the setting,
-    /// and a later run restores it.</param>
-    public async Task RestoreAsync(bool goesOn = false)
+    /// <param name="mayStillMove">Whether the servers may still be moving slots. Then members with a marker keep the
+    /// setting, and a later run restores it.</param>
+    public async Task RestoreAsync(bool mayStillMove = false)
     {
-        await RestoreAsync(nodes, _changed.Where(member => !goesOn || !_noted.Contains(member.Name)));
+        await RestoreAsync(nodes, _changed.Where(member => !mayStillMove || !_marked.Contains(member.Name)));
         _changed.Clear();
     }
 
@@ -44,8 +44,8 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     }
 
     /// <summary>
-    /// Changes the setting. The note is written before and deleted after, so that a kill never leaves the changed
-    /// setting without a note. If a server accepts no note (because of its version or ACL), the setting is changed
+    /// Changes the setting. The marker is written before and deleted after, so that a kill never leaves the changed
+    /// setting without a marker. If a server accepts no marker (because of its version or ACL), the setting is changed
     /// anyway: keeping the roles is more important.
     /// </summary>
     private async Task SetAsync(Member member, CancellationToken cancellationToken)
@@ -58,14 +58,14 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
                 [RespCommand.Create("CONFIG", "SET", SavedSetting.Holder, SavedSetting.With(template))], default,
                 cancellationToken);
             if (!replies[0].IsError)
-                _noted.Add(member.Name);
+                _marked.Add(member.Name);
         }
         await nodes.ExecuteAsync(member, [set], cancellationToken);
     }
 
     private static async Task RestoreAsync(INodes nodes, IEnumerable<Member> members)
     {
-        using var deadline = new CancellationTokenSource(s_restoreWithin, nodes.Time);
+        using var deadline = new CancellationTokenSource(s_restoreTimeout, nodes.Time);
         await Task.WhenAll(members.Select(async member =>
         {
             try
@@ -89,5 +89,6 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
 
     private static async Task<string?> TemplateAsync(
         INodes nodes, Member member, CancellationToken cancellationToken) =>
-        SavedSetting.Template((await nodes.SendAsync(member, [SavedSetting.Question], default, cancellationToken))[0]);
+        SavedSetting.Template(
+            (await nodes.SendAsync(member, [SavedSetting.ReadCommand], default, cancellationToken))[0]);
 }

@@ -23,7 +23,8 @@ internal static class SideBySide
                 if (running.Count > 0 && !fits(waiting[i], running.Values))
                     continue;
                 var item = waiting[i];
-                waiting.RemoveAt(i--);
+                waiting.RemoveAt(i);
+                i--;
                 running[run(item)] = item;
             }
             if (running.Count == 0)

@@ -64,13 +64,7 @@ internal static class SlotCommands
         };
         if (replaces)
             words.Add("REPLACE");
-        if (access.Password is { } password)
-        {
-            if (access.User is { } user)
-                words.AddRange(["AUTH2", user, password]);
-            else
-                words.AddRange(["AUTH", password]);
-        }
+        words.AddRange(access.MigrateAuthArguments());
         words.Add("KEYS");
         return RespCommand.OfBinary(words, keys);
     }

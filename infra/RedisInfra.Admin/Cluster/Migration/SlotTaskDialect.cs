@@ -1,5 +1,4 @@
 using System.Globalization;
-using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Resp;
@@ -27,7 +26,7 @@ internal abstract class SlotTaskDialect
     public abstract (string Setting, long Value) LongPause { get; }
 
     /// <summary>The member that receives the commands.</summary>
-    public abstract Member Asked(SlotWindow window);
+    public abstract Member Coordinator(SlotWindow window);
 
     /// <summary>Starts a migration.</summary>
     public abstract RespCommand Start(SlotWindow window);
@@ -49,7 +48,7 @@ internal abstract class SlotTaskDialect
     {
         // One migration is a list of names and values; several are a list of such lists.
         var items = reply.Items.Count > 0 && reply.Items[0].Kind != RespKind.Array ? [reply] : reply.Items;
-        return items.Select(SlotTasksText.Fields).Select(Read);
+        return items.Select(item => Read(item.ToFields()));
     }
 
     protected abstract SlotTaskState Read(Dictionary<string, string> fields);
@@ -66,7 +65,7 @@ internal abstract class SlotTaskDialect
         public override (string Setting, long Value) LongPause =>
             ("cluster-slot-migration-write-pause-timeout", 60_000);
 
-        public override Member Asked(SlotWindow window) => window.To;
+        public override Member Coordinator(SlotWindow window) => window.To;
 
         public override RespCommand Start(SlotWindow window) =>
             RespCommand.Create(["CLUSTER", "MIGRATION", "IMPORT", .. Ranges(window)]);
@@ -124,7 +123,7 @@ internal abstract class SlotTaskDialect
         /// <summary>It pauses for twice this time.</summary>
         public override (string Setting, long Value) LongPause => ("cluster-manual-failover-timeout", 30_000);
 
-        public override Member Asked(SlotWindow window) => window.From;
+        public override Member Coordinator(SlotWindow window) => window.From;
 
         public override RespCommand Start(SlotWindow window) => RespCommand.Create(
             ["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", .. Ranges(window), "NODE", window.ToId.Value]);

@@ -15,12 +15,12 @@ internal static class SlotWindows
     /// Orders the slots. If a master without slots dies, no replica is elected and the keys copied to it are lost. So
     /// it first gets the slot with the fewest keys alone (hazard 7).
     /// </summary>
-    public static Queue<int> Order(SlotSet slots, ClusterLoad load, bool isBare)
+    public static Queue<int> Order(SlotSet slots, ClusterLoad load, bool destinationHasNoSlots)
     {
-        if (!isBare || slots.IsEmpty)
+        if (!destinationHasNoSlots || slots.IsEmpty)
             return new Queue<int>(slots);
-        var least = slots.MinBy(slot => load.Slots[slot].Keys);
-        return new Queue<int>(slots.Where(slot => slot != least).Prepend(least));
+        var smallest = slots.MinBy(slot => load.Slots[slot].Keys);
+        return new Queue<int>(slots.Where(slot => slot != smallest).Prepend(smallest));
     }
 
     /// <summary>The first of <paramref name="slots"/>; at least one.</summary>

@@ -15,8 +15,11 @@ internal sealed class SourcePace(WindowLimits limits)
     public string LastError { get; set; } = "";
 
     /// <summary>Records the time of a command that does nothing.</summary>
-    public void Pinged(TimeSpan took) =>
-        // Rises slowly: a longer network path is noticed, a single delay is ignored.
-        RoundTrip = RoundTrip == TimeSpan.Zero || took < RoundTrip ? took : RoundTrip * 1.1 < took ? RoundTrip * 1.1
-            : took;
+    public void Pinged(TimeSpan took)
+    {
+        // The estimate rises slowly: a longer network path is noticed, but a single delay is ignored.
+        var ceiling = RoundTrip * 1.1;
+        var isFirst = RoundTrip == TimeSpan.Zero;
+        RoundTrip = isFirst || took <= ceiling ? took : ceiling;
+    }
 }

@@ -19,7 +19,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 public static class StrandedKeys
 {
-    private const int Shown = 5;
+    private const int MaxShownKeys = 5;
     private const int SlotsAtOnce = 1024;
 
     /// <summary>
@@ -27,18 +27,16 @@ public static class StrandedKeys
     /// </summary>
     private static readonly TimeSpan s_unchangedFor = TimeSpan.FromSeconds(5);
 
-    private static readonly TimeSpan s_atMost = TimeSpan.FromSeconds(60);
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
     /// Searches for them. First each master's own slots are counted in one command; the other slots are counted only if
     /// the master has more keys than that.
     /// </summary>
-    /// <param name="nodes">The nodes.</param>
     /// <param name="where">The cluster, for messages.</param>
     /// <param name="observed">The members' own views.</param>
     /// <param name="holders">The members to check.</param>
-    /// <param name="cancellationToken">Cancels the search.</param>
     /// <returns>Findings for a person to decide; also empty if it can't be determined now.</returns>
     /// <exception cref="RedisConnectionException">A master doesn't answer any more.</exception>
     public static async Task<ImmutableArray<Diagnostic>> FindAsync(
@@ -50,25 +48,26 @@ public static class StrandedKeys
         var names = holders.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var masters = observed.Live.Where(view => names.Contains(view.Member.Name)
             && view is { KeyCount: > 0, Self: { IsMaster: true, Slots.IsEmpty: false } }).ToList();
-        var deleted = new Wait("the masters to delete moved keys", s_atMost, s_poll, nodes.Time);
-        var changed = new Wait("the number of stranded keys to change", s_unchangedFor, s_poll, nodes.Time);
+        var deleted = new Wait("the masters to delete moved keys", s_timeout, s_pollInterval, nodes.Time);
+        var changed = new Wait("the number of stranded keys to change", s_unchangedFor, s_pollInterval, nodes.Time);
         var last = ImmutableArray<Finding>.Empty;
         while (true)
         {
-            var found = await LookAsync(nodes, masters, owners, cancellationToken);
-            if (found.IsEmpty)
+            var findings = await SearchAsync(nodes, masters, owners, cancellationToken);
+            if (findings.IsEmpty)
                 return [];
-            if (!found.Select(one => one.Count).SequenceEqual(last.Select(one => one.Count)))
+            if (!findings.Select(finding => finding.Count).SequenceEqual(last.Select(finding => finding.Count)))
                 changed.Renew();
             if (deleted.IsExpired || !await changed.TryPauseAsync(cancellationToken))
             {
                 // If slots have moved since or are being moved, the result isn't valid.
                 var now = await nodes.ObserveAsync(observed.Views.Select(view => view.Member), cancellationToken);
-                return OwnersOf(now) is not null && ClusterFingerprint.Compute(now) == ClusterFingerprint.Compute(observed)
-                    ? [.. found.Select(one => Words(where, one))] : [];
+                var isUnchanged = OwnersOf(now) is not null
+                    && ClusterFingerprint.Compute(now) == ClusterFingerprint.Compute(observed);
+                return isUnchanged ? [.. findings.Select(finding => ToDiagnostic(where, finding))] : [];
             }
-            last = found;
-            masters = [.. masters.Where(view => found.Any(one => one.Holder == view.Member))];
+            last = findings;
+            masters = [.. masters.Where(view => findings.Any(finding => finding.Holder == view.Member))];
         }
     }
 
@@ -94,19 +93,25 @@ public static class StrandedKeys
         return owners.All(owner => owner is not null) ? [.. owners.Select(owner => owner!)] : null;
     }
 
-    private static async Task<ImmutableArray<Finding>> LookAsync(
+    private static async Task<ImmutableArray<Finding>> SearchAsync(
         INodes nodes, List<NodeView.Live> masters, Member[] owners, CancellationToken cancellationToken)
     {
-        var found = await Task.WhenAll(masters.Select(async view => await HasMoreAsync(nodes, view, cancellationToken)
-            ? await HeldAsync(nodes, view, owners, cancellationToken) : null));
-        return [.. found.OfType<Finding>().OrderBy(one => one.Holder.Name, StringComparer.Ordinal)];
+        var findings = await Task.WhenAll(masters.Select(CheckMasterAsync));
+        return [.. findings.OfType<Finding>().OrderBy(finding => finding.Holder.Name, StringComparer.Ordinal)];
+
+        async Task<Finding?> CheckMasterAsync(NodeView.Live view)
+        {
+            if (!await HasForeignKeysAsync(nodes, view, cancellationToken))
+                return null;
+            return await FindMissingAtOwnersAsync(nodes, view, owners, cancellationToken);
+        }
     }
 
     /// <summary>
     /// Whether a master has keys outside of its own slots. Uses one transaction, because clients write meanwhile. False
     /// if the ACL forbids the commands.
     /// </summary>
-    private static async Task<bool> HasMoreAsync(
+    private static async Task<bool> HasForeignKeysAsync(
         INodes nodes, NodeView.Live view, CancellationToken cancellationToken)
     {
         var replies = await nodes.SendAsync(view.Member,
@@ -118,21 +123,21 @@ public static class StrandedKeys
         return !counts.Any(count => count.IsError) && counts[0].Integer > counts.Skip(1).Sum(count => count.Integer);
     }
 
-    private static async Task<Finding?> HeldAsync(
+    private static async Task<Finding?> FindMissingAtOwnersAsync(
         INodes nodes, NodeView.Live view, Member[] owners, CancellationToken cancellationToken)
     {
         var filled = new List<int>();
         long total = 0;
-        foreach (var some in SlotSet.All.Except(view.Self.Slots).Chunk(SlotsAtOnce))
+        foreach (var batch in SlotSet.All.Except(view.Self.Slots).Chunk(SlotsAtOnce))
         {
             var counts = await nodes.ExecuteAsync(
-                view.Member, [.. some.Select(SlotCommands.CountKeys)], cancellationToken);
-            filled.AddRange(some.Where((_, i) => counts[i].Integer > 0));
+                view.Member, [.. batch.Select(SlotCommands.CountKeys)], cancellationToken);
+            filled.AddRange(batch.Where((_, i) => counts[i].Integer > 0));
             total += counts.Sum(count => count.Integer);
         }
         if (filled.Count == 0)
             return null;
-        if (total > Leftovers.MostKeys)
+        if (total > Leftovers.MaxKeys)
             return new Finding(view.Member, total, SlotSet.FromSlots(filled), "too many to list");
         var missing = new List<HeldKey>();
         var keys = await Leftovers.ListAsync(nodes, view.Member, filled, cancellationToken);
@@ -140,16 +145,16 @@ public static class StrandedKeys
             missing.AddRange(await Leftovers.MissingAsync(nodes, group.Key, group, cancellationToken));
         if (missing.Count == 0)
             return null;
-        var names = string.Join(", ", missing.Take(Shown).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+        var names = string.Join(", ", missing.Take(MaxShownKeys).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
         return new Finding(view.Member, missing.Count, SlotSet.FromSlots(missing.Select(key => key.Slot)),
-            names + (missing.Count > Shown ? ", …" : ""));
+            names + (missing.Count > MaxShownKeys ? ", …" : ""));
     }
 
-    private static Diagnostic Words(string where, Finding found) => ClusterErrors.StrandedKeys.At(
-        $"{where}, member {found.Holder.Name}",
-        $"This member has {Amounts.Count(found.Count, "key")} of slots {found.Slots} that the slots' owners lack: "
-            + $"{found.Which}.",
-        remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(found.Holder.Name)}. Then run the command again.");
+    private static Diagnostic ToDiagnostic(string where, Finding finding) => ClusterErrors.StrandedKeys.At(
+        $"{where}, member {finding.Holder.Name}",
+        $"This member has {Amounts.Count(finding.Count, "key")} of slots {finding.Slots} that the slots' owners lack: "
+            + $"{finding.Examples}.",
+        remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(finding.Holder.Name)}. Then run the command again.");
 
-    private sealed record Finding(Member Holder, long Count, SlotSet Slots, string Which);
+    private sealed record Finding(Member Holder, long Count, SlotSet Slots, string Examples);
 }

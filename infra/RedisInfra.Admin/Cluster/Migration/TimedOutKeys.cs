@@ -28,11 +28,13 @@ internal sealed class TimedOutKeys(MoveContext context)
     /// <summary>Forgets keys that the source still had when they were sent again.</summary>
     public void Remove(IEnumerable<RespValue> keys)
     {
-        foreach (var key in _keys.IsEmpty ? [] : keys)
+        if (_keys.IsEmpty)
+            return;
+        foreach (var key in keys)
             _keys.TryRemove(key.Bytes, out _);
     }
 
-    /// <summary>Finds those of the others that exist at their destination, once no slot is open.</summary>
+    /// <summary>Finds the remaining keys that exist at their destination, once no slot is open.</summary>
     public async Task<IEnumerable<Diagnostic>> CheckAsync(ObservedCluster observed)
     {
         if (_keys.IsEmpty || OpenSlotPlan.IsOpen(observed))
@@ -40,18 +42,19 @@ internal sealed class TimedOutKeys(MoveContext context)
         var names = new List<string>();
         foreach (var owner in observed.Live.Where(view => view.Self.IsMaster))
         {
-            List<HeldKey> keys =
-            [
-                .. from one in _keys
-                   where one.Value.To.Shard == owner.Member.Shard && owner.Self.Slots.Contains(one.Value.Slot)
-                   orderby KeyText.Format(one.Key.Span)
-                   select new HeldKey(one.Value.Slot, one.Key),
-            ];
+            var keys = _keys
+                .Where(entry => entry.Value.To.Shard == owner.Member.Shard)
+                .Select(entry => new HeldKey(entry.Value.Slot, entry.Key))
+                .Where(key => owner.Self.Slots.Contains(key.Slot))
+                .OrderBy(key => KeyText.Format(key.Name.Span))
+                .ToList();
             var missing = await Leftovers.MissingAsync(context.Nodes, owner.Member, keys, context.Abort);
             names.AddRange(keys.Except(missing).Select(key => KeyText.Format(key.Name.Span)));
         }
         _keys.Clear();
-        return names is [] ? [] :
+        if (names.Count == 0)
+            return [];
+        return
         [
             ClusterErrors.DeletedKeysMayBeBack.At(
                 Amounts.Count(names.Count, "key"),

@@ -22,11 +22,11 @@ internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, 
             var left = await CheckAsync();
             if (left.Count > 0)
                 return left;
-            List<RespCommand> owner = [.. window.Slots.Select(slot => SlotCommands.Owner(slot, window.ToId))];
-            await ClaimAsync(owner);
+            List<RespCommand> setOwner = [.. window.Slots.Select(slot => SlotCommands.Owner(slot, window.ToId))];
+            await ClaimAsync(setOwner);
             context.Tally.Step();
-            await context.ExecuteAsync(window.From, owner);
-            await masters.AgreeAsync(window, tell: member => context.ExecuteAsync(member, owner));
+            await context.ExecuteAsync(window.From, setOwner);
+            await masters.AgreeAsync(window, tell: member => context.ExecuteAsync(member, setOwner));
             return [];
         }
         finally
@@ -35,24 +35,25 @@ internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, 
         }
     }
 
-    private async Task ClaimAsync(IReadOnlyList<RespCommand> owner)
+    private async Task ClaimAsync(IReadOnlyList<RespCommand> setOwner)
     {
         if (masters.ViewOf(window.To).WaitsInSetSlot)
         {
-            await context.ExecuteAsync(window.To, owner);
+            await context.ExecuteAsync(window.To, setOwner);
             return;
         }
         var replies = await context.ExecuteAsync(window.To, SlotCommands.Claim(window.Slots, window.ToId));
-        foreach (var error in replies[^1].Items.Where(reply => reply.IsError))
-            throw new RedisErrorException(owner[0].Name, error.Text);
+        var error = replies[^1].Items.FirstOrDefault(reply => reply.IsError);
+        if (error.IsError)
+            throw new RedisErrorException(setOwner[0].Name, error.Text);
     }
 
     private async Task<List<(int Slot, long Keys)>> CheckAsync()
     {
         // The source's role is read after its keys, in case it has changed meanwhile.
-        List<RespCommand> questions =
+        List<RespCommand> commands =
             [.. window.Slots.Select(slot => SlotCommands.ListKeys(slot, 1)), SlotCommands.Nodes];
-        var atSource = context.SendAsync(window.From, questions);
+        var atSource = context.SendAsync(window.From, commands);
         var atDestination = context.SendAsync(window.To, [SlotCommands.Nodes]);
         await Task.WhenAll(atSource, atDestination);
         var replies = await atSource;

@@ -9,15 +9,18 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <param name="nodeTimeout">The time after which a master that is blocked is failed over.</param>
 internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, TimeSpan nodeTimeout)
 {
-    private const double LeastBudgetMs = 1, MostBudgetMs = 20;
-    private const double LeastTimeoutMs = 500, MostTimeoutMs = 5000;
-    private const double MostOpenMs = 2000;
-    private const int NearMigrates = 3, MostMigrates = 64;
+    private const double MinBudgetMs = 1;
+    private const double MaxBudgetMs = 20;
+    private const double MinTimeoutMs = 500;
+    private const double MaxTimeoutMs = 5000;
+    private const double MaxOpenMs = 2000;
+    private const int NearMigrates = 3;
+    private const int MaxMigrates = 64;
 
     /// <summary>The time for which one batch may block its source.</summary>
     public TimeSpan Budget => options.Gentle
-        ? (options.Budget ?? TimeSpan.FromMilliseconds(LeastBudgetMs)) / MoveOptions.GentleParts
-        : options.Budget ?? TimeSpan.FromMilliseconds(Math.Clamp(RoundTripMs / 4, LeastBudgetMs, MostBudgetMs));
+        ? (options.Budget ?? TimeSpan.FromMilliseconds(MinBudgetMs)) / MoveOptions.GentleParts
+        : options.Budget ?? TimeSpan.FromMilliseconds(Math.Clamp(RoundTripMs / 4, MinBudgetMs, MaxBudgetMs));
 
     /// <summary>Most bytes in a batch, apart from its last key: more than a server sends within the budget.</summary>
     public double Bytes => Budget.TotalMilliseconds * 1_000_000;
@@ -26,7 +29,7 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     public int Sources => options.MaxSources * DistanceFactor;
 
     /// <summary>Most slots in a window. Their round trips don't keep it open for more than 2 s.</summary>
-    public int Slots => (int)Math.Clamp(Migrates * MostOpenMs / RoundTripMs,
+    public int Slots => (int)Math.Clamp(Migrates * MaxOpenMs / RoundTripMs,
         1, options.MaxWindowSlots * (options.Gentle ? MoveOptions.GentleParts : DistanceFactor));
 
     /// <summary>
@@ -34,14 +37,14 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     /// nobody. Together they must end before it is failed over with open slots (hazard 17).
     /// </summary>
     public int Migrates => (int)Math.Clamp(
-        MostBlockedMs / LeastTimeoutMs, 1, Math.Clamp(RoundTripMs, NearMigrates, MostMigrates));
+        MaxBlockedMs / MinTimeoutMs, 1, Math.Clamp(RoundTripMs, NearMigrates, MaxMigrates));
 
     /// <summary>The timeout for the reply to a batch.</summary>
     public TimeSpan ReplyTimeout => (MigrateTimeout(Migrates) * Migrates) + TimeSpan.FromSeconds(10);
 
     private double RoundTripMs => roundTrip.TotalMilliseconds;
 
-    private double MostBlockedMs => nodeTimeout.TotalMilliseconds * 0.75;
+    private double MaxBlockedMs => nodeTimeout.TotalMilliseconds * 0.75;
 
     /// <summary>From 1 below 20 ms to 4 from 40 ms on.</summary>
     private int DistanceFactor => Math.Clamp((int)(RoundTripMs / 10), 1, 4);
@@ -51,5 +54,5 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     /// to read.
     /// </summary>
     public TimeSpan MigrateTimeout(int migrates) => TimeSpan.FromMilliseconds(
-        Math.Clamp(MostBlockedMs / Math.Max(migrates, NearMigrates), LeastTimeoutMs, MostTimeoutMs));
+        Math.Clamp(MaxBlockedMs / Math.Max(migrates, NearMigrates), MinTimeoutMs, MaxTimeoutMs));
 }

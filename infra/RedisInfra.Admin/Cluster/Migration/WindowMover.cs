@@ -20,12 +20,15 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     public async Task RunAsync(SlotWindow window, SourcePace source)
     {
         await context.Arrivals.ReadyAsync(masters, window);
-        var (destination, counts, untold, leftovers) = await LookAsync(window);
+        var (destination, counts, untold, leftovers) = await ObserveAsync(window);
         var arrival = context.Arrivals.Begin(masters, window, counts.Sum(slot => slot.Keys));
         context.Tally.Touch();
-        List<RespCommand> importing = [.. untold.Select(slot => SlotCommands.Owner(slot, window.FromId)),
+        List<RespCommand> importing =
+        [
+            .. untold.Select(slot => SlotCommands.Owner(slot, window.FromId)),
             .. window.Slots.Select(slot => SlotCommands.Importing(slot, window.FromId)),
-            .. leftovers.SelectMany(key => SlotCommands.Drop(key.Name))];
+            .. leftovers.SelectMany(key => SlotCommands.Drop(key.Name)),
+        ];
         var ping = context.PingAsync(window.From);
         // The speed so far says nothing about the next slot: a hash tag may gather many large keys in it (hazard 9).
         var sample = BigKeySample.MeasureAsync(context.Nodes, window.From,
@@ -58,21 +61,20 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     }
 
     /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>
-    private async Task<(ServerAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
-        IReadOnlyList<HeldKey> Leftovers)> LookAsync(SlotWindow window)
+    private async Task<WindowState> ObserveAsync(SlotWindow window)
     {
-        List<RespCommand> questions =
-            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), SavedSetting.Question];
-        var atSource = context.SendAsync(window.From, questions);
-        var atDestination = context.SendAsync(window.To, questions);
+        List<RespCommand> commands =
+            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), SavedSetting.ReadCommand];
+        var atSource = context.SendAsync(window.From, commands);
+        var atDestination = context.SendAsync(window.To, commands);
         await Task.WhenAll(atSource, atDestination);
         var sourceReplies = await atSource;
         var destinationReplies = await atDestination;
-        var known = WindowRoles.Read(window.From, sourceReplies[0]);
-        var knownThere = WindowRoles.Read(window.To, destinationReplies[0]);
-        var problem = WindowRoles.SourceProblem(known, window, isOpen: false)
-            ?? WindowRoles.DestinationProblem(knownThere, window, isOpen: false)
-            ?? WindowRoles.EpochProblem(known, knownThere, window);
+        var sourceView = WindowRoles.Read(window.From, sourceReplies[0]);
+        var destinationView = WindowRoles.Read(window.To, destinationReplies[0]);
+        var problem = WindowRoles.SourceProblem(sourceView, window, isOpen: false)
+            ?? WindowRoles.DestinationProblem(destinationView, window, isOpen: false)
+            ?? WindowRoles.EpochProblem(sourceView, destinationView, window);
         if (!window.IsResumed)
         {
             problem ??= StopMarker.Problem(window.From, sourceReplies[^1])
@@ -88,8 +90,8 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             if (sourceReplies[i + 1].Integer > 0)
                 counts.Add((window.Slots[i], sourceReplies[i + 1].Integer));
         }
-        var record = known.First(node => node.Id == window.ToId);
-        return (record.Address, counts, WindowRoles.Untold(knownThere, window), leftovers);
+        var record = sourceView.First(node => node.Id == window.ToId);
+        return new WindowState(record.Address, counts, WindowRoles.Untold(destinationView, window), leftovers);
     }
 
     /// <summary>Returns the destination's keys of these slots; throws if the source lacks any of them.</summary>
@@ -98,7 +100,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
         if (slots.IsEmpty)
             return [];
         var keys = await Leftovers.ListAsync(context.Nodes, window.To, slots, context.Stop);
-        var missing = keys.Count > Leftovers.MostKeys ? keys
+        var missing = keys.Count > Leftovers.MaxKeys ? keys
             : await Leftovers.MissingAsync(context.Nodes, window.From, keys, context.Stop);
         if (missing.Count == 0)
             return keys;
@@ -109,4 +111,13 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
                     + $"{Amounts.Count(slot.Count(), "key")} of it that the owner lacks, or too many to compare.",
                 remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(window.To.Name)}."))]);
     }
+
+    /// <summary>What both members report before a window is opened.</summary>
+    /// <param name="Destination">The address at which the source reaches the destination.</param>
+    /// <param name="Counts">The slots of which the source has keys.</param>
+    /// <param name="Untold">See <see cref="WindowRoles.Untold"/>.</param>
+    /// <param name="Leftovers">The destination's outdated keys of these slots.</param>
+    private sealed record WindowState(
+        ServerAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,
+        IReadOnlyList<HeldKey> Leftovers);
 }

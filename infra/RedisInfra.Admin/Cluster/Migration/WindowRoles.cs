@@ -24,8 +24,8 @@ internal static class WindowRoles
         if (SelfProblem(records, window.From, window.FromId) is { } problem)
             return problem;
         var self = records.First(record => record.IsMyself);
-        if (StrangeProblem(records, window, window.From) is { } strange)
-            return strange;
+        if (OwnershipProblem(records, window, window.From) is { } unowned)
+            return unowned;
         if (OpenProblem(records, self, window, OpenSlotDirection.Migrating, window.ToId, isOpen) is { } open)
             return open;
         var other = records.FirstOrDefault(record => record.Id == window.ToId && !record.IsHandshake);
@@ -54,16 +54,16 @@ internal static class WindowRoles
         if (other.IsFailing)
             return $"{window.To.Name} believes that {window.From.Name} is down";
         var untold = isOpen ? [] : Untold(records, window);
-        var strange = window.Slots.FirstOrDefault(slot => !other.Slots.Contains(slot) && !untold.Contains(slot), -1);
-        return strange >= 0 ? $"{window.To.Name} doesn't know that {window.From.Name} owns slot {strange}" : null;
+        var unowned = window.Slots.FirstOrDefault(slot => !other.Slots.Contains(slot) && !untold.Contains(slot), -1);
+        return unowned >= 0 ? $"{window.To.Name} doesn't know that {window.From.Name} owns slot {unowned}" : null;
     }
 
     /// <summary>Returns why the destination doesn't own the slots that it has received, or null.</summary>
     public static string? OwnerProblem(ImmutableArray<NodeRecord> records, SlotWindow window) =>
-        SelfProblem(records, window.To, window.ToId) ?? StrangeProblem(records, window, window.To);
+        SelfProblem(records, window.To, window.ToId) ?? OwnershipProblem(records, window, window.To);
 
     /// <summary>
-    /// Finds resumed slots whose new owner the destination doesn't know: the source took them over in a failover, and a
+    /// Finds resumed slots whose new owner the destination doesn't know: the source got them in a failover, and a
     /// node ignores such news while it imports the slot. It must be told with SETSLOT NODE, which only sets what it
     /// would have accepted.
     /// </summary>
@@ -72,8 +72,11 @@ internal static class WindowRoles
         var source = records.FirstOrDefault(record => record.Id == window.FromId);
         if (!window.IsResumed || source is not { IsMaster: true })
             return [];
-        return [.. window.Slots.Where(slot => !source.Slots.Contains(slot) && records.All(
-            record => !record.Slots.Contains(slot) || (!record.IsMyself && record.ConfigEpoch < source.ConfigEpoch)))];
+        return [.. window.Slots.Where(slot => !source.Slots.Contains(slot) && !HasBetterClaim(slot))];
+
+        bool HasBetterClaim(int slot) => records
+            .Where(record => record.Slots.Contains(slot))
+            .Any(record => record.IsMyself || record.ConfigEpoch >= source.ConfigEpoch);
     }
 
     /// <summary>
@@ -89,18 +92,18 @@ internal static class WindowRoles
         var isKnown = atDestination.Any(record => record.Id == window.FromId && record.ConfigEpoch >= epoch);
         if (!isKnown)
             return $"{window.To.Name} hasn't heard of {window.From.Name}'s config epoch {epoch}";
-        var twin = atSource.Concat(atDestination).FirstOrDefault(record =>
-            record is { IsMaster: true, IsHandshake: false, IsFailing: false } && record.Id != window.FromId
-                && record.ConfigEpoch == epoch);
+        var twin = atSource.Concat(atDestination)
+            .Where(record => record is { IsMaster: true, IsHandshake: false, IsFailing: false })
+            .FirstOrDefault(record => record.Id != window.FromId && record.ConfigEpoch == epoch);
         return twin is null ? null
             : $"{window.From.Name} and {twin.Id.Short} have the same config epoch {epoch}; they will soon agree";
     }
 
-    private static string? StrangeProblem(ImmutableArray<NodeRecord> records, SlotWindow window, Member member)
+    private static string? OwnershipProblem(ImmutableArray<NodeRecord> records, SlotWindow window, Member member)
     {
         var owned = records.First(record => record.IsMyself).Slots;
-        var strange = window.Slots.FirstOrDefault(slot => !owned.Contains(slot), -1);
-        return strange >= 0 ? $"{member.Name} doesn't own slot {strange} any more" : null;
+        var unowned = window.Slots.FirstOrDefault(slot => !owned.Contains(slot), -1);
+        return unowned >= 0 ? $"{member.Name} doesn't own slot {unowned} any more" : null;
     }
 
     private static string? SelfProblem(ImmutableArray<NodeRecord> records, Member member, NodeId id)
@@ -124,14 +127,15 @@ internal static class WindowRoles
         var name = direction == OpenSlotDirection.Migrating ? window.From.Name : window.To.Name;
         foreach (var slot in window.Slots)
         {
-            if (!open.TryGetValue(slot, out var found))
+            if (!open.TryGetValue(slot, out var openSlot))
             {
                 if (isOpen)
                     return $"slot {slot} isn't open at {name} any more";
                 continue;
             }
-            var isPeer = found.Peer == peer || (window.IsResumed && !isOpen && IsReplica(records, found.Peer, peer));
-            if (found.Direction != direction || !isPeer)
+            var mayFollowFailover = window.IsResumed && !isOpen;
+            var isPeer = openSlot.Peer == peer || (mayFollowFailover && IsReplica(records, openSlot.Peer, peer));
+            if (openSlot.Direction != direction || !isPeer)
                 return $"slot {slot} is open at {name} towards another node";
             if (!isOpen && !window.IsResumed)
                 return $"slot {slot} is open at {name} already";

@@ -28,9 +28,8 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
             {
                 if (context.IsStopping)
                     return;
-                var window = new SlotWindow(pair.Key.From, _masters.ViewOf(pair.Key.From).Self.Id, pair.Key.To,
-                    _masters.ViewOf(pair.Key.To).Self.Id, [.. slots], BytesPerKey(slots), IsResumed: true);
-                await new WindowMover(context, _masters).RunAsync(window, pace);
+                var window = _masters.CreateWindow(pair.Key.From, pair.Key.To, [.. slots], BytesPerKey(slots));
+                await new WindowMover(context, _masters).RunAsync(window with { IsResumed = true }, pace);
             }
         });
 
@@ -53,18 +52,17 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
 
     private async Task MoveAsync(SlotMove move, SourcePace pace)
     {
-        var isBare = _masters.ViewOf(move.To).Self.Slots.IsEmpty && !_served.ContainsKey(move.To.Name);
-        var slots = SlotWindows.Order(move.Slots, load, isBare);
+        var destinationHasNoSlots = _masters.ViewOf(move.To).Self.Slots.IsEmpty && !_served.ContainsKey(move.To.Name);
+        var slots = SlotWindows.Order(move.Slots, load, destinationHasNoSlots);
         var bytesPerKey = move.Keys > 0 ? (double)move.Bytes / move.Keys : 0;
-        var first = new SlotWindow(move.From, _masters.ViewOf(move.From).Self.Id, move.To, _masters.ViewOf(move.To).Self.Id,
-            [], bytesPerKey);
+        var window = _masters.CreateWindow(move.From, move.To, [], bytesPerKey);
         while (slots.Count > 0 && !context.IsStopping)
         {
             await context.PauseAsync();
-            var some = SlotWindows.Take(slots, load, isBare ? 1 : pace.Limits.Slots,
+            var windowSlots = SlotWindows.Take(slots, load, destinationHasNoSlots ? 1 : pace.Limits.Slots,
                 pace.Pace.KeysPerSecond * pace.Pace.Share.Value);
-            await new WindowMover(context, _masters).RunAsync(first with { Slots = [.. some] }, pace);
-            isBare = false;
+            await new WindowMover(context, _masters).RunAsync(window with { Slots = [.. windowSlots] }, pace);
+            destinationHasNoSlots = false;
             _served[move.To.Name] = true;
         }
     }

@@ -13,7 +13,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 
 /// <summary>
 /// Removes members from an existing cluster: it observes, plans and runs the first phase until the members have left.
-/// Masters of staying shards hand over, leaving shards move their slots, all others forget the members, and these
+/// Masters of staying shards switch over, leaving shards move their slots, all others forget the members, and these
 /// become fresh nodes. It may be killed at any point; the next run reads the remaining work from the nodes.
 /// </summary>
 public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOptions? options = null)
@@ -23,6 +23,8 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     private readonly List<SlotMove> _moves = [];
     private readonly HashSet<string> _cleared = new(StringComparer.Ordinal);
     private bool _isChecked;
+
+    /// <summary>The leaving member that holds keys without slots, and since when their number is unchanged.</summary>
     private (string? Name, long Keys, long Since) _holding;
 
     private readonly MigrationLock _nodes = new(nodes, $"Redis Cluster \"{request.Staying.Name}\"", request.Members,
@@ -57,7 +59,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     {
         var start = _nodes.Time.GetTimestamp();
         var nextStep = new Wait("the next step of the removal", _options.StallTimeout, _options.Poll, _nodes.Time);
-        var output = "";
+        var lastReason = "";
         while (true)
         {
             var observed = await _nodes.ObserveAsync(request.Members, cancellationToken);
@@ -100,9 +102,9 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
                     break;
                 default: throw new InvalidOperationException("bug in RedisInfra: unknown result of a plan");
             }
-            if (reason != output)
+            if (reason != lastReason)
                 _options.Report?.Invoke($"waiting: {reason}");
-            output = reason;
+            lastReason = reason;
             nextStep.Timeout = IsCopying(observed) ? _options.CopyTimeout : _options.StallTimeout;
             if (!await nextStep.TryPauseAsync(cancellationToken))
                 throw new DrainStoppedException(request.Staying.Name, StoppedException.Explain(reason), [.. _done]);
@@ -110,11 +112,12 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     }
 
     /// <summary>
-    /// Whether a member that changes its shard is still copying the new one. One that loads data is silent.
+    /// Whether a member that changes its shard is still copying the new shard. A member that loads data is unreachable.
     /// </summary>
-    private bool IsCopying(ObservedCluster observed) => observed.Views.Any(view =>
-        request.Changing.ContainsKey(view.Member.Name)
-        && view is NodeView.Unreachable { Reason: UnreachableReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
+    private bool IsCopying(ObservedCluster observed) => observed.Views
+        .Where(view => request.Changing.ContainsKey(view.Member.Name))
+        .Any(view => view
+            is NodeView.Unreachable { Reason: UnreachableReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
 
     /// <summary>Whether waiting may not be enough, so that this run must act.</summary>
     private bool MayHelp(ObservedCluster observed, RemovalResult.NotReady wait)
@@ -126,7 +129,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             return !observed.Unreachable.Any() && observed.Live.Any(
                 other => other.Self is { IsMaster: true, OpenSlots.IsEmpty: false });
         }
-        if ((_holding.Name, _holding.Keys) != (view.Member.Name, view.KeyCount))
+        if (_holding.Name != view.Member.Name || _holding.Keys != view.KeyCount)
             _holding = (view.Member.Name, view.KeyCount, _nodes.Time.GetTimestamp());
         return _nodes.Time.GetElapsedTime(_holding.Since) > _options.TrimTimeout;
     }
@@ -142,16 +145,18 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             if (wait.Holding is { } view)
             {
                 _holding = default;
-                var found = await new MisplacedKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
-                return found is null ? null : throw new DiagnosticException(found);
+                var refusal = await new MisplacedKeys(_nodes, request).DropAsync(view.Member, cancellationToken);
+                if (refusal is not null)
+                    throw new DiagnosticException(refusal);
+                return null;
             }
             var moves = RemovalForecast.Moves(observed, request);
-            var all = new RebalanceRequest(DesiredCluster.Remaining(request.Staying.Name, moves.Members))
+            var allMembers = new RebalanceRequest(DesiredCluster.Remaining(request.Staying.Name, moves.Members))
             {
                 Departed = moves.Departed,
             };
             var options = _options.Moves with { OnlyOpenSlots = true, ExpectedFingerprint = null };
-            await new Rebalancer(_nodes, all, options).RunAsync(cancellationToken);
+            await new Rebalancer(_nodes, allMembers, options).RunAsync(cancellationToken);
             return null;
         }
         catch (Exception exception) when (exception.IsRequestFailure())
@@ -177,7 +182,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             };
         }
         var moves = RemovalForecast.Moves(observed, request);
-        var steps = removal is RemovalResult.Steps some ? some.Items : [];
+        var steps = removal is RemovalResult.Steps planned ? planned.Items : [];
         var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
         var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, moves, steps);
         var counts = await OpenSlotReader.ReadAsync(_nodes, views, cancellationToken);
@@ -196,9 +201,9 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
             $"The masters, epochs or slots have changed since the preview ({plan.Fingerprint}, not {expected}).")]);
     }
 
-    private Exception Refusal(IReadOnlyList<Diagnostic> found)
+    private Exception Refusal(IReadOnlyList<Diagnostic> findings)
     {
-        var refusal = new DiagnosticException(found);
+        var refusal = new DiagnosticException(findings);
         if (_done.Count == 0)
             return refusal;
         return new DrainStoppedException(request.Staying.Name, StoppedException.Explain(refusal), [.. _done], refusal);
@@ -210,8 +215,8 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     {
         try
         {
-            var all = (await PlanAsync(observed, cancellationToken)).Refusals;
-            return all.IsEmpty ? refused.Diagnostics : all;
+            var refusals = (await PlanAsync(observed, cancellationToken)).Refusals;
+            return refusals.IsEmpty ? refused.Diagnostics : refusals;
         }
         catch (Exception exception) when (exception.IsRequestFailure())
         {

@@ -15,7 +15,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
 {
     public Task RunAsync(RemovalStep step, CancellationToken cancellationToken) => step switch
     {
-        RemovalStep.Switchover hand => SwitchOverAsync(hand, cancellationToken),
+        RemovalStep.Switchover switchover => SwitchOverAsync(switchover, cancellationToken),
         RemovalStep.Follow follow => nodes.ExecuteAsync(follow.Member,
             [RespCommand.Create("CLUSTER", "REPLICATE", IdOf(follow.Master).Value)], cancellationToken),
         RemovalStep.Forget forget => nodes.ForgetAsync(forget.At, forget.Ids, cancellationToken),
@@ -47,9 +47,10 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
 
     private async Task RetireAsync(Member member, CancellationToken cancellationToken)
     {
-        var mark = RespCommand.Create("CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
-        await nodes.ExecuteAsync(member, [mark], cancellationToken);
-        await HasNoClientsAsync(member, cancellationToken);
+        var setTimeout = RespCommand.Create(
+            "CONFIG", "SET", FormationDefaults.NodeTimeout, $"{NodeView.Live.RetiredTimeoutMs}");
+        await nodes.ExecuteAsync(member, [setTimeout], cancellationToken);
+        await WaitForClientsToLeaveAsync(member, cancellationToken);
     }
 
     /// <summary>
@@ -58,10 +59,11 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     /// </summary>
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
-        await HasNoClientsAsync(member, cancellationToken);
+        await WaitForClientsToLeaveAsync(member, cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Create("CLUSTER", "RESET", "HARD")], cancellationToken);
         var wait = new Wait(
-            $"{member.Name} to be alone and empty after its reset", options.SwitchoverTimeout, options.Poll, nodes.Time);
+            $"{member.Name} to be alone and empty after its reset", options.SwitchoverTimeout, options.Poll,
+            nodes.Time);
         await wait.UntilAsync(IsAloneAndEmptyAsync, cancellationToken);
         await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
 
@@ -74,7 +76,7 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     /// Waits until clients know the new owners of the member's slots. It can't redirect them after a reset, or when
     /// its pod is deleted.
     /// </summary>
-    private async Task HasNoClientsAsync(Member member, CancellationToken cancellationToken)
+    private async Task WaitForClientsToLeaveAsync(Member member, CancellationToken cancellationToken)
     {
         var wait = new Wait($"the clients of {member.Name} to leave", options.ClientsTimeout, options.Poll, nodes.Time);
         var lastRedirects = "";

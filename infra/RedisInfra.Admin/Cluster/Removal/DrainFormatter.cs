@@ -29,9 +29,10 @@ public static class DrainFormatter
     /// <summary>One step, as a clause.</summary>
     public static string Step(RemovalStep step) => step switch
     {
-        RemovalStep.Switchover hand when hand.Candidates.IsEmpty => $"{hand.From.Name} hands its shard over",
-        RemovalStep.Switchover hand => $"{hand.From.Name} hands shard {hand.From.Shard} over to "
-            + string.Join(" or ", hand.Candidates.Select(member => member.Name)),
+        RemovalStep.Switchover switchover when switchover.Candidates.IsEmpty =>
+            $"{switchover.From.Name} hands its shard over",
+        RemovalStep.Switchover switchover => $"{switchover.From.Name} hands shard {switchover.From.Shard} over to "
+            + string.Join(" or ", switchover.Candidates.Select(member => member.Name)),
         RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
         RemovalStep.MoveSlots move => $"slots move off {string.Join(", ", move.Owners.Select(owner => owner.Name))}",
         RemovalStep.Follow follow => $"{follow.Member.Name} follows {follow.Master.Name}",
@@ -42,8 +43,6 @@ public static class DrainFormatter
     };
 
     /// <summary>The lines of a plan: the steps and moves, or why there are none.</summary>
-    /// <param name="plan">The plan.</param>
-    /// <param name="request">The request.</param>
     public static ImmutableArray<string> Lines(DrainPlan plan, RemovalRequest request)
     {
         var leaving = string.Join(", ", request.Leaving.Select(member => member.Name));
@@ -53,17 +52,18 @@ public static class DrainFormatter
             return
             [
                 $"refused, nothing is changed: {(request.Changing.IsEmpty ? $"{leaving} can't leave" : who)}",
-                .. plan.Refusals.Select(found => $"  {found}"),
+                .. plan.Refusals.Select(finding => $"  {finding}"),
             ];
         }
         switch (plan.Removal)
         {
             case RemovalResult.Gone when request.Leaving.IsEmpty:
                 return ["all members are already in their shards"];
+            case RemovalResult.Gone { Unreached.IsEmpty: true }:
+                return [$"{leaving} have left already"];
             case RemovalResult.Gone gone:
-                return [gone.Unreached.IsEmpty ? $"{leaving} have left already"
-                    : $"{leaving} have left; {string.Join(", ", gone.Unreached.Select(member => member.Name))} "
-                        + "can't be reached, so the data on their disks stays"];
+                var unreachable = string.Join(", ", gone.Unreached.Select(member => member.Name));
+                return [$"{leaving} have left; {unreachable} can't be reached, so the data on their disks stays"];
             case RemovalResult.NotReady wait:
                 return [$"{who}; unknown until deployed: {wait.Reason}"];
             case RemovalResult.Steps steps:

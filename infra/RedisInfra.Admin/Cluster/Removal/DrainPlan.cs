@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 
 /// <summary>The plan for removing members.</summary>
 /// <param name="Removal">The steps, or why there are none.</param>
-/// <param name="Moves">The moves of slots after shards have been handed over; balanced if nothing moves.</param>
+/// <param name="Moves">The moves of slots after the switchovers; balanced if nothing moves.</param>
 /// <param name="Fingerprint">The digest of the masters that own slots:
 /// <see cref="ClusterFingerprint.OfOwners"/>.</param>
 public sealed record DrainPlan(RemovalResult Removal, RebalanceResult Moves, string Fingerprint)
@@ -17,9 +17,13 @@ public sealed record DrainPlan(RemovalResult Removal, RebalanceResult Moves, str
     public bool IsUnreachable { get; init; }
 
     /// <summary>The reasons for a refusal; empty if there is none.</summary>
-    public ImmutableArray<Diagnostic> Refusals =>
-    [
-        .. ((Removal as RemovalResult.Refused)?.Diagnostics ?? [])
-            .Concat((Moves as RebalanceResult.Refused)?.Diagnostics ?? []).DistinctBy(found => found.ToString()),
-    ];
+    public ImmutableArray<Diagnostic> Refusals
+    {
+        get
+        {
+            var ofRemoval = Removal is RemovalResult.Refused removal ? removal.Diagnostics : [];
+            var ofMoves = Moves is RebalanceResult.Refused moves ? moves.Diagnostics : [];
+            return [.. ofRemoval.Concat(ofMoves).DistinctBy(finding => finding.ToString())];
+        }
+    }
 }

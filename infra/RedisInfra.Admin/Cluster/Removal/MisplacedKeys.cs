@@ -17,7 +17,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 /// </summary>
 internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
 {
-    private const int Shown = 5;
+    private const int MaxShownKeys = 5;
 
     /// <summary>
     /// Empties the member, or returns the reason why not. Also null if the cluster must be observed again.
@@ -27,10 +27,10 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
         var observed = await nodes.ObserveAsync(request.Staying.Members, cancellationToken);
         if (observed.Unreachable.Any() || observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty))
             return null;
-        if (!await IsAsideAsync(member, cancellationToken))
+        if (!await TakesNoWritesAsync(member, cancellationToken))
             return null;
         var keys = await Leftovers.ListAsync(nodes, member, SlotSet.All, cancellationToken);
-        if (keys.Count > Leftovers.MostKeys)
+        if (keys.Count > Leftovers.MaxKeys)
             return Refusal(member, keys.Count, "too many to compare");
         var missing = new List<HeldKey>();
         foreach (var group in keys.GroupBy(key => Owner(observed, key.Slot)))
@@ -41,19 +41,20 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
         }
         if (missing.Count > 0)
         {
-            var names = string.Join(", ", missing.Take(Shown).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
-            var more = missing.Count > Shown ? ", …" : "";
+            var names = string.Join(
+                ", ", missing.Take(MaxShownKeys).Select(key => Encoding.UTF8.GetString(key.Name.Span)));
+            var more = missing.Count > MaxShownKeys ? ", …" : "";
             return Refusal(member, keys.Count,
                 $"of which the slots' owners lack {missing.Count}: {names}{more}");
         }
         // The check ensures that no new keys could arrive: that needs a slot that is open or owned.
-        if (await IsAsideAsync(member, cancellationToken))
+        if (await TakesNoWritesAsync(member, cancellationToken))
             await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
         return null;
     }
 
     /// <summary>Whether no one can write to the member: it owns, imports and migrates no slot.</summary>
-    private async Task<bool> IsAsideAsync(Member member, CancellationToken cancellationToken) =>
+    private async Task<bool> TakesNoWritesAsync(Member member, CancellationToken cancellationToken) =>
         await nodes.ObserveAsync(member, cancellationToken) is NodeView.Live
         {
             Self: { IsMaster: true, Slots.IsEmpty: true, OpenSlots.IsEmpty: true }, SlotTasks.IsEmpty: true,
@@ -65,8 +66,8 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
         return owners.Count == 1 ? owners[0].Member : null;
     }
 
-    private Diagnostic Refusal(Member member, int keys, string which) => ClusterErrors.StrandedKeys.At(
+    private Diagnostic Refusal(Member member, int keys, string details) => ClusterErrors.StrandedKeys.At(
         $"Redis Cluster \"{request.Staying.Name}\", member {member.Name}",
-        $"This member owns no slots any more, and still has {Amounts.Count(keys, "key")}, {which}.",
+        $"This member owns no slots any more, and still has {Amounts.Count(keys, "key")}, {details}.",
         remedy: $"{DestructiveAdvice.DeleteKeysOfSlots(member.Name)}. Then run the command again.");
 }

@@ -13,30 +13,28 @@ namespace RedisInfra.Admin.Cluster.Removal;
 public static class ScaleForecast
 {
     /// <summary>Plans without changing anything.</summary>
-    /// <param name="nodes">The nodes.</param>
     /// <param name="desired">The declared cluster, including members that don't exist yet.</param>
     /// <param name="leaving">Members of staying shards, which leave first.</param>
     /// <param name="observed">The views of all these members.</param>
-    /// <param name="cancellationToken">Cancels planning.</param>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
     public static async Task<RebalanceResult> PlanAsync(
         INodes nodes, DesiredCluster desired, ImmutableArray<Member> leaving, ObservedCluster observed,
         CancellationToken cancellationToken)
     {
-        var there = desired.Members.Where(member => ForecastMembers.HasJoined(observed, member)).ToList();
+        var joined = desired.Members.Where(member => ForecastMembers.HasJoined(observed, member)).ToList();
         var members = ForecastMembers.Select(desired, observed);
         var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, members))
         {
             Leaving = leaving,
             AssumesNewShards = true,
         };
-        var removal = new RemovalRequest(DesiredCluster.Remaining(desired.Name, there), leaving);
-        var leave = RemovalPlan.Plan(Only(observed, removal.Members), removal);
-        if (leave is RemovalResult.NotReady wait)
+        var removal = new RemovalRequest(DesiredCluster.Remaining(desired.Name, joined), leaving);
+        var removalPlan = RemovalPlan.Plan(Only(observed, removal.Members), removal);
+        if (removalPlan is RemovalResult.NotReady wait)
             return new RebalanceResult.NotReady(wait.Reason);
-        if (leave is RemovalResult.Refused refused)
+        if (removalPlan is RemovalResult.Refused refused)
             return new RebalanceResult.Refused(refused.Diagnostics);
-        var steps = (leave as RemovalResult.Steps)?.Items ?? [];
+        var steps = (removalPlan as RemovalResult.Steps)?.Items ?? [];
         var load = await LoadReader.ReadAsync(nodes, observed, cancellationToken);
         var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, request, steps);
         var counts = await OpenSlotReader.ReadAsync(nodes, views, cancellationToken);

@@ -16,7 +16,6 @@ namespace RedisInfra.Admin.Cluster.Repair;
 /// Repairs a cluster as far as it is safe: it observes, plans and runs one phase until nothing is left to do. It may be
 /// killed at any point; the next run reads the remaining work from the nodes.
 /// </summary>
-/// <param name="nodes">The nodes.</param>
 /// <param name="find">Finds the cluster again, because nodes discover more members when they meet.</param>
 /// <param name="options">Timeouts and callbacks.</param>
 public sealed class ClusterRepairer(
@@ -30,7 +29,7 @@ public sealed class ClusterRepairer(
 
     /// <summary>Plans the first phase and the problems that need a person. Nothing is changed.</summary>
     public async Task<RepairPlan> PlanAsync(CancellationToken cancellationToken) =>
-        (await LookAsync(cancellationToken)).Plan;
+        (await ObserveAndPlanAsync(cancellationToken)).Plan;
 
     /// <summary>Repairs the cluster.</summary>
     /// <exception cref="RepairStoppedException">It was cancelled, or a step couldn't be carried out.</exception>
@@ -62,10 +61,10 @@ public sealed class ClusterRepairer(
     {
         var taken = new Dictionary<string, long>(StringComparer.Ordinal);
         var nextStep = new Wait("the next step of the repair", _options.SettleTimeout, _options.Poll, _nodes.Time);
-        var output = "";
+        var lastReason = "";
         while (true)
         {
-            var (cluster, plan) = await LookAsync(cancellationToken);
+            var (cluster, plan) = await ObserveAndPlanAsync(cancellationToken);
             if (plan.Steps.IsEmpty && plan.Waiting is null)
                 return plan.Left;
             if (!plan.Steps.IsEmpty && !_nodes.IsHeld)
@@ -73,8 +72,7 @@ public sealed class ClusterRepairer(
                 await _nodes.EnterAsync(cancellationToken);
                 continue; // Another run may have changed the cluster since it was observed.
             }
-            var due = plan.Steps.Where(step => !taken.TryGetValue(RepairFormatter.Step(step), out var at)
-                || _nodes.Time.GetElapsedTime(at) > _options.RepeatAfter).ToList();
+            var due = plan.Steps.Where(IsDue).ToList();
             foreach (var step in due)
             {
                 cancellationToken.ThrowIfCancellationRequested();
@@ -89,29 +87,38 @@ public sealed class ClusterRepairer(
                 taken[RepairFormatter.Step(step)] = _nodes.Time.GetTimestamp();
             }
             var reason = plan.Waiting ?? $"this step has had no effect yet: {RepairFormatter.Step(plan.Steps[0])}";
-            if (due.Count == 0 && reason != output)
+            if (due.Count == 0 && reason != lastReason)
             {
-                output = reason;
+                lastReason = reason;
                 _options.Report?.Invoke($"waiting: {reason}");
             }
 
             if (!await nextStep.TryPauseAsync(cancellationToken))
                 return [.. plan.Left, Unsettled(reason)];
         }
+
+        bool IsDue(RepairStep step)
+        {
+            if (!taken.TryGetValue(RepairFormatter.Step(step), out var takenAt))
+                return true;
+            return _nodes.Time.GetElapsedTime(takenAt) > _options.RepeatAfter;
+        }
     }
 
-    private async Task<(DiscoveredCluster Cluster, RepairPlan Plan)> LookAsync(CancellationToken cancellationToken)
+    private async Task<(DiscoveredCluster Cluster, RepairPlan Plan)> ObserveAndPlanAsync(
+        CancellationToken cancellationToken)
     {
         var cluster = await find(cancellationToken);
         _where = $"Redis Cluster at {cluster.Name}";
-        (_nodes.Where, _nodes.Members) = (_where, cluster.Members);
+        _nodes.Where = _where;
+        _nodes.Members = cluster.Members;
         // Members that disagree are repaired here, and the plan itself reports members that are unreachable.
         var foreign = cluster.Problems
-            .Where(found => !found.Is(CommandLineErrors.MembersDisagree))
-            .Where(found => !found.Is(CommandLineErrors.MemberUnreachable))
+            .Where(finding => !finding.Is(CommandLineErrors.MembersDisagree))
+            .Where(finding => !finding.Is(CommandLineErrors.MemberUnreachable))
             .ToImmutableArray();
         // Nodes belong to two clusters or refuse the connection: no plan would be safe.
-        if (foreign.Any(found => found.Severity == Severity.Error))
+        if (foreign.Any(finding => finding.Severity == Severity.Error))
             return (cluster, new RepairPlan([], foreign, null));
         var counts = await OpenSlotReader.ReadAsync(_nodes, cluster.Observed, cancellationToken);
         var plan = RepairPlanner.Plan(_where, cluster.Observed, counts);

@@ -21,17 +21,21 @@ public static class RepairFormatter
     };
 
     /// <summary>The lines of a plan: steps, remaining problems, and what may settle by itself.</summary>
-    public static ImmutableArray<string> Lines(RepairPlan plan) =>
-    [
-        .. plan.IsSound ? (ImmutableArray<string>)["nothing to repair"] : [],
-        .. plan.Steps.Select(step => $"do: {Step(step)}"),
-        .. Left(plan.Left),
-        .. plan.Waiting is { } reason ? (ImmutableArray<string>)[$"may settle by itself: {reason}"] : [],
-    ];
+    public static ImmutableArray<string> Lines(RepairPlan plan)
+    {
+        var lines = new List<string>();
+        if (plan.IsSound)
+            lines.Add("nothing to repair");
+        lines.AddRange(plan.Steps.Select(step => $"do: {Step(step)}"));
+        lines.AddRange(Left(plan.Left));
+        if (plan.Waiting is { } reason)
+            lines.Add($"may settle by itself: {reason}");
+        return [.. lines];
+    }
 
     /// <summary>The remaining problems, one a line.</summary>
-    public static IEnumerable<string> Left(IEnumerable<Diagnostic> left) => left.Select(found =>
-        found.Severity == Severity.Error ? $"won't do: {found}" : $"note: {found}");
+    public static IEnumerable<string> Left(IEnumerable<Diagnostic> left) => left.Select(finding =>
+        finding.Severity == Severity.Error ? $"won't do: {finding}" : $"note: {finding}");
 
     private static string OpenSlots(RepairStep.FinishOpenSlots step)
     {

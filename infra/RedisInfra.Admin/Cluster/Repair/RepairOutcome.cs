@@ -12,5 +12,5 @@ public sealed record RepairOutcome(
     ImmutableArray<RepairStep> Done, ImmutableArray<Diagnostic> Left, TimeSpan Elapsed)
 {
     /// <summary>Whether no errors are left; there may be warnings.</summary>
-    public bool IsSound => Left.All(found => found.Severity != Severity.Error);
+    public bool IsSound => Left.All(finding => finding.Severity != Severity.Error);
 }

@@ -16,8 +16,9 @@ public sealed class RepairStoppedException(string where, IReadOnlyList<RepairSte
     private static Diagnostic Describe(string where, IReadOnlyList<RepairStep> done, Exception inner)
     {
         var reason = inner is OperationCanceledException ? Explain("it was cancelled") : Explain(inner);
-        var state = done.Count == 0 ? "No step was "
-            + "finished." : $"It keeps {Amounts.Count(done.Count, "finished step")}.";
+        var state = done.Count == 0
+            ? "No step was finished."
+            : $"It keeps {Amounts.Count(done.Count, "finished step")}.";
         return ServerErrors.ChangeStopped.At(
             where,
             $"The repair stopped. {reason}",

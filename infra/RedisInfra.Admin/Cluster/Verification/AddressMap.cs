@@ -14,7 +14,12 @@ internal static class AddressMap
         var members = new Dictionary<NodeId, Member>();
         var map = new Dictionary<ServerAddress, Member>();
         foreach (var view in observed.Live)
-            members[view.Self.Id] = map[view.Member.Address] = view.Member;
+        {
+            members[view.Self.Id] = view.Member;
+            map[view.Member.Address] = view.Member;
+        }
+
+
         // Later records take precedence: a member without a link to a node may know an old address of it, which another
         // node may have now.
         foreach (var record in observed.Live.SelectMany(view => view.Records)
@@ -28,7 +33,7 @@ internal static class AddressMap
         return map;
     }
 
-    /// <summary>By IP, and by name where it has one.</summary>
+    /// <summary>A member's addresses: its IP and its host name, as far as they are known.</summary>
     public static IEnumerable<ServerAddress> AnnouncedBy(NodeRecord record)
     {
         if (record.Ip.Length > 0)

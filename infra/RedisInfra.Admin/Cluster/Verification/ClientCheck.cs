@@ -9,7 +9,7 @@ using StackExchange.Redis.Configuration;
 namespace RedisInfra.Admin.Cluster.Verification;
 
 /// <summary>
-/// The client that our users have writes, reads and deletes one key on every shard. Its keys begin with
+/// Writes, reads and deletes one key on every shard with StackExchange.Redis, as applications do. The keys begin with
 /// <c>redisinfra:verify:</c> and expire by themselves.
 /// </summary>
 internal sealed class ClientCheck(
@@ -20,7 +20,7 @@ internal sealed class ClientCheck(
     /// <summary>A client that can subscribe has a second connection to each member for that.</summary>
     private static readonly CommandMap s_withoutSubscribe = CommandMap.Create(["SUBSCRIBE"], available: false);
 
-    /// <summary>For a connection, and for the commands with one key.</summary>
+    /// <summary>The timeout for a connection, and for the commands with one key.</summary>
     private static readonly TimeSpan s_useTimeout = TimeSpan.FromSeconds(5);
 
     public async Task<int> RunAsync(ObservedCluster observed, CancellationToken cancellationToken)

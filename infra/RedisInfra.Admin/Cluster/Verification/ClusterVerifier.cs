@@ -18,8 +18,8 @@ public sealed class ClusterVerifier(
 {
     private readonly VerificationOptions _options = options ?? new VerificationOptions();
 
-    /// <summary>Verifies until both hold or their deadlines pass.</summary>
-    /// <exception cref="VerificationFailedException">What didn't hold at the end.</exception>
+    /// <summary>Repeats both checks until they pass or their time runs out.</summary>
+    /// <exception cref="VerificationFailedException">A check still fails at its deadline.</exception>
     public async Task<VerificationReport> VerifyAsync(CancellationToken cancellationToken)
     {
         var start = connections.Time.GetTimestamp();
@@ -34,7 +34,7 @@ public sealed class ClusterVerifier(
     }
 
     /// <summary>Every member's own view, once they are healthy and agree.</summary>
-    /// <exception cref="VerificationFailedException">They weren't in time.</exception>
+    /// <exception cref="VerificationFailedException">The members don't agree in time.</exception>
     public async Task<ObservedCluster> AgreeAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait($"{desired.Name} to be healthy", _options.HealthTimeout, _options.Poll, connections.Time);

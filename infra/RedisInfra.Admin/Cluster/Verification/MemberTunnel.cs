@@ -47,22 +47,22 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         }
     }
 
-    /// <summary>The client has no deadline for this, so it has its own.</summary>
+    /// <summary>Opens a stream. The client has no timeout for that, so this method has one.</summary>
     private async Task<Stream> OpenAsync(EndPoint endpoint)
     {
         var access = connections.Access;
         using var timeout = new CancellationTokenSource(access.ConnectTimeout, connections.Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
-        either.Token.ThrowIfCancellationRequested();
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _closing.Token);
+        linked.Token.ThrowIfCancellationRequested();
         var address = endpoint switch
         {
             IPEndPoint ip => new ServerAddress($"{ip.Address}", ip.Port),
             DnsEndPoint dns => new ServerAddress(dns.Host, dns.Port),
             _ => throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint)),
         };
-        var member = await FindAsync(address, either.Token);
-        var stream = await connections.Reach.ConnectAsync(member, either.Token);
-        return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, either.Token);
+        var member = await FindAsync(address, linked.Token);
+        var stream = await connections.Reach.ConnectAsync(member, linked.Token);
+        return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, linked.Token);
     }
 
     /// <summary>
@@ -73,11 +73,11 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         var known = _announced.GetValueOrDefault(address);
         if (known is not null && await AnnouncesAsync(known).WaitAsync(cancellationToken))
             return known;
-        var asked = observed.Views.ToDictionary(view => AnnouncesAsync(view.Member), view => view.Member);
-        await foreach (var answer in Task.WhenEach(asked.Keys).WithCancellation(cancellationToken))
+        var queries = observed.Views.ToDictionary(view => AnnouncesAsync(view.Member), view => view.Member);
+        await foreach (var answer in Task.WhenEach(queries.Keys).WithCancellation(cancellationToken))
         {
             if (await answer)
-                return asked[answer];
+                return queries[answer];
         }
         return known ?? throw new IOException($"no member announces {address}");
 

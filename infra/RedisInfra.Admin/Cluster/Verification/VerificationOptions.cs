@@ -9,6 +9,6 @@ public sealed record VerificationOptions
     /// <summary>Until a client has written and read on every shard. 15 s by default.</summary>
     public TimeSpan ClientTimeout { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Between two looks. 50 ms by default.</summary>
+    /// <summary>The interval of checks. 50 ms by default.</summary>
     public TimeSpan Poll { get; init; } = TimeSpan.FromMilliseconds(50);
 }

@@ -9,10 +9,10 @@ namespace RedisInfra.Admin.Sentinel.Declared;
 /// </summary>
 /// <param name="inner">Connects to members by name.</param>
 /// <param name="names">The names for declared addresses.</param>
-/// <param name="otherwise">Returns the name for another host; null if there is none.</param>
+/// <param name="findName">Returns the name for another host; null if there is none.</param>
 public sealed class NamedConnector(
     IMemberConnector inner, IReadOnlyDictionary<string, string> names,
-    Func<string, CancellationToken, Task<string?>> otherwise) : IMemberConnector
+    Func<string, CancellationToken, Task<string?>> findName) : IMemberConnector
 {
     /// <inheritdoc/>
     public bool CanReachAnnounced => false;
@@ -21,7 +21,7 @@ public sealed class NamedConnector(
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
     {
         var name = names.GetValueOrDefault(member.Address.ToString())
-            ?? await otherwise(member.Host, cancellationToken);
+            ?? await findName(member.Host, cancellationToken);
         if (name is null)
             throw new IOException($"no member is known at {member.Host}");
         return await inner.ConnectAsync(member with { Name = name }, cancellationToken);

@@ -8,7 +8,7 @@ public sealed record SentinelSetOptions
     /// <summary>The time limit for waiting for Sentinel or a pod. 2 min by default.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>The time limits of a handover.</summary>
+    /// <summary>The time limits of a switchover.</summary>
     public SwitchoverOptions Switchover { get; init; } = new();
 
     /// <summary>Receives each step before it is taken.</summary>

@@ -10,56 +10,52 @@ namespace RedisInfra.Admin.Sentinel.Declared;
 /// </summary>
 public static class SentinelSetReader
 {
-    private const int MostRounds = 4;
-    private const int Most = 64;
+    private const int MaxRounds = 4;
+    private const int MaxEndpoints = 64;
 
-    /// <summary>Reads their state. Changes nothing.</summary>
-    /// <param name="nodes">Connections.</param>
+    /// <summary>Reads the state of the set. Changes nothing.</summary>
     /// <param name="masterName">The Sentinels' name for the master.</param>
     /// <param name="members">The declared servers.</param>
     /// <param name="sentinels">The declared Sentinels.</param>
-    /// <param name="cancellationToken">Cancels reading.</param>
     public static async Task<ObservedSet> ReadAsync(
         SentinelNodes nodes, string masterName, IEnumerable<DeclaredMember> members,
-        IEnumerable<DeclaredMember> sentinels,
-        CancellationToken cancellationToken)
+        IEnumerable<DeclaredMember> sentinels, CancellationToken cancellationToken)
     {
-        var watching = await AllAsync([.. sentinels.Select(one => one.Endpoint)],
-            endpoint => SentinelReader.ReadSentinelAsync(nodes, endpoint, masterName, cancellationToken), Others);
-        // Declared names come first, so that a server with two addresses gets that one.
-        var named = watching.Where(one => one.Master.Length > 0)
-            .SelectMany(one => one.Replicas.Select(replica => replica.Endpoint).Prepend(one.Master));
-        var servers = await AllAsync([.. members.Select(one => one.Endpoint), .. named],
+        var observedSentinels = await DiscoverAsync(
+            [.. sentinels.Select(sentinel => sentinel.Endpoint)],
+            endpoint => SentinelReader.ReadSentinelAsync(nodes, endpoint, masterName, cancellationToken),
+            SentinelReader.OtherSentinels);
+
+        // Declared addresses come first, so that a server with two addresses gets the declared one.
+        var servers = await DiscoverAsync(
+            [.. members.Select(member => member.Endpoint), .. SentinelReader.KnownServers(observedSentinels)],
             endpoint => ReadServerAsync(nodes, endpoint, cancellationToken),
-            found => found.Where(one => one.Follows.Length > 0).Select(one => one.Follows));
-        return new ObservedSet(masterName,
-        [
-            .. watching.Where(one => one.Problem is null).DistinctBy(one => one.Id),
-            .. watching.Where(one => one.Problem is not null),
-        ], servers);
+            observed => observed.Select(server => server.Follows).Where(master => master.Length > 0));
+
+        var answering = observedSentinels.Where(sentinel => sentinel.Problem is null)
+            .DistinctBy(sentinel => sentinel.Id);
+        var failing = observedSentinels.Where(sentinel => sentinel.Problem is not null);
+        return new ObservedSet(masterName, [.. answering, .. failing], servers);
     }
 
-    /// <summary>Known Sentinels whose addresses haven't been asked yet.</summary>
-    private static IEnumerable<string> Others(IReadOnlyCollection<ObservedSentinel> found)
+    /// <summary>Reads the seeds, and then the endpoints that the answers name, until there are no new ones.</summary>
+    private static async Task<ImmutableArray<T>> DiscoverAsync<T>(
+        IReadOnlyList<string> seeds, Func<string, Task<T>> read,
+        Func<IReadOnlyCollection<T>, IEnumerable<string>> findNeighbours)
     {
-        var ids = found.Where(one => one.Problem is null).Select(one => one.Id).ToHashSet();
-        return found.SelectMany(one => one.Sentinels).Where(one => !ids.Contains(one.Id)).Select(one => one.Endpoint);
-    }
-
-    private static async Task<ImmutableArray<T>> AllAsync<T>(
-        IReadOnlyList<string> first, Func<string, Task<T>> read, Func<IReadOnlyCollection<T>, IEnumerable<string>> more)
-    {
-        var (found, asked) = (new List<T>(), new HashSet<string>(StringComparer.Ordinal));
-        IEnumerable<string> next = first;
-        for (var i = 0; i < MostRounds; i++)
+        var observed = new List<T>();
+        var queried = new HashSet<string>(StringComparer.Ordinal);
+        var next = seeds;
+        for (var round = 0; round < MaxRounds; round++)
         {
-            var round = next.Where(endpoint => asked.Count < Most && asked.Add(endpoint)).ToList();
-            if (round.Count == 0)
+            var endpoints = next.Except(queried).Take(MaxEndpoints - queried.Count).ToList();
+            if (endpoints.Count == 0)
                 break;
-            found.AddRange(await Task.WhenAll(round.Select(read)));
-            next = more(found).ToList();
+            queried.UnionWith(endpoints);
+            observed.AddRange(await Task.WhenAll(endpoints.Select(read)));
+            next = [.. findNeighbours(observed)];
         }
-        return [.. found];
+        return [.. observed];
     }
 
     private static async Task<ObservedServer> ReadServerAsync(
@@ -74,12 +70,12 @@ public static class SentinelSetReader
             try
             {
                 var reply = await nodes.AskServerAsync(endpoint, cancellationToken, "CONFIG", "GET", pattern);
-                foreach (var (name, value) in SentinelReplies.Fields(reply))
+                foreach (var (name, value) in reply.ToFields())
                     settings[name] = value;
             }
-            catch (Exception failed) when (failed.IsRequestFailure())
+            catch (Exception exception) when (exception.IsRequestFailure())
             {
-                break; // CONFIG may be forbidden: then settings aren't compared
+                break; // CONFIG may be forbidden. Then the settings aren't compared.
             }
         }
         return server with { Settings = settings.ToImmutable() };

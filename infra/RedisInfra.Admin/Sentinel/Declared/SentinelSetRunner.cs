@@ -9,61 +9,57 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Sentinel.Declared;
 
 /// <summary>Observes, plans and acts until nothing is left to do. A later run continues an interrupted one.</summary>
-/// <param name="nodes">Connections.</param>
-/// <param name="look">Reads the set.</param>
-/// <param name="plan">Plans the steps.</param>
-/// <param name="options">Time limits and callbacks.</param>
 public sealed class SentinelSetRunner(
-    SentinelNodes nodes, Func<CancellationToken, Task<ObservedSet>> look, Func<ObservedSet, SentinelSetPlan> plan,
+    SentinelNodes nodes, Func<CancellationToken, Task<ObservedSet>> observe, Func<ObservedSet, SentinelSetPlan> plan,
     SentinelSetOptions options)
 {
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly SentinelSetSteps _steps = new(nodes, options);
     private readonly List<SentinelSetStep> _done = [];
-    private string _waited = "";
+    private string _lastMessage = "";
 
     /// <summary>Runs until the set is as declared.</summary>
     /// <exception cref="DiagnosticException">The change is refused; nothing more was changed.</exception>
-    /// <exception cref="SentinelStoppedException">It stopped before its end.</exception>
+    /// <exception cref="SentinelStoppedException">The run stopped before its end.</exception>
     public async Task<SentinelSetOutcome> RunAsync(CancellationToken cancellationToken)
     {
-        var began = nodes.Time.GetTimestamp();
-        var nextStep = new Wait("the next step of the Sentinel set", options.Timeout, s_poll, nodes.Time);
+        var start = nodes.Time.GetTimestamp();
+        var nextStep = new Wait("the next step of the Sentinel set", options.Timeout, s_pollInterval, nodes.Time);
         while (true)
         {
-            var seen = await look(cancellationToken);
-            switch (plan(seen))
+            var observed = await observe(cancellationToken);
+            switch (plan(observed))
             {
                 case SentinelSetPlan.Settled:
-                    return new SentinelSetOutcome(seen, [.. _done], nodes.Time.GetElapsedTime(began));
+                    return new SentinelSetOutcome(observed, [.. _done], nodes.Time.GetElapsedTime(start));
                 case SentinelSetPlan.Refused refused:
                     throw new DiagnosticException(refused.Reasons);
                 case SentinelSetPlan.NotReady waiting:
-                    await WaitAsync(seen, waiting.Reasons, nextStep, cancellationToken);
+                    await WaitAsync(observed, waiting.Reasons, nextStep, cancellationToken);
                     break;
                 case SentinelSetPlan.Steps steps:
-                    if (await DoAsync(seen, steps.All, cancellationToken))
+                    if (await RunStepsAsync(observed, steps.All, cancellationToken))
                         nextStep.Renew();
                     else
-                        await WaitAsync(seen, [], nextStep, cancellationToken);
+                        await WaitAsync(observed, [], nextStep, cancellationToken);
                     break;
             }
         }
     }
 
     private async Task WaitAsync(
-        ObservedSet seen, ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
+        ObservedSet observed, ImmutableArray<Diagnostic> reasons, Wait wait, CancellationToken cancellationToken)
     {
         var message = reasons.IsEmpty ? "" : $"waiting: {reasons[0].Where}: {reasons[0].Text}";
-        if (message.Length > 0 && message != _waited)
+        if (message.Length > 0 && message != _lastMessage)
             options.Report(message);
-        _waited = message;
+        _lastMessage = message;
         if (await wait.TryPauseAsync(cancellationToken))
             return;
 
         var stopped = ServerErrors.ChangeStopped.At(
-            $"master \"{seen.MasterName}\"",
+            $"master \"{observed.MasterName}\"",
             $"There was no progress for {Amounts.About(options.Timeout)}.",
             cause: reasons.IsEmpty ? "The last step had no effect." : "The following errors say why.",
             remedy: "Remove the cause, and run up again: it continues.");
@@ -74,31 +70,31 @@ public sealed class SentinelSetRunner(
     /// Takes the steps; returns whether any of them was new. After a step that affects the whole set, it must be
     /// observed again.
     /// </summary>
-    private async Task<bool> DoAsync(
-        ObservedSet seen, ImmutableArray<SentinelSetStep> steps, CancellationToken cancellationToken)
+    private async Task<bool> RunStepsAsync(
+        ObservedSet observed, ImmutableArray<SentinelSetStep> steps, CancellationToken cancellationToken)
     {
-        var isNew = false;
+        var hasProgress = false;
         foreach (var step in steps)
         {
             options.Step(step);
             try
             {
-                await _steps.RunAsync(seen, step, cancellationToken);
+                await _steps.RunAsync(observed, step, cancellationToken);
             }
-            catch (Exception failed) when (failed.IsRequestFailure())
+            catch (Exception exception) when (exception.IsRequestFailure())
             {
                 var stopped = ServerErrors.ChangeStopped.At(
-                    $"master \"{seen.MasterName}\"",
+                    $"master \"{observed.MasterName}\"",
                     $"This step failed: {SentinelSetStepText.Format(step, name => name)}.",
-                    cause: StoppedException.Explain(failed),
+                    cause: StoppedException.Explain(exception),
                     remedy: "Run up again: it continues.");
-                throw new SentinelStoppedException([stopped], failed);
+                throw new SentinelStoppedException([stopped], exception);
             }
-            isNew |= !_done.Contains(step);
+            hasProgress |= !_done.Contains(step);
             _done.Add(step);
             if (step is SentinelSetStep.Heard or SentinelSetStep.Switchover)
                 break;
         }
-        return isNew;
+        return hasProgress;
     }
 }

@@ -15,16 +15,18 @@ public static class NutcrackerFile
     /// <exception cref="DiagnosticException">nutcracker would refuse the file; contains all reasons.</exception>
     public static ImmutableArray<RingPool> Read(string text, string file)
     {
-        var found = new List<Diagnostic>();
-        var entries = NutcrackerYaml.Read(text, file, found);
+        var findings = new List<Diagnostic>();
+        var entries = NutcrackerYaml.Read(text, file, findings);
         var pools = new List<(RingPool Pool, int Line)>();
         foreach (var entry in entries.Where(entry => !entry.Entries.IsDefault))
-            pools.Add((new NutcrackerPoolReader(file, entry, found).Read(), entry.Line));
-        Twice(pools.Select(pool => (pool.Pool.Name, pool.Line)), "a pool of that name", file, found);
-        Twice(pools.Where(pool => pool.Pool.Listen.Length > 0).Select(pool => (pool.Pool.Listen, pool.Line)),
-            "a pool that listens there", file, found);
-        if (found.Count > 0)
-            throw new DiagnosticException([.. found.OrderBy(LineOf)]);
+            pools.Add((new NutcrackerPoolReader(file, entry, findings).Read(), entry.Line));
+
+        var names = pools.Select(entry => (entry.Pool.Name, entry.Line));
+        ReportDuplicates(names, "a pool of that name", file, findings);
+        var listeners = pools.Where(entry => entry.Pool.Listen != "").Select(entry => (entry.Pool.Listen, entry.Line));
+        ReportDuplicates(listeners, "a pool that listens there", file, findings);
+        if (findings.Count > 0)
+            throw new DiagnosticException([.. findings.OrderBy(LineOf)]);
         return [.. pools.Select(pool => pool.Pool)];
     }
 
@@ -42,20 +44,20 @@ public static class NutcrackerFile
             file, text, remedy: $"Set takeOver.pool, or --pool for redisinfra inspect, to one of {names}."));
     }
 
-    /// <summary>Reports texts that occur more than once.</summary>
-    internal static void Twice(
-        IEnumerable<(string Text, int Line)> all, string what, string file, List<Diagnostic> found)
+    /// <summary>Reports strings that occur more than once.</summary>
+    internal static void ReportDuplicates(
+        IEnumerable<(string Text, int Line)> values, string what, string file, List<Diagnostic> findings)
     {
-        foreach (var same in all.GroupBy(one => one.Text).Where(same => same.Count() > 1))
+        foreach (var duplicates in values.GroupBy(value => value.Text).Where(duplicates => duplicates.Count() > 1))
         {
-            found.Add(TwemproxyErrors.InvalidFile.At(
-                $"{file}:{same.Last().Line}",
-                $"\"{same.Key}\" appears twice: line {same.First().Line} already has {what}.",
+            findings.Add(TwemproxyErrors.InvalidFile.At(
+                $"{file}:{duplicates.Last().Line}",
+                $"\"{duplicates.Key}\" appears twice: line {duplicates.First().Line} already has {what}.",
                 remedy: "Remove or rename one of them."));
         }
     }
 
-    /// <summary>The line number of a finding; all places here are "file:line".</summary>
-    private static int LineOf(Diagnostic found) =>
-        int.Parse(found.Where.AsSpan(found.Where.LastIndexOf(':') + 1), CultureInfo.InvariantCulture);
+    /// <summary>The line number of a finding; all locations here are "file:line".</summary>
+    private static int LineOf(Diagnostic finding) =>
+        int.Parse(finding.Where.AsSpan(finding.Where.LastIndexOf(':') + 1), CultureInfo.InvariantCulture);
 }

@@ -7,35 +7,37 @@ using YamlDotNet.Core.Events;
 namespace RedisInfra.Admin.Twemproxy.Files;
 
 /// <summary>
-/// Reads the structure of nutcracker's files: pools with keys, whose values are texts or lists of texts.
+/// Reads the structure of nutcracker's files: pools with keys, whose values are strings or lists of strings.
 /// </summary>
 internal static class NutcrackerYaml
 {
-    /// <summary>Reads the pools of a text.</summary>
-    public static ImmutableArray<NutcrackerEntry> Read(string text, string file, List<Diagnostic> found)
+    /// <summary>Reads the pools, and adds all errors to the findings.</summary>
+    public static ImmutableArray<NutcrackerEntry> Read(string text, string file, List<Diagnostic> findings)
     {
         try
         {
             var parser = new Parser(new StringReader(text));
             parser.Consume<StreamStart>();
-            Refuse(text, file, found);
+            ReportUnsupportedSyntax(text, file, findings);
             if (!parser.TryConsume<DocumentStart>(out _) || !parser.TryConsume<MappingStart>(out _))
             {
-                found.Add(Wrong(file, 1, "The file contains no pools."));
+                findings.Add(InvalidFile(file, 1, "The file contains no pools."));
                 return [];
             }
-            var pools = Map(parser, file, found, depth: 0);
+            var pools = ReadMap(parser, file, findings, depth: 0);
             parser.Consume<DocumentEnd>();
             return pools;
         }
         catch (YamlException exception)
         {
-            found.Add(Wrong(file, exception.Start.Line, $"The file isn't YAML: {exception.Message.TrimEnd('.')}."));
+            findings.Add(
+                InvalidFile(file, exception.Start.Line, $"The file isn't YAML: {exception.Message.TrimEnd('.')}."));
             return [];
         }
     }
 
-    private static ImmutableArray<NutcrackerEntry> Map(Parser parser, string file, List<Diagnostic> found, int depth)
+    private static ImmutableArray<NutcrackerEntry> ReadMap(
+        Parser parser, string file, List<Diagnostic> findings, int depth)
     {
         var entries = ImmutableArray.CreateBuilder<NutcrackerEntry>();
         while (!parser.TryConsume<MappingEnd>(out _))
@@ -46,19 +48,20 @@ internal static class NutcrackerYaml
             {
                 entry = entry with { Text = value.Value };
                 if (depth == 0)
-                    found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\" isn't a pool with keys."));
+                    findings.Add(InvalidFile(file, key.Start.Line, $"\"{key.Value}\" isn't a pool with keys."));
             }
             else if (depth == 0 && parser.TryConsume<MappingStart>(out _))
             {
-                entry = entry with { Entries = Map(parser, file, found, depth + 1) };
+                entry = entry with { Entries = ReadMap(parser, file, findings, depth + 1) };
             }
             else if (depth == 1 && parser.TryConsume<SequenceStart>(out _))
             {
-                entry = entry with { Items = List(parser, file, found) };
+                entry = entry with { Items = ReadItems(parser, file, findings) };
             }
             else
             {
-                found.Add(Wrong(file, key.Start.Line, $"\"{key.Value}\" has a value that nutcracker can't read."));
+                findings.Add(
+                    InvalidFile(file, key.Start.Line, $"\"{key.Value}\" has a value that nutcracker can't read."));
                 parser.SkipThisAndNestedEvents();
             }
             entries.Add(entry);
@@ -66,7 +69,8 @@ internal static class NutcrackerYaml
         return entries.ToImmutable();
     }
 
-    private static ImmutableArray<(string Text, int Line)> List(Parser parser, string file, List<Diagnostic> found)
+    private static ImmutableArray<(string Text, int Line)> ReadItems(
+        Parser parser, string file, List<Diagnostic> findings)
     {
         var items = ImmutableArray.CreateBuilder<(string Text, int Line)>();
         while (!parser.TryConsume<SequenceEnd>(out _))
@@ -76,7 +80,7 @@ internal static class NutcrackerYaml
                 items.Add((item.Value, (int)item.Start.Line));
                 continue;
             }
-            found.Add(Wrong(file, parser.Current?.Start.Line ?? 0, "An item of a list isn't a string."));
+            findings.Add(InvalidFile(file, parser.Current?.Start.Line ?? 0, "An item of a list isn't a string."));
             parser.SkipThisAndNestedEvents();
         }
         return items.ToImmutable();
@@ -86,7 +90,7 @@ internal static class NutcrackerYaml
     /// Refuses YAML that nutcracker can't read: it only accepts blocks, but no [lists], {maps}, anchors, tags or lines
     /// like ---.
     /// </summary>
-    private static void Refuse(string text, string file, List<Diagnostic> found)
+    private static void ReportUnsupportedSyntax(string text, string file, List<Diagnostic> findings)
     {
         var parser = new Parser(new StringReader(text));
         while (parser.MoveNext())
@@ -102,11 +106,13 @@ internal static class NutcrackerYaml
                 NodeEvent { Tag.IsEmpty: false } node => $"the tag {node.Tag}",
                 _ => null,
             };
-            if (what is not null)
-                found.Add(Wrong(file, parser.Current!.Start.Line, $"The file has {what}, which nutcracker refuses."));
+            if (what is null)
+                continue;
+            var line = parser.Current!.Start.Line;
+            findings.Add(InvalidFile(file, line, $"The file has {what}, which nutcracker refuses."));
         }
     }
 
-    private static Diagnostic Wrong(string file, long line, string text) =>
+    private static Diagnostic InvalidFile(string file, long line, string text) =>
         TwemproxyErrors.InvalidFile.At($"{file}:{line}", text);
 }

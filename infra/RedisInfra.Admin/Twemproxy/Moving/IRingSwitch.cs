@@ -16,13 +16,13 @@ public interface IRingSwitch
     /// Stops the proxies with the old ring. Returns when none of them can send commands to a server any more or
     /// restarts by itself. The safety of acknowledged writes depends only on this.
     /// </summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">They can't be stopped, so the move stops.</exception>
+    /// <exception cref="Redis.Diagnostics.UnreachableException">A proxy can't be stopped.</exception>
     Task StopOldAsync(CancellationToken cancellationToken);
 
     /// <summary>
     /// Gives clients access to the proxies with the new ring, and returns when they have it. The proxies should already
     /// be running, because clients wait meanwhile.
     /// </summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">They can't be started, so the move stops.</exception>
+    /// <exception cref="Redis.Diagnostics.UnreachableException">The proxies can't be started.</exception>
     Task StartNewAsync(CancellationToken cancellationToken);
 }

@@ -13,28 +13,28 @@ internal static class RingClients
     private const int Rounds = 3;
 
     /// <summary>The possible last commands of a connection that a server's MIGRATE has opened, or none yet.</summary>
-    private static readonly string[] s_copying = ["NULL", "", "auth", "select", "restore", "restore-asking"];
+    private static readonly string[] s_migrateCommands = ["NULL", "", "auth", "select", "restore", "restore-asking"];
 
     /// <summary>
     /// Closes all clients' connections except those of this run. Their pending commands are discarded.
     /// </summary>
     public static Task EndOthersAsync(
-        INodes nodes, Member member, string own, CancellationToken cancellationToken) =>
-        EndAsync(nodes, member, own, _ => true, cancellationToken);
+        INodes nodes, Member member, string ownName, CancellationToken cancellationToken) =>
+        EndAsync(nodes, member, ownName, _ => true, cancellationToken);
 
     /// <summary>Closes connections over which servers copied keys for an earlier run.</summary>
     public static Task EndCopiesAsync(
-        INodes nodes, Member member, string own, CancellationToken cancellationToken) =>
-        EndAsync(nodes, member, own, line => s_copying.Contains(Field(line, "cmd")), cancellationToken);
+        INodes nodes, Member member, string ownName, CancellationToken cancellationToken) =>
+        EndAsync(nodes, member, ownName, line => s_migrateCommands.Contains(Field(line, "cmd")), cancellationToken);
 
-    private static async Task EndAsync(INodes nodes, Member member, string own, Func<string, bool> isIt,
+    private static async Task EndAsync(INodes nodes, Member member, string ownName, Func<string, bool> shouldClose,
         CancellationToken cancellationToken)
     {
         for (var round = 0; round < Rounds; round++)
         {
             var replies = await nodes.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
             var kills = replies[0].Text.Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Where(line => Field(line, "name") != own && isIt(line))
+                .Where(line => Field(line, "name") != ownName && shouldClose(line))
                 .Select(line => RingCommands.Kill(Field(line, "id"))).ToList();
             // An error means that the connection is already closed, which is fine.
             await nodes.SendAsync(member, [.. kills, RingCommands.Ping], default, cancellationToken);
@@ -43,8 +43,8 @@ internal static class RingClients
 
     private static string Field(string line, string name)
     {
-        var field = line.Split(' ').FirstOrDefault(
-            part => part.StartsWith(name, StringComparison.Ordinal) && part.AsSpan(name.Length).StartsWith("="));
-        return field?[(name.Length + 1)..].TrimEnd('\r') ?? "";
+        var prefix = $"{name}=";
+        var field = line.Split(' ').FirstOrDefault(part => part.StartsWith(prefix, StringComparison.Ordinal));
+        return field?[prefix.Length..].TrimEnd('\r') ?? "";
     }
 }

@@ -37,13 +37,7 @@ internal static class RingCommands
         {
             "MIGRATE", host, Text(port), "", "0", Text(MigrateTimeoutMs), "COPY", "REPLACE",
         };
-        if (access.Password is { } password)
-        {
-            if (access.User is { } user)
-                words.AddRange(["AUTH2", user, password]);
-            else
-                words.AddRange(["AUTH", password]);
-        }
+        words.AddRange(access.MigrateAuthArguments());
         words.Add("KEYS");
         return RespCommand.OfBinary(words, keys);
     }

@@ -7,9 +7,6 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 
 /// <summary>The common state of a run.</summary>
 /// <param name="Nodes">The servers, with exclusive access.</param>
-/// <param name="Change">The change.</param>
-/// <param name="Options">The options.</param>
-/// <param name="Tally">The counters.</param>
 internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOptions Options, RingTally Tally)
 {
     /// <summary>Servers of both rings.</summary>
@@ -19,7 +16,8 @@ internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOpti
     /// Locks for both servers of a MIGRATE, taken in the order of <see cref="Members"/>: two servers that send to each
     /// other at the same time would block each other.
     /// </summary>
-    public ImmutableArray<SemaphoreSlim> Lanes { get; } = [.. Change.Members.Select(_ => new SemaphoreSlim(1, 1))];
+    public ImmutableArray<SemaphoreSlim> ServerLocks { get; } =
+        [.. Change.Members.Select(_ => new SemaphoreSlim(1, 1))];
 
     /// <summary>Limits the number of servers that send at once.</summary>
     public SemaphoreSlim Sending { get; } = new(Math.Max(1, Options.MaxSources));

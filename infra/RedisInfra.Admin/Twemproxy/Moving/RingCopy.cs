@@ -11,55 +11,58 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 internal sealed class RingCopy : IAsyncDisposable
 {
     /// <summary>The number of changed keys that can be copied very quickly.</summary>
-    private const int QuietKeys = 300;
+    private const int MaxKeysInPause = 300;
     private const int MaxLastRounds = 1000;
 
-    /// <summary>The duration below which the next round will be as short.</summary>
+    /// <summary>After a round this short, more rounds wouldn't leave fewer changed keys.</summary>
     private static readonly TimeSpan s_shortRound = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The time of a pause: enough to stop the proxies, but short if this process is killed.</summary>
-    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
+    /// <summary>The duration of a pause: enough to stop the proxies, but short if this process is killed.</summary>
+    private static readonly TimeSpan s_pauseDuration = TimeSpan.FromSeconds(5);
     private readonly RingContext _context;
-    private readonly RingLock _claim;
-    private readonly List<RingKeyMover> _carriers;
+    private readonly RingLock _ringLock;
+    private readonly List<RingKeyMover> _movers;
     private readonly List<KeyTracker> _trackers = [];
     private readonly RingPause _pause;
 
-    public RingCopy(RingContext context, RingLock claim)
+    public RingCopy(RingContext context, RingLock ringLock)
     {
-        (_context, _claim) = (context, claim);
+        _context = context;
+        _ringLock = ringLock;
         var shares = context.Change.Shares();
-        var gives = shares.Select(share => share.Old).Distinct().Order().ToList();
-        _carriers = [.. gives.Select(server => new RingKeyMover(context, server))];
-        _pause = new RingPause(context, [.. gives.Zip(_carriers)
-            .Where(one => shares.All(share => share.Desired != one.First)).Select(one => one.Second)]);
+        var sources = shares.Select(share => share.Old).Distinct().Order();
+        _movers = [.. sources.Select(source => new RingKeyMover(context, source))];
+
+        // A server that also receives keys isn't paused, because the copies are writes, too.
+        var receivers = shares.Select(share => share.Desired).ToHashSet();
+        _pause = new RingPause(context, [.. _movers.Where(mover => !receivers.Contains(mover.ServerIndex))]);
     }
 
     /// <summary>The start of the writers' pause; null before.</summary>
     public long? WaitingSince { get; private set; }
 
     /// <summary>Copies all keys while clients continue.</summary>
-    public async Task CopyAsync(IMemberConnector reach, CancellationToken cancellationToken)
+    public async Task CopyAsync(IMemberConnector connector, CancellationToken cancellationToken)
     {
-        foreach (var carrier in _carriers)
+        foreach (var mover in _movers)
         {
             var connection = await RespConnection.ConnectAsync(new RespConnectionOptions
             {
-                Name = carrier.Server.Name,
-                Host = carrier.Server.Host,
-                Connect = token => reach.ConnectAsync(carrier.Server, token),
-                Tls = _claim.Access.Tls,
-                User = _claim.Access.User,
-                Password = _claim.Access.Password,
-                ConnectTimeout = _claim.Access.ConnectTimeout,
+                Name = mover.Server.Name,
+                Host = mover.Server.Host,
+                Connect = timeout => connector.ConnectAsync(mover.Server, timeout),
+                Tls = _ringLock.Access.Tls,
+                User = _ringLock.Access.User,
+                Password = _ringLock.Access.Password,
+                ConnectTimeout = _ringLock.Access.ConnectTimeout,
                 CommandTimeout = RingCommands.ReplyTimeout,
-                Time = _claim.Time,
-                Push = carrier.Changed.Told,
+                Time = _ringLock.Time,
+                Push = mover.Changed.HandlePush,
             }, cancellationToken);
-            _trackers.Add(await KeyTracker.StartAsync(connection, _claim.Name, cancellationToken));
+            _trackers.Add(await KeyTracker.StartAsync(connection, _ringLock.Name, cancellationToken));
         }
         _context.Tally.Step("copying");
-        await Task.WhenAll(_carriers.Select(carrier => carrier.CopyAllAsync(cancellationToken)));
+        await Task.WhenAll(_movers.Select(mover => mover.CopyAllAsync(cancellationToken)));
         _context.Tally.Step("following changes");
         await SettleAsync(cancellationToken);
     }
@@ -74,17 +77,17 @@ internal sealed class RingCopy : IAsyncDisposable
         while (true)
         {
             WaitingSince = time.GetTimestamp();
-            await _pause.BeginAsync(s_pause, cancellationToken);
-            int left;
+            await _pause.BeginAsync(s_pauseDuration, cancellationToken);
+            int changedKeys;
             do
             {
-                left = await RoundAsync(cancellationToken);
+                changedKeys = await CopyChangesAsync(cancellationToken);
             }
-            while (left > QuietKeys && time.GetElapsedTime(WaitingSince.Value) < _context.Options.MaxPause);
-            if (left <= QuietKeys)
+            while (changedKeys > MaxKeysInPause && time.GetElapsedTime(WaitingSince.Value) < _context.Options.MaxPause);
+            if (changedKeys <= MaxKeysInPause)
             {
                 // Covers the time for stopping the proxies.
-                await _pause.BeginAsync(s_pause, cancellationToken);
+                await _pause.BeginAsync(s_pauseDuration, cancellationToken);
                 return;
             }
             await _pause.EndAsync(cancellationToken);
@@ -102,12 +105,12 @@ internal sealed class RingCopy : IAsyncDisposable
     public async Task FinishAsync(CancellationToken cancellationToken)
     {
         await Task.WhenAll(_context.Members.Select(member =>
-            RingClients.EndOthersAsync(_claim, member, _claim.Name, cancellationToken)));
+            RingClients.EndOthersAsync(_ringLock, member, _ringLock.Name, cancellationToken)));
         await _pause.EndAsync(cancellationToken);
-        await RoundsToTheEndAsync(cancellationToken);
-        foreach (var carrier in _carriers)
-            carrier.LookAtDoubtful();
-        await RoundsToTheEndAsync(cancellationToken);
+        await CopyUntilNothingChangesAsync(cancellationToken);
+        foreach (var mover in _movers)
+            mover.RecheckDoubtfulKeys();
+        await CopyUntilNothingChangesAsync(cancellationToken);
     }
 
     public async ValueTask DisposeAsync()
@@ -125,17 +128,17 @@ internal sealed class RingCopy : IAsyncDisposable
         while (true)
         {
             var round = time.GetTimestamp();
-            var keys = await RoundAsync(cancellationToken);
-            if (keys <= QuietKeys || time.GetElapsedTime(round) < s_shortRound)
+            var keys = await CopyChangesAsync(cancellationToken);
+            if (keys <= MaxKeysInPause || time.GetElapsedTime(round) < s_shortRound)
                 return;
             if (time.GetElapsedTime(start) > _context.Options.SettleTimeout)
                 throw TooFast();
         }
     }
 
-    private async Task RoundsToTheEndAsync(CancellationToken cancellationToken)
+    private async Task CopyUntilNothingChangesAsync(CancellationToken cancellationToken)
     {
-        for (var i = 0; await RoundAsync(cancellationToken) > 0; i++)
+        for (var i = 0; await CopyChangesAsync(cancellationToken) > 0; i++)
         {
             if (i == MaxLastRounds)
                 throw TooFast();
@@ -143,10 +146,10 @@ internal sealed class RingCopy : IAsyncDisposable
     }
 
     /// <summary>Collects all changes until now, and copies them.</summary>
-    private async Task<int> RoundAsync(CancellationToken cancellationToken)
+    private async Task<int> CopyChangesAsync(CancellationToken cancellationToken)
     {
         await Task.WhenAll(_trackers.Select(tracker => tracker.CatchUpAsync(cancellationToken)));
-        var counts = await Task.WhenAll(_carriers.Select(carrier => carrier.CarryChangedAsync(cancellationToken)));
+        var counts = await Task.WhenAll(_movers.Select(mover => mover.CopyChangedAsync(cancellationToken)));
         return counts.Sum();
     }
 

@@ -18,11 +18,12 @@ internal sealed class RingKeyMover
     private readonly MigratePace _pace;
     private readonly KeyCopier _copier;
     private readonly Dictionary<int, int> _failures = [];
-    private readonly List<ReadOnlyMemory<byte>> _doubtful = [];
+    private readonly List<ReadOnlyMemory<byte>> _doubtfulKeys = [];
 
     public RingKeyMover(RingContext context, int source)
     {
-        (_context, _source) = (context, source);
+        _context = context;
+        _source = source;
         _pace = new MigratePace(context.Options.Budget);
         _copier = new(context.Nodes.At(Server), NewOwner, context.Options.MaxBatchBytes)
         {
@@ -43,29 +44,32 @@ internal sealed class RingKeyMover
     /// <summary>The server whose keys are copied.</summary>
     public Member Server => _context.Members[_source];
 
+    /// <summary>The index of that server in <see cref="RingContext.Members"/>.</summary>
+    public int ServerIndex => _source;
+
     /// <summary>Copies all keys that leave the server.</summary>
     public Task CopyAllAsync(CancellationToken cancellationToken) =>
-        _copier.EachPartAsync((part, token) => CopyAsync(part, isFirst: true, token), cancellationToken);
+        _copier.EachPartAsync((part, stop) => CopyAsync(part, isFirstCopy: true, stop), cancellationToken);
 
     /// <summary>Copies keys again that have changed since the last call; returns their number.</summary>
-    public async Task<int> CarryChangedAsync(CancellationToken cancellationToken)
+    public async Task<int> CopyChangedAsync(CancellationToken cancellationToken)
     {
         var (keys, isFlushed) = Changed.Take();
         if (isFlushed)
-            await LookAtCopiesAsync(cancellationToken);
+            await RecheckAllCopiesAsync(cancellationToken);
         foreach (var owned in keys.GroupBy(key => _context.Change.NewOwner(key.Span)))
-            await CarryAsync(owned.Key, [.. owned], cancellationToken);
-        _context.Tally.Again(keys.Count);
+            await CopyAgainAsync(owned.Key, [.. owned], cancellationToken);
+        _context.Tally.AddChanged(keys.Count);
         return keys.Count + (isFlushed ? 1 : 0);
     }
 
     /// <summary>
     /// Checks keys of interrupted copies again, because delayed data may have overwritten newer data.
     /// </summary>
-    public void LookAtDoubtful()
+    public void RecheckDoubtfulKeys()
     {
-        Changed.Add(_doubtful);
-        _doubtful.Clear();
+        Changed.Add(_doubtfulKeys);
+        _doubtfulKeys.Clear();
     }
 
     /// <summary>The server that a key leaves for; -1 if it doesn't leave this one.</summary>
@@ -78,67 +82,81 @@ internal sealed class RingKeyMover
     }
 
     /// <summary>Checks all copies after the server was emptied: their keys may not exist any more.</summary>
-    private async Task LookAtCopiesAsync(CancellationToken cancellationToken)
+    private async Task RecheckAllCopiesAsync(CancellationToken cancellationToken)
     {
         foreach (var member in _context.Members.Where((_, i) => i != _source))
             await new KeyScan(_context.Nodes.At(member)).EachAsync(Changed.Add, cancellationToken);
     }
 
     /// <summary>Copies keys to one server, and deletes those there that don't exist here any more.</summary>
-    private async Task CarryAsync(
+    private async Task CopyAgainAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {
-        for (var at = 0; at < keys.Count;)
+        var done = 0;
+        while (done < keys.Count)
         {
-            var batch = keys.GetRange(at, Math.Min(_pace.Keys, keys.Count - at));
-            at += batch.Count;
+            var batch = keys.GetRange(done, Math.Min(_pace.Keys, keys.Count - done));
+            done += batch.Count;
+
             // EXISTS also deletes an expired key, and so its copy.
-            var replies = await _context.Nodes.ExecuteAsync(Server,
-                [.. batch.Select(_copier.Size), .. batch.Select(RingCommands.Exists)], cancellationToken);
-            var there = batch.Select((key, i) => (Key: key, Bytes: replies[i].Integer,
-                IsThere: replies[batch.Count + i].Integer > 0)).ToList();
-            var gone = there.Where(key => !key.IsThere).Select(key => key.Key).ToList();
+            List<RespCommand> commands = [.. batch.Select(_copier.Size), .. batch.Select(RingCommands.Exists)];
+            var replies = await _context.Nodes.ExecuteAsync(Server, commands, cancellationToken);
+            var existing = new List<(ReadOnlyMemory<byte> Key, long Bytes)>(batch.Count);
+            var gone = new List<ReadOnlyMemory<byte>>();
+            for (var i = 0; i < batch.Count; i++)
+            {
+                if (replies[batch.Count + i].Integer > 0)
+                    existing.Add((batch[i], replies[i].Integer));
+                else
+                    gone.Add(batch[i]);
+            }
+
             if (gone.Count > 0)
                 await DeleteAsync(owner, gone, cancellationToken);
-            var sizes = there.Where(key => key.IsThere).Select(key => (key.Key, key.Bytes));
-            foreach (var part in _copier.Parts(owner, sizes))
-                await CopyAsync(part, isFirst: false, cancellationToken);
+            foreach (var part in _copier.Parts(owner, existing))
+                await CopyAsync(part, isFirstCopy: false, cancellationToken);
         }
     }
 
-    private async Task CopyAsync(KeyPart part, bool isFirst, CancellationToken cancellationToken)
+    private async Task CopyAsync(KeyPart part, bool isFirstCopy, CancellationToken cancellationToken)
     {
         var (owner, keys, bytes) = part;
         await _context.Sending.WaitAsync(cancellationToken);
         try
         {
-            int low = Math.Min(owner, _source), high = Math.Max(owner, _source);
-            await _context.Lanes[low].WaitAsync(cancellationToken);
-            await _context.Lanes[high].WaitAsync(cancellationToken);
+            var low = Math.Min(owner, _source);
+            var high = Math.Max(owner, _source);
+            await _context.ServerLocks[low].WaitAsync(cancellationToken);
+            await _context.ServerLocks[high].WaitAsync(cancellationToken);
             try
             {
-                var isDirect = !IsPaused && _context.Nodes.Access.Tls is null
-                    && _failures.GetValueOrDefault(owner) < MaxFailures
-                    && await MigrateAsync(owner, keys, bytes, cancellationToken);
-                if (!isDirect)
-                    await ThroughAsync(owner, keys, cancellationToken);
+                var isCopied = CanMigrateTo(owner) && await TryMigrateAsync(owner, keys, bytes, cancellationToken);
+                if (!isCopied)
+                    await DumpAndRestoreAsync(owner, keys, cancellationToken);
             }
             finally
             {
-                _context.Lanes[low].Release();
-                _context.Lanes[high].Release();
+                _context.ServerLocks[low].Release();
+                _context.ServerLocks[high].Release();
             }
         }
         finally
         {
             _context.Sending.Release();
         }
-        if (isFirst)
-            _context.Tally.Copied(_source, owner, keys.Count, bytes);
+        if (isFirstCopy)
+            _context.Tally.AddCopied(_source, owner, keys.Count, bytes);
+    }
+
+    private bool CanMigrateTo(int owner)
+    {
+        if (IsPaused || _context.Nodes.Access.Tls is not null)
+            return false;
+        return _failures.GetValueOrDefault(owner) < MaxFailures;
     }
 
     /// <summary>Copies keys directly between the servers; returns whether it succeeded.</summary>
-    private async Task<bool> MigrateAsync(
+    private async Task<bool> TryMigrateAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, long bytes, CancellationToken cancellationToken)
     {
         var to = _context.Members[owner];
@@ -152,18 +170,19 @@ internal sealed class RingKeyMover
             return true;
         if (MigrateReplies.Judge(replies[0]) != MigrateVerdict.Ambiguous)
             throw new RedisErrorException($"MIGRATE to {to.Name}", replies[0].Text);
-        _doubtful.AddRange(keys);
-        var failures = _failures[owner] = _failures.GetValueOrDefault(owner) + 1;
+        _doubtfulKeys.AddRange(keys);
+        var failures = _failures.GetValueOrDefault(owner) + 1;
+        _failures[owner] = failures;
         _context.Options.Report?.Invoke($"MIGRATE from {Server.Name} to {to.Name}: {replies[0].Text}; "
             + "copying these keys through this process" + (failures < MaxFailures ? "" : ", and all following ones"));
-        // When it answers, it has processed the data that had arrived; data that arrives later is checked during the
-        // pause.
+        // When the new server answers, it has processed the data that had arrived. Data that arrives later is checked
+        // during the pause.
         await _context.Nodes.ExecuteAsync(to, [RingCommands.Ping], cancellationToken);
         return false;
     }
 
     /// <summary>Copies keys through this process: from a paused server, or if it can't reach the other one.</summary>
-    private async Task ThroughAsync(
+    private async Task DumpAndRestoreAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {
         var commands = (await _copier.DumpAsync(keys, "PTTL", cancellationToken))

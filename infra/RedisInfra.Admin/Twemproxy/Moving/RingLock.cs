@@ -19,7 +19,7 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, RingMoveOptions options) : INodes
 {
     private const string Prefix = "redisinfra-ring:";
-    private static readonly TimeSpan s_leaveWithin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_leaveTimeout = TimeSpan.FromSeconds(2);
     private readonly Dictionary<string, long> _connections = [];
 
     /// <summary>The name of all connections of this run.</summary>
@@ -59,7 +59,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
                     throw new RedisErrorException("CLIENT SETNAME", refusal);
                 _connections[member.Name] = named.Number;
             }
-            var others = await OthersAsync(cancellationToken);
+            var others = await FindOtherRunsAsync(cancellationToken);
             if (others.Count == 0)
                 return;
             await LeaveAsync();
@@ -75,7 +75,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     /// <summary>Gives up exclusive access.</summary>
     public async Task LeaveAsync()
     {
-        using var deadline = new CancellationTokenSource(s_leaveWithin, Time);
+        using var deadline = new CancellationTokenSource(s_leaveTimeout, Time);
         foreach (var member in members)
         {
             try
@@ -90,16 +90,17 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
         }
     }
 
-    private async Task<List<(Member Member, NamedClient Client)>> OthersAsync(CancellationToken cancellationToken)
+    private async Task<List<(Member Member, NamedClient Client)>> FindOtherRunsAsync(
+        CancellationToken cancellationToken)
     {
-        var found = new List<(Member, NamedClient)>();
+        var others = new List<(Member, NamedClient)>();
         foreach (var member in members)
         {
             var replies = await this.ExecuteAsync(member, [RingCommands.Clients], cancellationToken);
-            found.AddRange(NamedClient.Read(replies[0].Text, Prefix).Where(client => client.Name != Name)
+            others.AddRange(NamedClient.Read(replies[0].Text, Prefix).Where(client => client.Name != Name)
                 .Select(client => (member, client)));
         }
-        return found;
+        return others;
     }
 
     private static DiagnosticException Refusal(List<(Member Member, NamedClient Client)> others)

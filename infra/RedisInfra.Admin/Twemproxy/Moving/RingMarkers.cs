@@ -7,30 +7,33 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
-/// <summary>Reads and writes the servers' notes about a move.</summary>
+/// <summary>Reads and writes the markers in which servers store the phase of a move.</summary>
 internal static class RingMarkers
 {
-    public static async Task<ImmutableArray<(Member Server, RingMoveMarker? Mark)>> ReadAsync(
+    public static async Task<ImmutableArray<(Member Server, RingMoveMarker? Marker)>> ReadAsync(
         INodes nodes, ImmutableArray<Member> members, CancellationToken cancellationToken)
     {
-        var found = await Task.WhenAll(members.Select(async member =>
+        return [.. await Task.WhenAll(members.Select(ReadMarkerAsync))];
+
+        async Task<(Member, RingMoveMarker?)> ReadMarkerAsync(Member member)
         {
-            // A server that is too old for notes has none. It is refused later, with the reason.
-            var reply = await SendAsync(nodes, member, ServerMarker.Move.Read, "ERR unknown command", cancellationToken);
-            return (member, ServerMarker.TextOf(reply).Split('\n') is [var fingerprint, var phase, var id]
-                ? new RingMoveMarker(fingerprint, RingMoveStart.Read(phase), id) : null);
-        }));
-        return [.. found];
+            // A server that is too old for markers has none. It is refused later, with the reason.
+            var reply = await SendAsync(
+                nodes, member, ServerMarker.Move.Read, "ERR unknown command", cancellationToken);
+            if (ServerMarker.TextOf(reply).Split('\n') is not [var fingerprint, var phase, var id])
+                return (member, null);
+            return (member, new RingMoveMarker(fingerprint, RingMoveStart.Read(phase), id));
+        }
     }
 
     /// <summary>Writes a phase at all servers. Afterwards everything that the phase allows may be done.</summary>
     public static Task WriteAsync(
-        RingContext context, RingMoveMarker mark, Func<int, bool> gets, CancellationToken cancellationToken)
+        RingContext context, RingMoveMarker marker, Func<int, bool> receivesKeys, CancellationToken cancellationToken)
     {
-        var write = ServerMarker.Move.Write($"{mark.Fingerprint}\n{RingMoveStart.Word(mark.Phase)}\n{mark.Id}");
-        // A server that only gives keys may be full, which may be the reason for the move. The others have the note.
+        var write = ServerMarker.Move.Write($"{marker.Fingerprint}\n{RingMoveStart.Word(marker.Phase)}\n{marker.Id}");
+        // A server that only gives keys may be full, which may be the reason for the move. The others have the marker.
         return Task.WhenAll(context.Members.Select(
-            (member, i) => SendAsync(context.Nodes, member, write, gets(i) ? null : "OOM", cancellationToken)));
+            (member, i) => SendAsync(context.Nodes, member, write, receivesKeys(i) ? null : "OOM", cancellationToken)));
     }
 
     public static Task RemoveAsync(RingContext context, CancellationToken cancellationToken) =>
@@ -38,10 +41,13 @@ internal static class RingMarkers
             SendAsync(context.Nodes, member, ServerMarker.Move.Delete, "ERR Library not found", cancellationToken)));
 
     private static async Task<RespValue> SendAsync(
-        INodes nodes, Member member, RespCommand command, string? harmless, CancellationToken cancellationToken)
+        INodes nodes, Member member, RespCommand command, string? harmlessError, CancellationToken cancellationToken)
     {
         var reply = (await nodes.SendAsync(member, [command], default, cancellationToken))[0];
-        return !reply.IsError || (harmless is not null && reply.Text.StartsWith(harmless, StringComparison.Ordinal))
-            ? reply : throw new RedisErrorException($"{command.Name} at {member.Name}", reply.Text);
+        if (!reply.IsError)
+            return reply;
+        if (harmlessError is not null && reply.Text.StartsWith(harmlessError, StringComparison.Ordinal))
+            return reply;
+        throw new RedisErrorException($"{command.Name} at {member.Name}", reply.Text);
     }
 }

@@ -17,12 +17,11 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 /// switches proxies, and deletes moved keys. After a kill at any point, running it again continues.
 /// </summary>
 /// <param name="nodes">The servers; their connections must not be used by others meanwhile.</param>
-/// <param name="reach">Opens streams to them for separate connections that receive changes.</param>
+/// <param name="connector">Opens streams to the servers, for separate connections that receive changes.</param>
 /// <param name="change">The change; <see cref="RingChecks"/> must have accepted it.</param>
 /// <param name="proxies">Stops the old proxies and starts the new ones.</param>
-/// <param name="options">The options.</param>
 public sealed class RingMover(
-    INodes nodes, IMemberConnector reach, RingChange change, IRingSwitch proxies, RingMoveOptions? options = null)
+    INodes nodes, IMemberConnector connector, RingChange change, IRingSwitch proxies, RingMoveOptions? options = null)
 {
     private readonly RingMoveOptions _options = options ?? new RingMoveOptions();
 
@@ -32,36 +31,39 @@ public sealed class RingMover(
     public string Fingerprint { get; } = FingerprintOf(change.Old.Pool, change.New.Pool);
 
     /// <summary>The <see cref="Fingerprint"/> of a move from one ring to the other.</summary>
-    public static string FingerprintOf(RingPool from, RingPool to) => Convert.ToHexStringLower(SHA256.HashData(
-        Encoding.UTF8.GetBytes(RingMoveText.Format(from, to))))[..16];
+    public static string FingerprintOf(RingPool from, RingPool to)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(RingMoveText.Format(from, to)));
+        return Convert.ToHexStringLower(hash)[..16];
+    }
 
     /// <summary>Moves the keys, or continues an earlier run.</summary>
     /// <exception cref="DiagnosticException">The move is refused; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">It stopped before its end; running it again continues.</exception>
+    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
     public Task<RingMoveOutcome> RunAsync(CancellationToken cancellationToken) =>
-        GuardAsync(MoveAsync, cancellationToken);
+        RunLockedAsync(MoveAsync, cancellationToken);
 
     /// <summary>Returns to the old ring by deleting copies. Doesn't start old proxies that were stopped.</summary>
     /// <exception cref="DiagnosticException">The new proxies may already be in use; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">It stopped before its end; running it again continues.</exception>
+    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
     public Task<RingMoveOutcome> UndoAsync(CancellationToken cancellationToken) =>
-        GuardAsync(BackAsync, cancellationToken);
+        RunLockedAsync(RollBackAsync, cancellationToken);
 
-    private async Task<RingMoveOutcome> GuardAsync(
+    private async Task<RingMoveOutcome> RunLockedAsync(
         Func<Run, CancellationToken, Task<RingMoveOutcome>> work, CancellationToken cancellationToken)
     {
         if (change.Shares().IsEmpty)
             return new RingMoveOutcome(RingMoveResult.Same);
-        var infos = await RingReader.LookAsync(nodes, change.Members, cancellationToken);
-        var claim = new RingLock(nodes, change.Members, _options);
-        var run = new Run(claim, new RingContext(
-            claim, change, _options, new RingTally(nodes.Time, _options)))
+        var infos = await RingReader.ReadInfosAsync(nodes, change.Members, cancellationToken);
+        var ringLock = new RingLock(nodes, change.Members, _options);
+        var context = new RingContext(ringLock, change, _options, new RingTally(nodes.Time, _options));
+        var run = new Run(ringLock, context)
         {
             Durability = [.. Receivers().Select(server => DurabilityAt(change.Members[server], infos[server]))],
         };
         try
         {
-            await claim.EnterAsync(cancellationToken);
+            await ringLock.EnterAsync(cancellationToken);
             var outcome = await work(run, cancellationToken);
             return outcome with { Elapsed = run.Context.Tally.Progress.Elapsed };
         }
@@ -80,14 +82,14 @@ public sealed class RingMover(
         }
         finally
         {
-            await claim.LeaveAsync();
+            await ringLock.LeaveAsync();
         }
     }
 
     private async Task<RingMoveOutcome> MoveAsync(Run run, CancellationToken cancellationToken)
     {
         var context = run.Context;
-        var (begun, doubt) = await BeforeAsync(run, isUndo: false, cancellationToken);
+        var (begun, doubt) = await ReadEarlierRunAsync(run, isUndo: false, cancellationToken);
         var isResumed = begun.Id is not null;
         var outcome = new RingMoveOutcome(RingMoveResult.Moved) { IsResumed = isResumed };
         if (run.Phase != RingMovePhase.Switched)
@@ -106,8 +108,8 @@ public sealed class RingMover(
         {
             run.HasBegun = true;
             _options.Report?.Invoke("an earlier run had already switched: starting the new proxies if necessary");
-            await StepAsync(proxies.StopOldAsync);
-            await StepAsync(proxies.StartNewAsync);
+            await RunSwitchStepAsync(proxies.StopOldAsync);
+            await RunSwitchStepAsync(proxies.StartNewAsync);
         }
         if (_options.Mode == RingMoveMode.Exact)
         {
@@ -116,7 +118,7 @@ public sealed class RingMover(
         }
 
         context.Tally.Step("deleting moved keys");
-        await EachAsync(context, server => RingSweeper.DropMovedAsync(context, server, cancellationToken));
+        await AtEachServerAsync(context, server => RingSweeper.DropMovedAsync(context, server, cancellationToken));
         await VerifyAsync(context, cancellationToken);
         await RingMarkers.RemoveAsync(context, cancellationToken);
         context.Tally.Step("done");
@@ -144,74 +146,80 @@ public sealed class RingMover(
     private async Task<RingMoveOutcome> SwitchAsync(
         Run run, RingMoveOutcome outcome, CancellationToken cancellationToken)
     {
-        var (context, time) = (run.Context, nodes.Time);
-        await MarkAsync(run, RingMovePhase.Copying, cancellationToken);
+        var context = run.Context;
+        var time = nodes.Time;
+        await WritePhaseAsync(run, RingMovePhase.Copying, cancellationToken);
         if (outcome.IsResumed)
             await EndCopiesAsync(run, cancellationToken);
         var isExact = _options.Mode == RingMoveMode.Exact;
         if (outcome.IsResumed || !isExact)
-            await EachAsync(context, server => RingSweeper.DropStrangersAsync(context, server, cancellationToken));
-        await using var copy = new RingCopy(context, run.Claim);
+            await AtEachServerAsync(context, server => RingSweeper.DropCopiesAsync(context, server, cancellationToken));
+        await using var copy = new RingCopy(context, run.Lock);
         var start = time.GetTimestamp();
         if (isExact)
         {
-            await copy.CopyAsync(reach, cancellationToken);
+            await copy.CopyAsync(connector, cancellationToken);
             // A bulk copy can break the link of a replica. Clients only switch to shards that survive a failover.
             await Task.WhenAll(run.Durability.Select(wait => wait.OnReplicasAsync(cancellationToken)));
             await copy.SettleAsync(cancellationToken);
         }
 
-        var copied = time.GetElapsedTime(start);
-        await MarkAsync(run, RingMovePhase.Stopping, cancellationToken);
+        var copyTime = time.GetElapsedTime(start);
+        await WritePhaseAsync(run, RingMovePhase.Stopping, cancellationToken);
         context.Tally.Step("switching");
         await proxies.AnnounceStopAsync(cancellationToken);
         if (isExact)
             await copy.PauseAsync(cancellationToken);
-        var waiting = copy.WaitingSince ?? time.GetTimestamp();
+        var pausedAt = copy.WaitingSince ?? time.GetTimestamp();
         // Clients have no proxies from here on, so this part isn't cancelled.
-        await StepAsync(proxies.StopOldAsync);
-        using var late = new CancellationTokenSource(_options.SwitchTimeout, time);
-        await copy.FinishAsync(late.Token);
-        await MarkAsync(run, RingMovePhase.Switched, late.Token);
-        await StepAsync(proxies.StartNewAsync);
+        await RunSwitchStepAsync(proxies.StopOldAsync);
+        using var deadline = new CancellationTokenSource(_options.SwitchTimeout, time);
+        await copy.FinishAsync(deadline.Token);
+        await WritePhaseAsync(run, RingMovePhase.Switched, deadline.Token);
+        await RunSwitchStepAsync(proxies.StartNewAsync);
         return outcome with
         {
-            Pause = time.GetElapsedTime(waiting),
-            CopyTime = copied,
+            Pause = time.GetElapsedTime(pausedAt),
+            CopyTime = copyTime,
         };
     }
 
-    private async Task<RingMoveOutcome> BackAsync(Run run, CancellationToken cancellationToken)
+    private async Task<RingMoveOutcome> RollBackAsync(Run run, CancellationToken cancellationToken)
     {
         var context = run.Context;
-        var (begun, doubt) = await BeforeAsync(run, isUndo: true, cancellationToken);
+        var (begun, doubt) = await ReadEarlierRunAsync(run, isUndo: true, cancellationToken);
         if (begun.Phase == RingMovePhase.None)
             return new RingMoveOutcome(RingMoveResult.Undone);
         if (doubt is not null)
-            await new RingPreflight(context).RefuseStraysAsync(doubt, cancellationToken);
+            await new RingPreflight(context).RefuseMisplacedKeysAsync(doubt, cancellationToken);
 
         run.HasBegun = true;
         await EndCopiesAsync(run, cancellationToken);
         context.Tally.Step("deleting copies");
-        await EachAsync(context, server => RingSweeper.DropStrangersAsync(context, server, cancellationToken));
+        await AtEachServerAsync(context, server => RingSweeper.DropCopiesAsync(context, server, cancellationToken));
         await RingMarkers.RemoveAsync(context, cancellationToken);
         return new RingMoveOutcome(RingMoveResult.Undone) { IsResumed = true };
     }
 
     /// <summary>Returns the phase of an earlier run, and a finding if it is uncertain.</summary>
-    private async Task<(RingMoveBegun Begun, Diagnostic? Doubt)> BeforeAsync(
+    private async Task<(RingMoveBegun Begun, Diagnostic? Doubt)> ReadEarlierRunAsync(
         Run run, bool isUndo, CancellationToken cancellationToken)
     {
-        var marks = await RingMarkers.ReadAsync(run.Claim, change.Members, cancellationToken);
-        var begun = RingMoveStart.Decide(Fingerprint, marks, isUndo, Receivers());
+        var markers = await RingMarkers.ReadAsync(run.Lock, change.Members, cancellationToken);
+        var begun = RingMoveStart.Decide(Fingerprint, markers, isUndo, Receivers());
         if (begun.Id is { } id)
-            (run.Id, run.Phase) = (id, begun.Phase);
-        return (begun, begun.IsDoubtful ? RingMoveStart.Doubt(marks) : null);
+        {
+            run.Id = id;
+            run.Phase = begun.Phase;
+        }
+
+
+        return (begun, begun.IsDoubtful ? RingMoveStart.Doubt(markers) : null);
     }
 
-    private Task MarkAsync(Run run, RingMovePhase phase, CancellationToken cancellationToken)
+    private Task WritePhaseAsync(Run run, RingMovePhase phase, CancellationToken cancellationToken)
     {
-        // Set in advance: if writing is interrupted, some servers may already have the note.
+        // Set in advance: if writing is interrupted, some servers may already have the marker.
         run.Phase = phase;
         return RingMarkers.WriteAsync(
             run.Context, new RingMoveMarker(Fingerprint, phase, run.Id), Receivers().Contains, cancellationToken);
@@ -221,16 +229,16 @@ public sealed class RingMover(
     /// Closes connections over which servers may still copy keys for a killed run; these would look like new keys.
     /// </summary>
     private Task EndCopiesAsync(Run run, CancellationToken cancellationToken) =>
-        EachAsync(run.Context, server => RingClients.EndCopiesAsync(
-            run.Claim, change.Members[server], run.Claim.Name, cancellationToken));
+        AtEachServerAsync(run.Context, server => RingClients.EndCopiesAsync(
+            run.Lock, change.Members[server], run.Lock.Name, cancellationToken));
 
-    private static Task EachAsync(RingContext context, Func<int, Task> act) =>
-        Task.WhenAll(Enumerable.Range(0, context.Members.Length).Select(act));
+    private static Task AtEachServerAsync(RingContext context, Func<int, Task> action) =>
+        Task.WhenAll(Enumerable.Range(0, context.Members.Length).Select(action));
 
-    private async Task StepAsync(Func<CancellationToken, Task> step)
+    private async Task RunSwitchStepAsync(Func<CancellationToken, Task> step)
     {
-        using var late = new CancellationTokenSource(_options.SwitchTimeout, nodes.Time);
-        await step(late.Token);
+        using var deadline = new CancellationTokenSource(_options.SwitchTimeout, nodes.Time);
+        await step(deadline.Token);
     }
 
     private static async Task VerifyAsync(RingContext context, CancellationToken cancellationToken)
@@ -246,9 +254,9 @@ public sealed class RingMover(
     }
 
     /// <summary>The state of one run.</summary>
-    private sealed class Run(RingLock claim, RingContext context)
+    private sealed class Run(RingLock ringLock, RingContext context)
     {
-        public RingLock Claim { get; } = claim;
+        public RingLock Lock { get; } = ringLock;
 
         public RingContext Context { get; } = context;
 
@@ -258,7 +266,7 @@ public sealed class RingMover(
         /// <summary>The id of the run; taken from the run that it continues, else a new one.</summary>
         public string Id { get; set; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 
-        /// <summary>The latest phase that servers may have noted.</summary>
+        /// <summary>The latest phase that servers may have stored.</summary>
         public RingMovePhase Phase { get; set; }
 
         /// <summary>Whether something was changed.</summary>

@@ -6,13 +6,13 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 /// <summary>Counts keys, and reports progress regularly.</summary>
 internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
 {
-    private static readonly TimeSpan s_between = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_reportInterval = TimeSpan.FromMilliseconds(250);
     private readonly Lock _lock = new();
     private readonly Dictionary<(int From, int To), (long Keys, long Bytes)> _copied = [];
-    private readonly Dictionary<(int From, int To), long> _cleaned = [];
+    private readonly Dictionary<(int From, int To), long> _deleted = [];
     private readonly long _start = time.GetTimestamp();
     private long _changedAgain;
-    private long _told;
+    private long _reportedAt;
     private string _step = "checking";
 
     public long Total { get; set; }
@@ -38,26 +38,26 @@ internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
         options.Progress?.Invoke(Progress);
     }
 
-    public void Copied(int from, int to, long keys, long bytes)
+    public void AddCopied(int from, int to, long keys, long bytes)
     {
         lock (_lock)
         {
-            var now = _copied.GetValueOrDefault((from, to));
-            _copied[(from, to)] = (now.Keys + keys, now.Bytes + bytes);
+            var before = _copied.GetValueOrDefault((from, to));
+            _copied[(from, to)] = (before.Keys + keys, before.Bytes + bytes);
         }
-        Tell();
+        ReportIfDue();
     }
 
-    public void Again(long keys)
+    public void AddChanged(long keys)
     {
         Interlocked.Add(ref _changedAgain, keys);
-        Tell();
+        ReportIfDue();
     }
 
-    public void Cleaned(int from, int to, long keys)
+    public void AddDeleted(int from, int to, long keys)
     {
         lock (_lock)
-            _cleaned[(from, to)] = _cleaned.GetValueOrDefault((from, to)) + keys;
+            _deleted[(from, to)] = _deleted.GetValueOrDefault((from, to)) + keys;
     }
 
     public ImmutableArray<RingPairMoved> Pairs(RingChange change)
@@ -66,23 +66,27 @@ internal sealed class RingTally(TimeProvider time, RingMoveOptions options)
         {
             return
             [
-                .. _cleaned.Where(pair => pair.Value > 0).OrderBy(pair => pair.Key).Select(pair => new RingPairMoved(
-                    change.Members[pair.Key.From], change.Members[pair.Key.To], pair.Value,
-                    _copied.GetValueOrDefault(pair.Key).Bytes)),
+                .. _deleted.Where(pair => pair.Value > 0)
+                    .OrderBy(pair => pair.Key)
+                    .Select(pair => new RingPairMoved(
+                        change.Members[pair.Key.From],
+                        change.Members[pair.Key.To],
+                        Keys: pair.Value,
+                        Bytes: _copied.GetValueOrDefault(pair.Key).Bytes)),
             ];
         }
     }
 
-    private void Tell()
+    private void ReportIfDue()
     {
-        if (options.Progress is not { } tell)
+        if (options.Progress is not { } report)
             return;
         lock (_lock)
         {
-            if (time.GetElapsedTime(_told) < s_between)
+            if (time.GetElapsedTime(_reportedAt) < s_reportInterval)
                 return;
-            _told = time.GetTimestamp();
+            _reportedAt = time.GetTimestamp();
         }
-        tell(Progress);
+        report(Progress);
     }
 }

@@ -19,17 +19,17 @@ internal sealed class FencedSwitch(
     /// <summary>Prevents proxies from starting to serve; those that already do continue.</summary>
     public async Task AnnounceStopAsync(CancellationToken cancellationToken)
     {
-        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
-        await RingFences.SayAsync(nodes, members, last, isClosed: true, from, to, cancellationToken);
+        var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        await RingFences.WriteAsync(nodes, members, fence, isClosed: true, from, to, cancellationToken);
     }
 
     public async Task StopOldAsync(CancellationToken cancellationToken)
     {
-        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
         // A run that continues after the switch must not take the new ring away from clients.
-        if (last is { IsClosed: false, Other: not null } && RingChangePlanner.Same(last.Ring, to))
+        if (fence is { IsClosed: false, Other: not null } && RingChangePlanner.Same(fence.Ring, to))
             return;
-        if (last is not { IsClosed: true })
+        if (fence is not { IsClosed: true })
             await AnnounceStopAsync(cancellationToken);
         try
         {
@@ -50,15 +50,15 @@ internal sealed class FencedSwitch(
     /// </summary>
     public async Task ReopenOldAsync(CancellationToken cancellationToken)
     {
-        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
-        if (last is { IsClosed: true })
+        var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        if (fence is { IsClosed: true })
             await OpenAsync(from, to, cancellationToken);
     }
 
     private async Task OpenAsync(RingPool ring, RingPool other, CancellationToken cancellationToken)
     {
-        var last = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
-        await RingFences.SayAsync(nodes, members, last, isClosed: false, ring, other, cancellationToken);
+        var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
+        await RingFences.WriteAsync(nodes, members, fence, isClosed: false, ring, other, cancellationToken);
         await proxies.StartAsync(cancellationToken);
     }
 }

@@ -7,10 +7,10 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 public interface IRingProxies
 {
     /// <summary>Makes every proxy read the servers' state again; returns when none uses its former ring.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">The state of a proxy isn't known.</exception>
+    /// <exception cref="Redis.Diagnostics.UnreachableException">The state of a proxy isn't known.</exception>
     Task StopAsync(CancellationToken cancellationToken);
 
     /// <summary>Returns when clients are served again.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">Clients aren't served.</exception>
+    /// <exception cref="Redis.Diagnostics.UnreachableException">Clients aren't served.</exception>
     Task StartAsync(CancellationToken cancellationToken);
 }

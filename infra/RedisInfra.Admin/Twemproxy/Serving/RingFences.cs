@@ -11,48 +11,44 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// <summary>Reads and writes the servers' fences.</summary>
 internal static class RingFences
 {
-    /// <summary>Reads the valid fence: that with the highest generation; null if no server has one.</summary>
-    /// <param name="pool">The pool.</param>
-    /// <param name="nodes">The servers.</param>
-    /// <param name="members">The servers to ask.</param>
-    /// <param name="cancellationToken">Cancels reading.</param>
+    /// <summary>Reads the valid fence, which has the highest generation; null if no server has a fence.</summary>
     public static async Task<RingFence?> ReadAsync(
         string pool, INodes nodes, IEnumerable<Member> members, CancellationToken cancellationToken)
     {
-        var found = await Task.WhenAll(members.Select(async member =>
+        var fences = await Task.WhenAll(members.Select(async member =>
         {
             var replies = await nodes.ExecuteAsync(member, [ServerMarker.Fence.Read], cancellationToken);
             return RingFenceText.Read(pool, ServerMarker.TextOf(replies[0]));
         }));
-        return found.OfType<RingFence>().OrderByDescending(fence => fence.Generation).FirstOrDefault();
+        return fences.OfType<RingFence>().OrderByDescending(fence => fence.Generation).FirstOrDefault();
     }
 
     /// <summary>
-    /// Writes the fence that replaces <paramref name="last"/> at all servers. One that only gives keys away may have no
-    /// memory left; then the others' fences are enough.
+    /// Writes the fence that replaces <paramref name="previous"/> at all servers. A server that only gives keys away
+    /// may have no memory left; then the fences of the others are enough.
     /// </summary>
-    public static async Task SayAsync(
-        INodes nodes, ImmutableArray<Member> members, RingFence? last, bool isClosed, RingPool ring, RingPool? other,
-        CancellationToken cancellationToken)
+    public static async Task WriteAsync(
+        INodes nodes, ImmutableArray<Member> members, RingFence? previous, bool isClosed, RingPool ring,
+        RingPool? other, CancellationToken cancellationToken)
     {
         // With the time in it, the generation is also higher than any that a destroyed pool has left on a volume.
-        var generation = Math.Max((last?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
+        var generation = Math.Max((previous?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
         var write = ServerMarker.Fence.Write(RingFenceText.Format(new(generation, isClosed, ring, other)));
-        var full = await Task.WhenAll(members.Select(async member =>
+        var replies = await Task.WhenAll(members.Select(async member =>
         {
-            var replies = await nodes.SendAsync(member, [write], default, cancellationToken);
-            if (!replies[0].IsError)
-                return null;
-            return replies[0].Text.StartsWith("OOM", StringComparison.Ordinal) ? replies[0].Text
-                : throw new RedisErrorException($"{write.Name} at {member.Name}", replies[0].Text);
+            var reply = (await nodes.SendAsync(member, [write], default, cancellationToken))[0];
+            if (reply.IsError && !reply.Text.StartsWith("OOM", StringComparison.Ordinal))
+                throw new RedisErrorException($"{write.Name} at {member.Name}", reply.Text);
+            return reply;
         }));
+
         // A proxy starts if half of the servers answer, so more than half must have the fence.
-        var refused = full.OfType<string>().Count();
+        var refused = replies.Count(reply => reply.IsError);
         if (refused * 2 >= members.Length)
         {
             throw new RedisErrorException(
                 string.Create(CultureInfo.InvariantCulture, $"{write.Name} at {refused} of {members.Length} servers"),
-                full.OfType<string>().First());
+                replies.First(reply => reply.IsError).Text);
         }
     }
 }

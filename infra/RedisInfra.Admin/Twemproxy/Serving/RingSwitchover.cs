@@ -15,18 +15,17 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// alone, so every run leads to the same result, no matter how often it is repeated.
 /// </summary>
 /// <param name="nodes">The servers; their connections must not be used by others meanwhile.</param>
-/// <param name="reach">Opens streams to them for separate connections that receive changes.</param>
+/// <param name="connector">Opens streams to the servers, for separate connections that receive changes.</param>
 /// <param name="where">The pool, for messages.</param>
 /// <param name="target">The declared ring.</param>
-public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string where, RingPool target)
+public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, string where, RingPool target)
 {
     /// <summary>The time limit for going back to the old ring, which an interruption must not prevent.</summary>
-    private static readonly TimeSpan s_reopenWithin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_reopenTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the servers' state.</summary>
     /// <param name="known">Servers that should exist; it is an error if one doesn't answer.</param>
     /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
-    /// <param name="cancellationToken">Cancels reading.</param>
     /// <param name="exists">Whether another server exists that the stored ring names. By default, all do.</param>
     /// <exception cref="DiagnosticException">There is an unknown unfinished move, a joining server isn't empty, or the
     /// servers don't agree on a ring and keys are where the ring doesn't place them.</exception>
@@ -39,25 +38,25 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         var others = named.ExceptBy(known.Select(server => server.Name), server => server.Name)
             .Where(exists ?? (_ => true));
         shards = [.. shards, .. await ReadShardsAsync(others, cancellationToken)];
-        var standing = shards.Select(shard => shard.Name).ToImmutableHashSet();
+        var existing = shards.Select(shard => shard.Name).ToImmutableHashSet();
 
         var membership = new RingMembership(shards, assumed, target);
         if (membership.Refusals(where) is { IsEmpty: false } refusals)
             throw new DiagnosticException(refusals);
         var fence = membership.Fence;
-        var mark = membership.Mark;
+        var marker = membership.Mark;
         if (fence is null)
-            await RefuseUnknownRingAsync(standing, cancellationToken);
+            await RefuseUnknownRingAsync(existing, cancellationToken);
         else if (membership.IsDisputed)
-            await RefuseDisputedRingAsync(fence.Ring, standing, cancellationToken);
+            await RefuseDisputedRingAsync(fence.Ring, existing, cancellationToken);
         var steps = RingChangePlanner.Plan(
-            where, fence, mark?.Fingerprint, mark?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
-        // A move is noted at all servers of both rings, so they existed when it started.
-        if (mark is not null && fence?.Other is { } other)
-            standing = standing.Union(other.Servers.Select(server => server.Name));
-        return new RingView(mark?.Phase ?? RingMovePhase.None, steps)
+            where, fence, marker?.Fingerprint, marker?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
+        // A move has a marker at all servers of both rings, so they existed when it started.
+        if (marker is not null && fence?.Other is { } other)
+            existing = existing.Union(other.Servers.Select(server => server.Name));
+        return new RingView(marker?.Phase ?? RingMovePhase.None, steps)
         {
-            Existing = standing,
+            Existing = existing,
             Known = [.. known],
         };
     }
@@ -72,14 +71,15 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
             return new RingResult.Refused(refusals);
         var load = await RingReader.ReadAsync(
             nodes, RingChange.Between(move.From, move.To), cancellationToken, view.Existing.Contains);
-        return copiesKeys && !load.Outsized.IsEmpty
-            ? new RingResult.Refused(load.Outsized) : RingPlanner.Plan(move.From, move.To, load);
+        if (copiesKeys && !load.Outsized.IsEmpty)
+            return new RingResult.Refused(load.Outsized);
+        return RingPlanner.Plan(move.From, move.To, load);
     }
 
     /// <summary>Takes the steps, and lets proxies use the ring.</summary>
     /// <returns>The results of all steps that move keys.</returns>
     /// <exception cref="DiagnosticException">The change is refused; nothing was changed.</exception>
-    /// <exception cref="RingMoveStoppedException">It stopped before its end; running it again continues.</exception>
+    /// <exception cref="RingMoveStoppedException">The run stopped before its end; the next run continues.</exception>
     public async Task<ImmutableArray<RingMoveOutcome>> RunAsync(
         RingView view, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
     {
@@ -94,8 +94,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
                     done.Add(await MoveAsync(move, isSwitched, proxies, options, cancellationToken));
                     isSwitched = false;
                     break;
-                case RingChangeStep.GiveUp up:
-                    await GiveUpAsync(up, proxies, options, cancellationToken);
+                case RingChangeStep.GiveUp giveUp:
+                    await GiveUpAsync(giveUp, proxies, options, cancellationToken);
                     break;
                 case RingChangeStep.Serve serve:
                     await ServeAsync(serve.Ring, proxies, cancellationToken);
@@ -103,7 +103,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
             }
         }
 
-        await AffirmAsync(cancellationToken);
+        await RestoreMissingFencesAsync(cancellationToken);
         return done.ToImmutable();
     }
 
@@ -113,7 +113,6 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     /// </summary>
     /// <param name="view">The servers' state.</param>
     /// <param name="expected">The <see cref="RingView.Fingerprint"/> of the preview; null if there was none.</param>
-    /// <param name="cancellationToken">Cancels counting keys.</param>
     /// <exception cref="DiagnosticException">The servers have changed since the preview.</exception>
     public async Task RefuseOtherThanShownAsync(RingView view, string? expected, CancellationToken cancellationToken)
     {
@@ -143,28 +142,29 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         await Task.WhenAll(Members(servers).Select(async member =>
         {
             // Keys are counted first: a move that starts meanwhile writes its fence before it copies keys.
-            var keyspace = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "keyspace")], cancellationToken);
-            var marks = await RingMarkers.ReadAsync(nodes, [member], cancellationToken);
+            var keyspace = await nodes.ExecuteAsync(
+                member, [RespCommand.Create("INFO", "keyspace")], cancellationToken);
+            var markers = await RingMarkers.ReadAsync(nodes, [member], cancellationToken);
             var fence = await RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken);
-            return new ShardState(member.Name, fence, marks[0].Mark, InfoText.Parse(keyspace[0].Text).KeyCount);
+            return new ShardState(member.Name, fence, markers[0].Marker, InfoText.Parse(keyspace[0].Text).KeyCount);
         }));
 
     /// <summary>Writes the fence at servers that are new or have lost their data.</summary>
-    private async Task AffirmAsync(CancellationToken cancellationToken)
+    private async Task RestoreMissingFencesAsync(CancellationToken cancellationToken)
     {
         var members = Members(target.Servers);
-        var words = await Task.WhenAll(members.Select(
+        var fences = await Task.WhenAll(members.Select(
             member => RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken)));
-        var last = words.MaxBy(fence => fence?.Generation ?? 0);
-        if (last is not null && words.All(fence => fence?.Generation == last.Generation))
+        var newest = fences.MaxBy(fence => fence?.Generation ?? 0);
+        if (newest is not null && fences.All(fence => fence?.Generation == newest.Generation))
             return;
-        await RingFences.SayAsync(nodes, members, last, isClosed: false, target, null, cancellationToken);
+        await RingFences.WriteAsync(nodes, members, newest, isClosed: false, target, null, cancellationToken);
     }
 
     /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
-    private async Task RefuseUnknownRingAsync(ImmutableHashSet<string> standing, CancellationToken cancellationToken)
+    private async Task RefuseUnknownRingAsync(ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
-        var misplaced = await CountMisplacedAsync(target, target, standing, cancellationToken);
+        var misplaced = await CountMisplacedAsync(target, target, existing, cancellationToken);
         if (misplaced == 0)
             return;
         throw new DiagnosticException(TwemproxyErrors.KeysOfAnotherRing.At(
@@ -174,9 +174,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     }
 
     private async Task RefuseDisputedRingAsync(
-        RingPool ring, ImmutableHashSet<string> standing, CancellationToken cancellationToken)
+        RingPool ring, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
-        var misplaced = await CountMisplacedAsync(ring, ring, standing, cancellationToken);
+        var misplaced = await CountMisplacedAsync(ring, ring, existing, cancellationToken);
         if (misplaced == 0)
             return;
         throw new DiagnosticException(TwemproxyErrors.ConflictingRecords.At(
@@ -188,11 +188,12 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
 
     /// <summary>Counts the keys on the servers of both pools that <paramref name="ring"/> places elsewhere.</summary>
     private async Task<long> CountMisplacedAsync(
-        RingPool ring, RingPool other, ImmutableHashSet<string> standing, CancellationToken cancellationToken)
+        RingPool ring, RingPool other, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
         if (!ring.IsCertain)
             return 0;
-        var load = await RingReader.ReadAsync(nodes, RingChange.Between(ring, other), cancellationToken, standing.Contains);
+        var load = await RingReader.ReadAsync(
+            nodes, RingChange.Between(ring, other), cancellationToken, existing.Contains);
         return load.MisplacedKeys.Sum();
     }
 
@@ -200,9 +201,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         RingChangeStep.Move move, bool isSwitched, IRingProxies proxies, RingMoveOptions options,
         CancellationToken cancellationToken)
     {
-        if (options.Mode == RingMoveMode.Cache && !(move.From.IsCertain && move.To.IsCertain))
+        var hasRandomDistribution = !move.From.IsCertain || !move.To.IsCertain;
+        if (options.Mode == RingMoveMode.Cache && hasRandomDistribution)
         {
-            // The places of keys in a random distribution can't be checked.
+            // With a random distribution, nobody can check which server should have a key.
             await ServeAsync(move.To, proxies, cancellationToken);
             return new RingMoveOutcome(RingMoveResult.Same);
         }
@@ -211,11 +213,11 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
         var change = RingChange.Between(move.From, move.To);
-        await NameBothAsync(move, change.Members, cancellationToken);
+        await StoreBothRingsAsync(move, change.Members, cancellationToken);
         var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To);
         if (!isSwitched)
             await proxySwitch.ReopenOldAsync(cancellationToken);
-        var mover = new RingMover(nodes, reach, change, proxySwitch, options);
+        var mover = new RingMover(nodes, connector, change, proxySwitch, options);
         RingMoveOutcome outcome;
         try
         {
@@ -224,7 +226,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
         catch when (proxySwitch.HasFailedToStop)
         {
             // The proxies that have stopped can use the old ring again.
-            using var deadline = new CancellationTokenSource(s_reopenWithin, nodes.Time);
+            using var deadline = new CancellationTokenSource(s_reopenTimeout, nodes.Time);
             await proxySwitch.ReopenOldAsync(deadline.Token);
             throw;
         }
@@ -242,35 +244,41 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector reach, string 
     /// <summary>
     /// Stores both rings at the servers before the first key is copied, so that a later run can continue.
     /// </summary>
-    private async Task NameBothAsync(
+    private async Task StoreBothRingsAsync(
         RingChangeStep.Move move, ImmutableArray<Member> members, CancellationToken cancellationToken)
     {
-        var last = await RingFences.ReadAsync(move.To.Name, nodes, members, cancellationToken);
-        var isNamed = last?.Other is { } other
-            && ((RingChangePlanner.Same(last.Ring, move.From) && RingChangePlanner.Same(other, move.To))
-                || (RingChangePlanner.Same(last.Ring, move.To) && RingChangePlanner.Same(other, move.From)));
-        if (isNamed)
+        var newest = await RingFences.ReadAsync(move.To.Name, nodes, members, cancellationToken);
+        if (newest is not null && (HasRings(newest, move.From, move.To) || HasRings(newest, move.To, move.From)))
             return;
-        await RingFences.SayAsync(nodes, members, last, isClosed: false, move.From, move.To, cancellationToken);
+        await RingFences.WriteAsync(nodes, members, newest, isClosed: false, move.From, move.To, cancellationToken);
+
+        static bool HasRings(RingFence fence, RingPool ring, RingPool other)
+        {
+            if (fence.Other is null)
+                return false;
+            return RingChangePlanner.Same(fence.Ring, ring) && RingChangePlanner.Same(fence.Other, other);
+        }
     }
 
     private async Task GiveUpAsync(
-        RingChangeStep.GiveUp up, IRingProxies proxies, RingMoveOptions options, CancellationToken cancellationToken)
+        RingChangeStep.GiveUp giveUp, IRingProxies proxies, RingMoveOptions options,
+        CancellationToken cancellationToken)
     {
-        var change = RingChange.Between(up.From, up.To);
+        var change = RingChange.Between(giveUp.From, giveUp.To);
         var mover = new RingMover(
-            nodes, reach, change, new FencedSwitch(nodes, proxies, change.Members, up.From, up.To), options);
+            nodes, connector, change, new FencedSwitch(nodes, proxies, change.Members, giveUp.From, giveUp.To),
+            options);
         await mover.UndoAsync(cancellationToken);
-        await ServeAsync(up.From, proxies, cancellationToken);
+        await ServeAsync(giveUp.From, proxies, cancellationToken);
     }
 
     /// <summary>Allows the ring at all servers, including new ones; waiting proxies start to serve.</summary>
     private async Task ServeAsync(RingPool ring, IRingProxies proxies, CancellationToken cancellationToken)
     {
         var members = Members(ring.Servers);
-        var last = await RingFences.ReadAsync(ring.Name, nodes, members, cancellationToken);
-        await RingFences.SayAsync(nodes, members, last, isClosed: false, ring, null, cancellationToken);
-        if (last is { IsClosed: true })
+        var newest = await RingFences.ReadAsync(ring.Name, nodes, members, cancellationToken);
+        await RingFences.WriteAsync(nodes, members, newest, isClosed: false, ring, null, cancellationToken);
+        if (newest is { IsClosed: true })
             await proxies.StartAsync(cancellationToken);
     }
 

@@ -9,50 +9,56 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// <summary>
 /// Connects to the present master of a shard with several servers; a shard that isn't listed is a single server.
 /// </summary>
-/// <param name="reach">Opens streams to servers.</param>
+/// <param name="connector">Opens streams to servers.</param>
 /// <param name="access">Credentials for asking servers for their roles.</param>
 /// <param name="shards">Each shard's servers, by its name.</param>
 public sealed class ShardMasters(
-    IMemberConnector reach, ClusterAccess access, IReadOnlyDictionary<string, ImmutableArray<Member>> shards)
+    IMemberConnector connector, ClusterAccess access, IReadOnlyDictionary<string, ImmutableArray<Member>> shards)
     : IMemberConnector, IAsyncDisposable
 {
-    private readonly ClusterConnections _asking = new(reach, access);
-    private readonly ConcurrentDictionary<string, Member> _found = new(StringComparer.Ordinal);
+    private readonly ClusterConnections _connections = new(connector, access);
+    private readonly ConcurrentDictionary<string, Member> _lastMasters = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
-    public bool CanReachAnnounced => reach.CanReachAnnounced;
+    public bool CanReachAnnounced => connector.CanReachAnnounced;
 
     /// <inheritdoc/>
     // Determined for each connection, because the last one may have been lost in a failover.
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken) =>
-        await reach.ConnectAsync(await FindAsync(member, cancellationToken), cancellationToken);
+        await connector.ConnectAsync(await FindMasterAsync(member, cancellationToken), cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
-        await reach.GossipIpAsync(
-            _found.GetValueOrDefault(member.Name) ?? await FindAsync(member, cancellationToken), cancellationToken);
+        await connector.GossipIpAsync(
+            _lastMasters.GetValueOrDefault(member.Name) ?? await FindMasterAsync(member, cancellationToken),
+            cancellationToken);
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => _asking.DisposeAsync();
+    public ValueTask DisposeAsync() => _connections.DisposeAsync();
 
-    private async Task<Member> FindAsync(Member shard, CancellationToken cancellationToken)
+    private async Task<Member> FindMasterAsync(Member shard, CancellationToken cancellationToken)
     {
         if (!shards.TryGetValue(shard.Name, out var servers))
             return shard;
-        var output = await Task.WhenAll(servers.Select(async server =>
-            (Server: server, Role: await RoleAsync(server, cancellationToken))));
-        var masters = output.Where(one => one.Role == "master").Select(one => one.Server).ToList();
-        if (masters.Count == 1)
-            return _found[shard.Name] = masters[0];
-        throw new IOException($"shard {shard.Name} has {(masters.Count == 0 ? "no master" : "several masters")}: "
-            + string.Join(", ", output.Select(one => $"{one.Server.Name}: {one.Role}")));
+        var roles = await Task.WhenAll(servers.Select(server => ReadRoleAsync(server, cancellationToken)));
+        var masters = servers.Where((_, i) => roles[i] == "master").ToList();
+        if (masters.Count != 1)
+        {
+            var problem = masters.Count == 0 ? "no master" : "several masters";
+            var details = servers.Zip(roles, (server, role) => $"{server.Name}: {role}");
+            throw new IOException($"shard {shard.Name} has {problem}: {string.Join(", ", details)}");
+        }
+
+        _lastMasters[shard.Name] = masters[0];
+        return masters[0];
     }
 
-    private async Task<string> RoleAsync(Member server, CancellationToken cancellationToken)
+    /// <returns>The role of the server, or the reason why it is unreachable.</returns>
+    private async Task<string> ReadRoleAsync(Member server, CancellationToken cancellationToken)
     {
         try
         {
-            var replies = await _asking.ExecuteAsync(server, [RespCommand.Create("ROLE")], cancellationToken);
+            var replies = await _connections.ExecuteAsync(server, [RespCommand.Create("ROLE")], cancellationToken);
             return replies[0].Items[0].Text;
         }
         catch (Exception exception) when (exception.IsUnreachable())
