@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 /// <summary>Describes plans for removing members.</summary>
 public static class DrainFormatter
 {
-    /// <summary>Counts steps by kind: "1 hand-over, 6 nodes forget, 2 resets".</summary>
+    /// <summary>Counts steps by kind: "1 switchover, 6 nodes forget, 2 resets".</summary>
     public static string Summary(IEnumerable<RemovalStep> steps) => string.Join(", ", steps.GroupBy(Kind)
         .Select(group => $"{group.Count()} {(group.Count() == 1 ? group.Key.One : group.Key.Many)}"));
 
@@ -80,7 +80,7 @@ public static class DrainFormatter
 
     private static (string One, string Many) Kind(RemovalStep step) => step switch
     {
-        RemovalStep.Switchover => ("hand-over", "hand-overs"),
+        RemovalStep.Switchover => ("switchover", "switchovers"),
         RemovalStep.MoveSlots => ("move of slots", "moves of slots"),
         RemovalStep.Follow => ("change of master", "changes of master"),
         RemovalStep.Forget => ("node forgets", "nodes forget"),
