@@ -62,7 +62,7 @@ public static class ProxyMetrics
     {
         var name = metric.IsCounter ? $"nutcracker_{metric.Name}_total" : $"nutcracker_{metric.Name}";
         var type = metric.IsCounter ? "counter" : "gauge";
-        List<string> lines = [$"# HELP {name} {metric.Help}\n", $"# TYPE {name} {type}\n"];
+        var lines = new List<string> { $"# HELP {name} {metric.Help}\n", $"# TYPE {name} {type}\n" };
         foreach (var (labels, values) in series)
         {
             if (values.TryGetProperty(metric.Name, out var value) && value.ValueKind == JsonValueKind.Number)
