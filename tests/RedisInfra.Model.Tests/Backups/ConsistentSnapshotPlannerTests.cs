@@ -52,6 +52,7 @@ public class ConsistentSnapshotPlannerTests
 
     private static ServerReading Reading(string info, int port) => new(new("a", "s", port), info.Replace(' ', '\n'));
 
-    private static ConsistentSnapshotPlan Plan(BackupTopology topology, ServerReading[] readings) => ConsistentSnapshotPlanner.Plan(
-        new("", topology, [.. readings.Select(reading => reading.Server)], "", "", new(1)), readings);
+    private static ConsistentSnapshotPlan Plan(BackupTopology topology, ServerReading[] readings) =>
+        ConsistentSnapshotPlanner.Plan(
+            new("", topology, [.. readings.Select(reading => reading.Server)], "", "", new(1)), readings);
 }

@@ -44,7 +44,8 @@ public class CutSimulationTests
                 new("", BackupTopology.Twemproxy, [.. first.Select(reading => reading.Server)], "", "", new(1));
             return (
                 ConsistentSnapshotPlanner.Check(settings, first, second) is [],
-                files.Select((file, i) => ConsistentSnapshotPlanner.IsOfCut(second[i], file.Head, after[i])).All(isOfCut => isOfCut),
+                files.Select((file, i) => ConsistentSnapshotPlanner.IsOfCut(second[i], file.Head, after[i]))
+                    .All(isOfCut => isOfCut),
                 _moments.Contains(string.Join(' ', files.Select(file => file.Writes))));
         }
 

@@ -86,7 +86,8 @@ public sealed class DataRulesTests
     [Fact]
     public void Of_PersistenceIsSwitchedOn_SavesTheKeysFirst()
     {
-        var unsaved = With(new ServerData.RedisServer("", 0) { Summary = s_holds }) with { Durability = Durability.None };
+        var unsaved =
+            With(new ServerData.RedisServer("", 0) { Summary = s_holds }) with { Durability = Durability.None };
 
         Is(null, s_same, unsaved);
         Assert.Equal(["q-0"], DataRules.MustRewrite(s_same, [unsaved]));

@@ -86,7 +86,8 @@ public sealed class RebalanceOrderTests
         var request = cluster.Request([.. cluster.Nodes.Skip(1).Take(leaving).Select(node => node.Member.Name)]);
         var situation = RebalanceInput.Create(cluster.Observe(request), request);
 
-        var draft = RebalanceDraft.Create(situation, ViewScan.From(situation), Model.Cluster.Observation.ClusterLoad.Empty);
+        var draft = RebalanceDraft.Create(
+            situation, ViewScan.From(situation), Model.Cluster.Observation.ClusterLoad.Empty);
 
         var runs = draft.Moves.Sum(move => move.Slots.Ranges.Count());
         Assert.InRange(draft.Looks, 1, 4 * runs + 2 * shards);

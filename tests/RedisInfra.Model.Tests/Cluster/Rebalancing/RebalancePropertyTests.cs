@@ -64,7 +64,8 @@ public sealed class RebalancePropertyTests
         var moves = steps.Plan.Moves;
         Assert.Empty(moves.Select(move => move.From.Name).Intersect(moves.Select(move => move.To.Name)));
         Assert.Equal(moves.Length, moves.DistinctBy(move => (move.From.Name, move.To.Name)).Count());
-        Assert.All(moves, move => Assert.Equal(scenario.Load().LoadOf(move.Slots), new SlotLoad(move.Keys, move.Bytes)));
+        Assert.All(moves, move =>
+            Assert.Equal(scenario.Load().LoadOf(move.Slots), new SlotLoad(move.Keys, move.Bytes)));
     });
 
     [Fact]

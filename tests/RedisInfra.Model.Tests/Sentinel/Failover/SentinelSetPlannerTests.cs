@@ -45,7 +45,8 @@ public sealed class SentinelSetPlannerTests
     public void TermHistory_OfAnOldSnapshot_IsTheTermInWhichItWasSaved()
     {
         var history = new TermHistory([]).With(s_first).With(s_second);
-        Assert.Equal([s_first, s_second, s_second], [history.TermOf("a"), history.TermOf("other"), history.TermOf(null)]);
+        Assert.Equal(
+            [s_first, s_second, s_second], [history.TermOf("a"), history.TermOf("other"), history.TermOf(null)]);
         Assert.Equal(Term.None, new TermHistory([]).TermOf("a"));
     }
 

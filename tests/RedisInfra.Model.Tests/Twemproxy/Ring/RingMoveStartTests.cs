@@ -35,7 +35,8 @@ public sealed class RingMoveStartTests
     [InlineData("stopping:1", 1, false)]
     public void Of_AReceiverIsBackBeforeTheEndOfTheCopy_IsDoubtful(string second, int receiver, bool expected) =>
         Assert.Equal(
-            expected, RingMoveStart.Decide(Ours, Marks(Ours, "switched:1", second), isUndo: false, [receiver]).IsDoubtful);
+            expected,
+            RingMoveStart.Decide(Ours, Marks(Ours, "switched:1", second), isUndo: false, [receiver]).IsDoubtful);
 
     [Fact]
     public void Of_AnotherMove_RefusesAndNamesIt()

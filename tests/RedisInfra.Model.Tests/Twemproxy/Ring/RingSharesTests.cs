@@ -49,7 +49,8 @@ public sealed class RingSharesTests
         var desired = new KeyRing(Pools.Numbered(after) with { Hash = hash });
         const int keys = 100_000;
 
-        var moved = Enumerable.Range(0, keys).Count(i => old.ServerFor($"user:{i}").Name != desired.ServerFor($"user:{i}").Name);
+        var moved = Enumerable.Range(0, keys)
+            .Count(i => old.ServerFor($"user:{i}").Name != desired.ServerFor($"user:{i}").Name);
         var share = RingShares.Compute(old, desired)
             .Where(one => old.Servers[one.Old].Name != desired.Servers[one.Desired].Name).Sum(one => one.Part);
 

@@ -16,7 +16,8 @@ public sealed class MoveEstimateTests
 
     [Fact]
     public void Of_AMove_AddsMoveSlotsKeysAndBytes() =>
-        Assert.Equal(TimeSpan.FromSeconds(1 + 2 + 3 + 4), MoveEstimate.Duration([Move("a", "b", 2, 30, 4000)], s_speed));
+        Assert.Equal(
+            TimeSpan.FromSeconds(1 + 2 + 3 + 4), MoveEstimate.Duration([Move("a", "b", 2, 30, 4000)], s_speed));
 
     [Fact]
     public void Of_MovesToOneDestination_AddUpThere() => Assert.Equal(
