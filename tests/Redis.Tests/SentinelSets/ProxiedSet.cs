@@ -46,7 +46,7 @@ internal sealed class ProxiedSet(bool hasTls = false) : IDisposable
         {
             var (name, port) = ($"cache-{number}.{Domain}", await AddMemberAsync());
             Agents.Add(new FakeAgent(name));
-            config = config.Replace($"{name}:{ports.ForService(ServerDefaults.Port)}", $"{address ?? name}:{port}")
+            config = config.Replace($"{name}:{ports.ClientPort(ServerDefaults.Port)}", $"{address ?? name}:{port}")
                 .Replace($"{name}:{PodLayout.ProbePort}", $"{address ?? name}:{Agents[^1].Port}");
         }
 
