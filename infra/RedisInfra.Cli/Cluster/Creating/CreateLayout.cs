@@ -23,7 +23,8 @@ internal static class CreateLayout
                 "--nodes",
                 $"{nodes.Length} servers can't form a cluster with shards of {size}. A cluster needs 3 or more shards "
                     + $"of the same size, and has at most {DesiredCluster.MaxMembers} members.",
-                $"Name {minServers}, {minServers + size}, {minServers + (2 * size)} … servers, or change --replicas.");
+                $"Name {minServers}, {minServers + size}, {minServers + (2 * size)} … servers, "
+                    + "or change --replicas.");
             return null;
         }
 
