@@ -22,7 +22,8 @@ internal static class LoadBalancerBuilder
     }
 
     /// <summary>The annotations that make the load balancer internal.</summary>
-    public static IReadOnlyDictionary<string, string> Internal(RedisInternalLoadBalancer who) => who switch
+    public static IReadOnlyDictionary<string, string> Internal(RedisInternalLoadBalancer controller) =>
+        controller switch
     {
         RedisInternalLoadBalancer.None => new Dictionary<string, string>(),
         // "external" means external to the cloud provider of Kubernetes, which then ignores the Service.
@@ -49,6 +50,6 @@ internal static class LoadBalancerBuilder
         {
             ["service.beta.kubernetes.io/alibaba-cloud-loadbalancer-address-type"] = "intranet",
         },
-        _ => throw new ArgumentOutOfRangeException(nameof(who), who, "bug in RedisInfra"),
+        _ => throw new ArgumentOutOfRangeException(nameof(controller), controller, "bug in RedisInfra"),
     };
 }

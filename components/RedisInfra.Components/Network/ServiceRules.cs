@@ -78,13 +78,13 @@ internal static class ServiceRules
     }
 
     /// <param name="field">The name of the argument.</param>
-    /// <param name="who">The controller that creates an internal load balancer.</param>
+    /// <param name="controller">The controller that creates an internal load balancer.</param>
     /// <param name="type">The type of the Service.</param>
     /// <param name="violations">Receives the findings.</param>
     private static void InternalLoadBalancer(
-        string field, RedisInternalLoadBalancer who, RedisServiceType type, Violations violations)
+        string field, RedisInternalLoadBalancer controller, RedisServiceType type, Violations violations)
     {
-        if (who == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)
+        if (controller == RedisInternalLoadBalancer.None || type == RedisServiceType.LoadBalancer)
             return;
         violations.AddConflict(
             $"{field}.InternalLoadBalancer", $"`{field}.Type` is {type}",

@@ -60,7 +60,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
         Warn("PreviousPassword", previous);
     }
 
-    /// <summary>The same for users.</summary>
+    /// <summary>Warns about the weak passwords of declared users.</summary>
     public void WarnOfUsers(string field, IEnumerable<RedisUserArgs> users)
     {
         foreach (var user in users)
@@ -70,7 +70,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
         }
     }
 
-    /// <summary>The same for one password. <paramref name="ifEmpty"/> is what everybody can do without it.</summary>
+    /// <summary>Warns about one password. <paramref name="ifEmpty"/> is what everybody can do without it.</summary>
     public void Warn(string field, Input<string>? password, string? ifEmpty = null) => violations.CheckSource(
         allowsWeak is true ? password : null, (value, isInUse) =>
         {

@@ -42,9 +42,12 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
     /// <summary>The connection string for StackExchange.Redis.</summary>
     /// <param name="endpoint">"host:port", and options separated by commas.</param>
     /// <param name="options">More options, each after a comma.</param>
-    public Output<string> ConnectionString(Output<string> endpoint, string options) => Output.Tuple(endpoint, Password)
-        .Apply(pair => $"{pair.Item1}{options}{(User is null ? "" : $",user={User}")}"
-            + (pair.Item2 is "" ? "" : $",password={pair.Item2}"));
+    public Output<string> ConnectionString(Output<string> endpoint, string options)
+    {
+        var userOption = User is null ? "" : $",user={User}";
+        var passwordOption = Password.Apply(password => password is "" ? "" : $",password={password}");
+        return Output.Tuple(endpoint, passwordOption).Apply(pair => $"{pair.Item1}{options}{userOption}{pair.Item2}");
+    }
 
     /// <summary>Generates a password, which never changes afterwards.</summary>
     public static Output<string> Generated(ComponentScope scope, string role)

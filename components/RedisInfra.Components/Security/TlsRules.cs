@@ -19,17 +19,17 @@ internal static class TlsRules
             }
 
             if (tls.Secret is not null && names.Length > 0)
-                AddIdle("Names", "Tls.Secret", violations);
+                AddIneffective("Names", "Tls.Secret", violations);
         });
         if (tls.ValidityDays is { } validity)
         {
             violations.RequireRange("Tls.ValidityDays", validity, 1, MaxDays);
             if (tls.Secret is not null)
-                AddIdle("ValidityDays", "Tls.Secret", violations);
+                AddIneffective("ValidityDays", "Tls.Secret", violations);
         }
 
         if (tls is { Revision: not null, Secret: not null } or { Revision: not null, Issuer: not null })
-            AddIdle("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", violations);
+            AddIneffective("Revision", tls.Secret is null ? "Tls.Issuer" : "Tls.Secret", violations);
         if (tls is { ClientCertificates: true, Secret: null, Issuer: null })
         {
             violations.AddConflict(
@@ -51,7 +51,7 @@ internal static class TlsRules
         && Uri.CheckHostName(name.StartsWith("*.", StringComparison.Ordinal) ? name[2..] : name)
             != UriHostNameType.Unknown;
 
-    private static void AddIdle(string name, string by, Violations violations) => violations.AddConflict(
+    private static void AddIneffective(string name, string by, Violations violations) => violations.AddConflict(
         $"Tls.{name}", $"`{by}` is set", "The component doesn't create the certificate, so the setting has no effect.",
         $"Remove `Tls.{name}`.");
 }

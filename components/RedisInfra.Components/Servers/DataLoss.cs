@@ -51,15 +51,20 @@ internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrash
     private static DataLoss OfSnapshots(IReadOnlyList<RedisSnapshotRule> rules)
     {
         // Only a rule with a single change limits the time for which any write can stay unsaved.
-        var single = rules.Where(rule => rule.Changes == 1).Select(rule => (TimeSpan?)rule.After).Min();
-        var fewest = rules.Count == 0 ? 0 : rules.Min(rule => rule.Changes);
-        var words = string.Join(", ", rules.Select(rule => string.Create(
-            CultureInfo.InvariantCulture, $"{rule.After.TotalSeconds:0} s with {Changes(rule.Changes)}")));
-        var rest = single is null
-            ? string.Create(CultureInfo.InvariantCulture, $"; fewer than {Changes(fewest)} may never be saved") : "";
-        return new DataLoss(
-            single, single, $"a crash loses the writes since the last snapshot, taken after {words}{rest}");
+        var maxUnsaved = rules.Where(rule => rule.Changes == 1).Select(rule => (TimeSpan?)rule.After).Min();
+        var schedule = string.Join(", ", rules.Select(Format));
+        var text = $"a crash loses the writes since the last snapshot, taken after {schedule}";
+        if (maxUnsaved is null)
+        {
+            var fewestChanges = rules.Count == 0 ? 0 : rules.Min(rule => rule.Changes);
+            text += $"; fewer than {Changes(fewestChanges)} may never be saved";
+        }
+
+        return new DataLoss(maxUnsaved, maxUnsaved, text);
     }
+
+    private static string Format(RedisSnapshotRule rule) =>
+        string.Create(CultureInfo.InvariantCulture, $"{rule.After.TotalSeconds:0} s with {Changes(rule.Changes)}");
 
     private static string Changes(int count) =>
         count == 1 ? "1 change" : string.Create(CultureInfo.InvariantCulture, $"{count} changes");

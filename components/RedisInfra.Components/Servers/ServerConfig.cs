@@ -63,9 +63,12 @@ internal static class ServerConfig
     public static Output<ServerConfigValues> ValuesOf(Output<string> accepted, IRedisServer server)
     {
         var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
-        return Output.Tuple(
-                accepted, server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
-            .Apply(values => new ServerConfigValues(
-                values.Item2, values.Item3, LiveSettings.Others(values.Item4), server.Modules));
+        return Output.Tuple(server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
+            .After(accepted)
+            .Apply(values =>
+            {
+                var (memory, maxMemoryPercent, config) = values;
+                return new ServerConfigValues(memory, maxMemoryPercent, LiveSettings.Others(config), server.Modules);
+            });
     }
 }

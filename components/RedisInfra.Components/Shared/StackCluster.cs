@@ -24,7 +24,7 @@ internal static class StackCluster
 
     /// <summary>The cluster of the default Kubernetes provider.</summary>
     public static KubernetesAccessArgs Access =>
-        new() { Context = Optional(Context), Kubeconfig = Hidden(Optional(Kubeconfig)) };
+        new() { Context = Optional(Context), Kubeconfig = AsSecretIfContent(Optional(Kubeconfig)) };
 
     /// <summary>The declared namespace, or else that of the stack.</summary>
     public static Input<string> NamespaceOf(Input<string>? declared, Violations rules)
@@ -47,7 +47,7 @@ internal static class StackCluster
             || options?.Providers.Any(provider => provider is KubernetesProvider) is true;
         var isDeclared = declared is not { Context: null, Kubeconfig: null };
         if (isDeclared && (isExplicit || options?.Parent is not null))
-            return new() { Context = declared.Context, Kubeconfig = Hidden(declared.Kubeconfig) };
+            return new() { Context = declared.Context, Kubeconfig = AsSecretIfContent(declared.Kubeconfig) };
         if (isExplicit)
         {
             rules.Add(ArgumentErrors.ProviderWithoutCluster, argument: null);
@@ -86,14 +86,16 @@ internal static class StackCluster
         });
 
     /// <summary>The text of a kubeconfig contains keys. A program can't ask whether a setting is a secret.</summary>
-    private static Input<string>? Hidden(Input<string>? kubeconfig)
+    private static Input<string>? AsSecretIfContent(Input<string>? kubeconfig)
     {
         if (kubeconfig is null)
             return null;
-        return kubeconfig.Apply(value =>
-            value is not null && (value.Contains('\n') || value.TrimStart().StartsWith('{'))
-                ? Output.CreateSecret(value) : Output.Create(value!));
+        return kubeconfig.Apply(value => IsContent(value) ? Output.CreateSecret(value) : Output.Create(value));
     }
+
+    /// <summary>Whether the value is the YAML or JSON of a kubeconfig, and not its path.</summary>
+    private static bool IsContent(string? kubeconfig) =>
+        kubeconfig is not null && (kubeconfig.Contains('\n') || kubeconfig.TrimStart().StartsWith('{'));
 
     private static Input<string>? Optional(string? text)
     {

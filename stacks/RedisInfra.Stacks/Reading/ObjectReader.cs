@@ -22,7 +22,7 @@ internal sealed class ObjectReader
     private readonly Dictionary<string, ObjectReader> _groups = [];
 
     /// <param name="violations">Receives the errors.</param>
-    /// <param name="path">The place in the stack file.</param>
+    /// <param name="path">The path in the stack file.</param>
     /// <param name="element">Its value; null: there is none, and every key is missing.</param>
     public ObjectReader(Violations violations, string path, JsonElement? element)
     {
@@ -37,7 +37,7 @@ internal sealed class ObjectReader
     /// <summary>The errors of the whole file.</summary>
     public Violations Found { get; }
 
-    /// <summary>The place in the stack file.</summary>
+    /// <summary>The path in the stack file.</summary>
     public string Path { get; }
 
     /// <summary>Whether the file has this group.</summary>
@@ -57,13 +57,25 @@ internal sealed class ObjectReader
     {
         if (_groups.TryGetValue(key, out var group))
             return group;
-        return _groups[key] = new ObjectReader(Found, PathOf(key), Find(key, out var value) ? value : null);
+
+        group = new ObjectReader(Found, PathOf(key), Find(key, out var value) ? value : null);
+        _groups[key] = group;
+        return group;
     }
 
     /// <summary>The groups in a list.</summary>
-    public IReadOnlyList<ObjectReader> Groups(string key) =>
-        [.. Entries(key, "a list").Select((entry, index) => _groups[$"{key}[{index}]"] =
-            new ObjectReader(Found, $"{PathOf(key)}[{index}]", entry))];
+    public IReadOnlyList<ObjectReader> Groups(string key)
+    {
+        var groups = new List<ObjectReader>();
+        foreach (var (index, entry) in Entries(key, "a list").Index())
+        {
+            var group = new ObjectReader(Found, $"{PathOf(key)}[{index}]", entry);
+            _groups[$"{key}[{index}]"] = group;
+            groups.Add(group);
+        }
+
+        return groups;
+    }
 
     public string? Text(string key)
     {
@@ -177,7 +189,7 @@ internal sealed class ObjectReader
         {
             if (group.Number(name) is not { } number)
                 continue;
-            else if (int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
+            if (int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
                 numbers[index] = number;
             else
                 Found.AddMalformed(group.PathOf(name), name, "a number", "Use numbers as keys, counting from 0.");
