@@ -87,9 +87,9 @@ public sealed class ManifestTests
     {
         var pod = new DeclaredPod(new JsonObject(), new JsonObject(), podSpec);
         var mounts = DeclaredPod.Items(DeclaredPod.ServerOf(podSpec)["volumeMounts"]).Select(item => $"{item["name"]}");
-        Assert.Equal(DeclaredPod.ImageOf(podSpec), spec.Image);
-        Assert.Equal(DeclaredPod.Amount(podSpec, "limits", "memory"), spec.MemoryLimit);
-        Assert.Equal(DeclaredPod.FolderOf(podSpec), spec.ToServers().Folder);
+        Assert.Equal(PodResources.ServerOf(pod.TypedSpec)?.Image, spec.Image);
+        Assert.Equal(PodResources.MemoryLimit(pod.TypedSpec), spec.MemoryLimit);
+        Assert.Equal(PodResources.EphemeralLimit(pod.TypedSpec), spec.ToServers().Folder);
         Assert.Equal((string?)pod.VolumeNamed(PodLayout.Assignment)?["secret"]!["secretName"], spec.FoldersSecret);
         Assert.Equal(mounts.Where(name => name is "data" or "log"), spec.Volumes.Select(volume => volume.Name));
         Assert.All(spec.Volumes, volume => Assert.Equal(

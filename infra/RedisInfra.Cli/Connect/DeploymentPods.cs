@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -75,12 +75,12 @@ internal sealed class DeploymentPods(
     public Task<Connection> OpenAsync(string pod, CancellationToken cancellationToken) =>
         WithTimeoutAsync(pod, cancellationToken => OpenAsync(pod, user, cancellationToken), cancellationToken);
 
-    private static async Task<(List<JsonObject> Pods, int Port)> ListAsync(
+    private static async Task<(List<V1Pod> Pods, int Port)> ListAsync(
         KubeClient client, string @namespace, Target target, CancellationToken cancellationToken)
     {
-        var selector = new KubeSelector(Labels: "app.kubernetes.io/managed-by=redisinfra");
-        var pods = await client.ListAsync("v1", "Pod", @namespace, selector, cancellationToken);
-        return target.Among(@namespace, [.. pods.Items]);
+        var selector = "app.kubernetes.io/managed-by=redisinfra";
+        var pods = await client.ListAsync<V1Pod>(@namespace, selector, cancellationToken);
+        return target.Among(@namespace, pods);
     }
 
     private static async Task<T> WithTimeoutAsync<T>(

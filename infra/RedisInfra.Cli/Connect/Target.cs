@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -18,13 +18,13 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
     private const string Instance = "app.kubernetes.io/instance";
     private const string StatsPort = "stats";
 
-    public static string KindOf(JsonObject pod) => Label(pod, "app.kubernetes.io/name");
+    public static string KindOf(V1Pod pod) => Label(pod, "app.kubernetes.io/name");
 
     /// <summary>The pods that may get commands, all of one kind, and their port without TLS.</summary>
     /// <param name="namespace">The namespace that was searched.</param>
     /// <param name="all">All pods of RedisInfra there.</param>
     /// <exception cref="DiagnosticException">The target or an option is wrong.</exception>
-    public (List<JsonObject> Pods, int Port) Among(string @namespace, IReadOnlyList<JsonObject> all)
+    public (List<V1Pod> Pods, int Port) Among(string @namespace, IReadOnlyList<V1Pod> all)
     {
         var podsByKind = all.Where(pod => Label(pod, Instance) == Name).ToLookup(KindOf);
         if (podsByKind[Zookeeper].FirstOrDefault() is { } server)
@@ -37,7 +37,7 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
 
         var hasProxies = podsByKind.Contains(Twemproxy)
             || podsByKind[Redis].Any(pod => Label(pod, "redisinfra.io/pool") != "");
-        List<JsonObject> pods = [.. podsByKind[hasProxies ? Twemproxy : Redis]];
+        List<V1Pod> pods = [.. podsByKind[hasProxies ? Twemproxy : Redis]];
         if (pods.Count == 0 && (Pod is null || podsByKind.Count == 0))
         {
             throw new DiagnosticException(CommandLineErrors.NothingToConnectTo.At(
@@ -70,12 +70,12 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
     public DiagnosticException InvalidOption(string text, string remedy) =>
         new(CommandLineErrors.InvalidOption.At(Name, text, remedy: remedy));
 
-    private static string Label(JsonObject pod, string key) => (string?)pod["metadata"]?["labels"]?[key] ?? "";
+    private static string Label(V1Pod pod, string key) => pod.GetLabel(key) ?? "";
 
-    private static Dictionary<string, int> PoolsOf(JsonObject proxy) => proxy["spec"]!["containers"]!.AsArray()
-        .First(container => (string?)container!["name"] == "nutcracker")!["ports"]!.AsArray()
-        .Where(port => (string?)port!["name"] != StatsPort)
-        .ToDictionary(port => (string)port!["name"]!, port => (int)port!["containerPort"]!);
+    private static Dictionary<string, int> PoolsOf(V1Pod proxy) => proxy.Containers()
+        .First(container => container.Name == "nutcracker").Ports
+        .Where(port => port.Name != StatsPort)
+        .ToDictionary(port => port.Name, port => port.ContainerPort);
 
     /// <summary>The value that an option names, or without it the only one.</summary>
     private T Choose<T>(string option, string? name, Dictionary<string, T> known)

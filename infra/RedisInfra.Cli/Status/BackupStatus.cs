@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Redis.Diagnostics;
@@ -20,11 +21,10 @@ internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? 
             await using var client = await record.Pods.ConnectAsync(cancellationToken);
             var backups = await record.GetAsync(client, isTest: false, cancellationToken);
             var tests = await record.GetAsync(client, isTest: true, cancellationToken);
-            var jobs = await client.ListAsync(
-                BackupJob.ApiVersion, "Job", null, new(Labels: "app.kubernetes.io/managed-by=redisinfra"),
-                cancellationToken);
-            var taken = CronJobs.HistoryOf(backups, jobs.Items);
-            var tested = CronJobs.HistoryOf(tests, jobs.Items);
+            var jobs = await client.ListAsync<V1Job>(
+                null, "app.kubernetes.io/managed-by=redisinfra", cancellationToken);
+            var taken = CronJobs.HistoryOf(backups.As<V1CronJob>(), jobs);
+            var tested = CronJobs.HistoryOf(tests.As<V1CronJob>(), jobs);
             var now = TimeProvider.System.GetUtcNow();
             var target = BackupJob.From(backups).ReadSettings()?.Place ?? "";
             Diagnostic?[] findings = [taken.Judge(now, isTest: false), tested.Judge(now, isTest: true)];

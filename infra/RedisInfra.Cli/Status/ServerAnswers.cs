@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -41,10 +42,9 @@ internal sealed record ServerAnswers(InfoText? Info, PersistenceState Persistenc
     public static async Task<(IReadOnlyList<string> All, IReadOnlyList<string> Ready)> PodsAsync(
         KubeClient client, string @namespace, string selector, CancellationToken cancellationToken)
     {
-        var pods = await client.ListAsync(
-            "v1", "Pod", @namespace, new KubeSelector(Labels: selector), cancellationToken);
-        var serving = pods.Items.Where(PodDiagnosis.IsServing);
-        return ([.. pods.Items.Select(PodFacts.Name)], [.. serving.Select(PodFacts.Name)]);
+        var pods = await client.ListAsync<V1Pod>(@namespace, selector, cancellationToken);
+        var serving = pods.Where(PodDiagnosis.IsServing);
+        return ([.. pods.Select(pod => pod.Name())], [.. serving.Select(pod => pod.Name())]);
     }
 
     private static ServerAnswers Failed(string why) => new(null, new(false, ""), "", why);

@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -20,9 +21,8 @@ internal static class ServerFindings
         foreach (var (location, selector) in records.Groups)
         {
             await using var client = await location.ConnectAsync(cancellationToken);
-            var pods = await client.ListAsync(
-                "v1", "Pod", location.Namespace, new KubeSelector(Labels: selector), cancellationToken);
-            var servers = pods.Items.Where(pod => PodDiagnosis.IsServing(pod))
+            var pods = await client.ListAsync<V1Pod>(location.Namespace, selector, cancellationToken);
+            var servers = pods.Where(pod => PodDiagnosis.IsServing(pod))
                 .Select(PodAgent.From).Where(agent => agent.Container == ServerContainers.Redis);
             var findingsByServer = await Concurrently.SelectAsync(servers, async agent =>
             {

@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -20,9 +21,8 @@ internal static class DamagedServers
         foreach (var (location, selector) in records.Groups)
         {
             await using var client = await location.ConnectAsync(cancellationToken);
-            var pods = await client.ListAsync(
-                "v1", "Pod", location.Namespace, new KubeSelector(Labels: selector), cancellationToken);
-            var agents = pods.Items.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
+            var pods = await client.ListAsync<V1Pod>(location.Namespace, selector, cancellationToken);
+            var agents = pods.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
                 .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
             var replies = await Concurrently.SelectAsync(
                 agents, agent => location.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));

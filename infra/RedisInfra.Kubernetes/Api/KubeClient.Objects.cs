@@ -10,30 +10,25 @@ public sealed partial class KubeClient
 
     /// <summary>An object; null when it doesn't exist.</summary>
     /// <param name="apiVersion">Group and version, for example <c>apps/v1</c>.</param>
-    /// <param name="kind">The kind.</param>
     /// <param name="namespace">Its namespace; null: the client's own (ignored for cluster-wide kinds).</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
     /// <exception cref="KubeException">The server refused.</exception>
     public async Task<JsonObject?> GetAsync(
         string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken)
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
-        return await TryGetPathAsync(resource.Path(Place(@namespace), name), cancellationToken);
+        return await TryGetPathAsync(resource.Path(ResolveNamespace(@namespace), name), cancellationToken);
     }
 
     /// <summary>The selected objects of a kind, read page by page.</summary>
     /// <param name="apiVersion">Group and version.</param>
-    /// <param name="kind">The kind.</param>
     /// <param name="namespace">Their namespace; null: the client's own; "": all.</param>
     /// <param name="selector">Selects the objects; null: all.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
     /// <exception cref="KubeException">The server refused.</exception>
     public async Task<KubeList> ListAsync(
         string apiVersion, string kind, string? @namespace, KubeSelector? selector, CancellationToken cancellationToken)
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
-        return await ListAsync(resource, Place(@namespace), selector, PageSize, cancellationToken);
+        return await ListAsync(resource, ResolveNamespace(@namespace), selector, PageSize, cancellationToken);
     }
 
     /// <summary>
@@ -50,8 +45,9 @@ public sealed partial class KubeClient
         var query = Query(
             ("fieldManager", options.FieldManager), ("force", options.Force ? "true" : null),
             ("dryRun", options.DryRun ? "All" : null));
+        var path = resource.Path(ResolveNamespace(desired.Namespace()), desired.Name());
         return await SendAsync(
-            HttpMethod.Patch, resource.Path(Place(desired.Namespace()), desired.Name()) + query, Applicable(desired),
+            HttpMethod.Patch, path + query, WithoutManagedFields(desired),
             isIdempotent: true, cancellationToken, "application/apply-patch+yaml", options.Warned); // JSON is YAML
     }
 
@@ -66,7 +62,7 @@ public sealed partial class KubeClient
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
         var query = Query(("fieldManager", options.FieldManager), ("dryRun", options.DryRun ? "All" : null));
         return await SendAsync(
-            HttpMethod.Patch, resource.Path(Place(@namespace), name) + query, patch, isIdempotent: true,
+            HttpMethod.Patch, resource.Path(ResolveNamespace(@namespace), name) + query, patch, isIdempotent: true,
             cancellationToken, "application/merge-patch+json", options.Warned);
     }
 
@@ -80,12 +76,12 @@ public sealed partial class KubeClient
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
         try
         {
-            await SendAsync(
-                HttpMethod.Delete, resource.Path(Place(@namespace), name), DeleteBody(options ?? new DeleteOptions()),
-                isIdempotent: true, cancellationToken);
+            var path = resource.Path(ResolveNamespace(@namespace), name);
+            var body = DeleteBody(options ?? new DeleteOptions());
+            await SendAsync(HttpMethod.Delete, path, body, isIdempotent: true, cancellationToken);
             return true;
         }
-        catch (KubeException e) when (e.IsNotFound)
+        catch (KubeException exception) when (exception.IsNotFound)
         {
             return false;
         }
@@ -109,15 +105,15 @@ public sealed partial class KubeClient
             await SendAsync(HttpMethod.Post, path, eviction, isIdempotent: false, cancellationToken);
             return true;
         }
-        catch (KubeException e) when (
-            e.Status is HttpStatusCode.TooManyRequests or HttpStatusCode.NotFound or HttpStatusCode.Conflict)
+        catch (KubeException exception) when (
+            exception.Status is HttpStatusCode.TooManyRequests or HttpStatusCode.NotFound or HttpStatusCode.Conflict)
         {
             return false;
         }
     }
 
     // An object that was read has managedFields, and the server refuses to apply these.
-    private static JsonObject Applicable(JsonObject desired)
+    private static JsonObject WithoutManagedFields(JsonObject desired)
     {
         if (desired["metadata"]?["managedFields"] is null)
             return desired;
@@ -128,11 +124,16 @@ public sealed partial class KubeClient
     }
 
     /// <summary>The namespace to use: the client's own for null, all for "".</summary>
-    private string? Place(string? @namespace) =>
-        @namespace is null ? Context.Namespace : @namespace.Length == 0 ? null : @namespace;
+    private string? ResolveNamespace(string? @namespace) => @namespace switch
+    {
+        null => Context.Namespace,
+        "" => null,
+        _ => @namespace,
+    };
 
     private async Task<KubeList> ListAsync(
-        KubeResource resource, string? place, KubeSelector? selector, int pageSize, CancellationToken cancellationToken)
+        KubeResource resource, string? @namespace, KubeSelector? selector, int pageSize,
+        CancellationToken cancellationToken)
     {
         var items = new List<JsonObject>();
         string? next = null;
@@ -145,12 +146,12 @@ public sealed partial class KubeClient
             try
             {
                 page = await SendAsync(
-                    HttpMethod.Get, resource.Path(place) + query, null, isIdempotent: true, cancellationToken);
+                    HttpMethod.Get, resource.Path(@namespace) + query, null, isIdempotent: true, cancellationToken);
             }
-            catch (KubeException e) when (e.Status == HttpStatusCode.Gone && next is not null)
+            catch (KubeException exception) when (exception.Status == HttpStatusCode.Gone && next is not null)
             {
                 // The snapshot behind the pages has expired: read the whole list at once.
-                return await ListAsync(resource, place, selector, 0, cancellationToken);
+                return await ListAsync(resource, @namespace, selector, 0, cancellationToken);
             }
 
             foreach (var item in (page["items"] as JsonArray ?? []).OfType<JsonObject>())

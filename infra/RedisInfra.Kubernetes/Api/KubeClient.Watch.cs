@@ -27,7 +27,7 @@ public sealed partial class KubeClient
         string? resourceVersion = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
-        var place = Place(@namespace);
+        var place = ResolveNamespace(@namespace);
         var known = new Dictionary<string, JsonObject>();
         var version = resourceVersion;
         var failures = 0;

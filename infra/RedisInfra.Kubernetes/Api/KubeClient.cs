@@ -4,7 +4,7 @@ using System.Net.Mime;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using RedisInfra.Kubernetes.Readiness;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes;
 
@@ -91,7 +91,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     public async Task<string> ClusterDomainAsync(CancellationToken cancellationToken)
     {
         var nodes = await ListAsync("v1", "Node", "", null, cancellationToken);
-        if (nodes.Items.FirstOrDefault(node => node.IsTrue("Ready"))?.Name() is not { } name)
+        if (nodes.Items.FirstOrDefault(IsReadyNode)?.Name() is not { } name)
             return "";
         var found = await TryGetPathAsync($"api/v1/nodes/{name}/proxy/configz", cancellationToken);
         return ((string?)found?["kubeletconfig"]?["clusterDomain"] ?? "").TrimEnd('.');
@@ -165,6 +165,9 @@ public sealed partial class KubeClient : IAsyncDisposable
                 Context.Name, Context.Server, $"no response within {s_answerLimit.TotalSeconds:0} s");
         }
     }
+
+    private static bool IsReadyNode(JsonObject node) =>
+        (node.As<V1Node>().Status?.Conditions ?? []).Any(condition => condition is { Type: "Ready", Status: "True" });
 
     private async Task<JsonObject?> TryGetPathAsync(string path, CancellationToken cancellationToken)
     {

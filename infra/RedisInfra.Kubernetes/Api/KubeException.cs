@@ -34,7 +34,7 @@ public sealed class KubeException : Exception
     /// <summary>Whether another manager owns a field that was applied.</summary>
     public bool IsFieldConflict => Causes.Any(cause => cause.Reason == "FieldManagerConflict");
 
-    /// <summary>Whether a right is missing.</summary>
+    /// <summary>Whether a permission is missing.</summary>
     public bool IsForbidden =>
         Status == HttpStatusCode.Forbidden && Causes.Count == 0 && !Message.Contains("exceeded quota");
 

@@ -3,20 +3,20 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Kubernetes;
 
-/// <summary>The metadata that every object has, and the content of Secrets.</summary>
+/// <summary>The metadata of objects that stay JSON (see <see cref="KubeModels"/>), and the data of Secrets.</summary>
 public static class ObjectFacts
 {
     /// <summary>metadata.name, or "".</summary>
-    public static string Name(this JsonObject o) => (string?)o["metadata"]?["name"] ?? "";
+    public static string Name(this JsonObject json) => (string?)json["metadata"]?["name"] ?? "";
 
     /// <summary>metadata.namespace; null for cluster-wide objects and where it isn't set.</summary>
-    public static string? Namespace(this JsonObject o) => (string?)o["metadata"]?["namespace"];
+    public static string? Namespace(this JsonObject json) => (string?)json["metadata"]?["namespace"];
 
     /// <summary>apiVersion, or "".</summary>
-    public static string ApiVersion(this JsonObject o) => (string?)o["apiVersion"] ?? "";
+    public static string ApiVersion(this JsonObject json) => (string?)json["apiVersion"] ?? "";
 
     /// <summary>kind, or "".</summary>
-    public static string Kind(this JsonObject o) => (string?)o["kind"] ?? "";
+    public static string Kind(this JsonObject json) => (string?)json["kind"] ?? "";
 
     /// <summary>The decoded texts of a Secret by key.</summary>
     public static IEnumerable<KeyValuePair<string, string>> SecretTexts(this JsonObject secret) =>
@@ -37,8 +37,9 @@ public static class ObjectFacts
     }
 
     /// <summary>metadata.uid, or "".</summary>
-    public static string Uid(this JsonObject o) => (string?)o["metadata"]?["uid"] ?? "";
+    public static string Uid(this JsonObject json) => (string?)json["metadata"]?["uid"] ?? "";
 
     /// <summary>metadata.resourceVersion, or "".</summary>
-    public static string ResourceVersion(this JsonObject o) => (string?)o["metadata"]?["resourceVersion"] ?? "";
+    public static string ResourceVersion(this JsonObject json) =>
+        (string?)json["metadata"]?["resourceVersion"] ?? "";
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
@@ -12,9 +13,8 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Kubernetes.Backups;
 
 /// <summary>A Job for backups or for a restore, which runs now.</summary>
-/// <param name="Namespace">Its namespace.</param>
 /// <param name="Name">The name of the CronJob, or of the restore.</param>
-/// <param name="Spec">Its spec.</param>
+/// <param name="Spec">The spec of the Job. It stays JSON, because it is copied from a CronJob and applied.</param>
 public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 {
     /// <summary>The version of Jobs and CronJobs.</summary>
@@ -26,7 +26,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The annotation of a kept Job with a digest of its spec.</summary>
     private const string SpecDigest = "redisinfra.io/spec";
 
-    private static readonly TimeSpan s_readAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The time for a deleted Job to disappear. It never does while its pod is on a failed node.</summary>
     private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
@@ -54,7 +54,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         new(cronJob.Namespace()!, cronJob.Name(), cronJob.At("spec", "jobTemplate", "spec")!) { Owner = cronJob.Uid() };
 
     /// <summary>Whether a Job in the cluster has succeeded.</summary>
-    public static bool HasSucceeded(JsonObject job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
+    public static bool HasSucceeded(V1Job job) => job.IsTrue("Complete") || job.IsTrue("SuccessCriteriaMet");
 
     /// <summary>The settings of a Job that was found in the cluster; null if they can't be read.</summary>
     public BackupSettings? ReadSettings() => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
@@ -79,15 +79,14 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             server["command"] = new JsonArray(ServerProgram.FromImage(image) ?? ServerProgram.Redis);
         }
 
-        (server.At("resources", "requests")!["memory"], server.At("resources", "limits")!["memory"]) = (memory, memory);
+        server.At("resources", "requests")!["memory"] = memory;
+        server.At("resources", "limits")!["memory"] = memory;
     });
 
     /// <summary>Runs a command of the agent, and waits for its end.</summary>
-    /// <param name="client">The cluster.</param>
-    /// <param name="command">Its words.</param>
     /// <param name="report">Gets what the pod waits for, and then what the agent does.</param>
     /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
-    /// <returns>The agent's last words.</returns>
+    /// <returns>The agent's last message.</returns>
     /// <exception cref="DiagnosticException">The agent has refused, or its command has failed.</exception>
     /// <exception cref="UnreachableException">The Job couldn't run, or couldn't use its target.</exception>
     public async Task<string> RunAsync(
@@ -95,43 +94,52 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         CancellationToken cancellationToken)
     {
         var manifest = Manifest(command);
-        var job = (IsKept ? await EarlierAsync(client, manifest, cancellationToken) : null)
-            ?? await client.ApplyAsync(manifest, null, cancellationToken);
-        var (last, receive, broken) = ((LogLine?)null, Receive, (string?)null);
+        var earlierJob = IsKept ? await FindEarlierAsync(client, manifest, cancellationToken) : null;
+        var job = earlierJob ?? await client.ApplyAsync(manifest, null, cancellationToken);
+        LogLine? lastLine = null;
+        string? tunnelFailure = null;
+        var receive = Receive;
         try
         {
             if (AgentFiles is not null)
                 await client.ApplyAsync(FilesOf(job), null, cancellationToken);
-            var limit = TimeSpan.FromSeconds(job.At("spec", "activeDeadlineSeconds").Number() + 60);
-            var waiting = new ReadinessWaiter(client, new() { Timeout = limit }).WaitAsync(
-                job, text => report(last?.Reason ?? text), cancellationToken);
-            for (var isOver = false; !isOver;)
+            var timeout = TimeSpan.FromSeconds((job.As<V1Job>().Spec?.ActiveDeadlineSeconds ?? 0) + 60);
+            var waiting = new ReadinessWaiter(client, new() { Timeout = timeout }).WaitAsync(
+                job, text => report(lastLine?.Reason ?? text), cancellationToken);
+            var hasEnded = false;
+            while (!hasEnded)
             {
-                isOver = await Task.WhenAny(waiting, Task.Delay(s_readAgain, cancellationToken)) == waiting;
+                hasEnded = await Task.WhenAny(waiting, Task.Delay(s_pollInterval, cancellationToken)) == waiting;
                 cancellationToken.ThrowIfCancellationRequested();
-                last = await LastLineAsync(client, job, cancellationToken) ?? last;
-                if (last is { IsLast: false })
-                    report(last.Reason);
-                if (last is { Decision: LogLine.Listen } && receive is not null)
-                    (broken, receive) = (await TunnelAsync(client, job, receive, cancellationToken), null);
+                lastLine = await LastLineAsync(client, job, cancellationToken) ?? lastLine;
+                if (lastLine is { IsLast: false })
+                    report(lastLine.Reason);
+                if (lastLine is { Decision: LogLine.Listen } && receive is not null)
+                {
+                    tunnelFailure = await TunnelAsync(client, job, receive, cancellationToken);
+                    receive = null;
+                }
             }
 
             await waiting;
-            return last is { IsLast: true } && broken is null ? last.Reason
-                : IsKept ? $"Job {Name} has succeeded, but its log is gone"
-                : throw Failure(job, [broken ?? "its log can't be read"], last);
+            if (lastLine is { IsLast: true } && tunnelFailure is null)
+                return lastLine.Reason;
+            if (IsKept)
+                return $"Job {Name} has succeeded, but its log is gone";
+            throw Failure(job, [tunnelFailure ?? "its log can't be read"], lastLine);
         }
         catch (ReadinessException exception)
         {
             // The findings of the agent say more than Kubernetes does about a pod that has failed.
-            var hasFindings = last is { Diagnostics.Count: > 0 };
-            string?[] reasons = [broken, hasFindings ? null : exception.Message];
-            throw Failure(job, reasons.OfType<string>(), last);
+            var hasFindings = lastLine is { Diagnostics.Count: > 0 };
+            string?[] reasons = [tunnelFailure, hasFindings ? null : exception.Message];
+            throw Failure(job, reasons.OfType<string>(), lastLine);
         }
         finally
         {
             // The CronJob keeps its last results, and alerts need them.
-            if (!IsKept && (Owner is null || last is not { IsLast: true }))
+            var isResultOfCronJob = Owner is not null && lastLine is { IsLast: true };
+            if (!IsKept && !isResultOfCronJob)
             {
                 await client.DeleteAsync(
                     ApiVersion, "Job", Namespace, job.Name(), new() { PropagationPolicy = "Background" },
@@ -174,19 +182,24 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         return isRefused ? new DiagnosticException(findings) : new UnreachableException(findings);
     }
 
-    private static async Task<string?> PodAsync(KubeClient client, JsonObject job, CancellationToken token) =>
-        (await client.ListAsync("v1", "Pod", job.Namespace(), new(Selectors.PodsOf(job)), token)).Items
-        is [var pod, ..] ? pod.Name() : null;
+    private static async Task<string?> FindPodAsync(
+        KubeClient client, JsonObject job, CancellationToken cancellationToken)
+    {
+        var pods = await client.ListAsync("v1", "Pod", job.Namespace(), new(Selectors.PodsOf(job)), cancellationToken);
+        return pods.Items is [var pod, ..] ? pod.Name() : null;
+    }
 
-    /// <returns>Why it broke; null if it didn't. The agent then ends, and may know more.</returns>
+    /// <returns>Why the tunnel broke; null if it didn't. The agent then ends, and may know more.</returns>
     private static async Task<string?> TunnelAsync(
-        KubeClient client, JsonObject job, Func<Stream, CancellationToken, Task> receive, CancellationToken token)
+        KubeClient client, JsonObject job, Func<Stream, CancellationToken, Task> receive,
+        CancellationToken cancellationToken)
     {
         try
         {
-            var pod = await PodAsync(client, job, token) ?? throw new IOException("its pod is gone");
-            await using var tunnel = await client.PortForwardAsync(pod, PodLayout.CallPort, job.Namespace(), token);
-            await receive(tunnel, token);
+            var pod = await FindPodAsync(client, job, cancellationToken) ?? throw new IOException("its pod is gone");
+            await using var tunnel = await client.PortForwardAsync(
+                pod, PodLayout.CallPort, job.Namespace(), cancellationToken);
+            await receive(tunnel, cancellationToken);
             return null;
         }
         catch (IOException exception)
@@ -195,40 +208,50 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
     }
 
-    private static async Task<LogLine?> LastLineAsync(KubeClient client, JsonObject job, CancellationToken token)
+    private static async Task<LogLine?> LastLineAsync(
+        KubeClient client, JsonObject job, CancellationToken cancellationToken)
     {
         try
         {
-            var log = await PodAsync(client, job, token) is not { } pod ? ""
-                : await client.LogsAsync(pod, PodLayout.Agent, 1, false, job.Namespace(), token);
+            if (await FindPodAsync(client, job, cancellationToken) is not { } pod)
+                return null;
+            var log = await client.LogsAsync(
+                pod, PodLayout.Agent, tailLines: 1, previous: false, job.Namespace(), cancellationToken);
             return BackupJson.Read<LogLine>(log.TrimEnd().Split('\n')[^1]);
         }
         catch (KubeException)
         {
-            return null; // It hasn't started yet.
+            return null; // The agent hasn't started yet.
         }
     }
 
-    /// <summary>The kept Job of an earlier run; null if there is none, or it had to be deleted.</summary>
-    private async Task<JsonObject?> EarlierAsync(KubeClient client, JsonObject manifest, CancellationToken token)
+    private static bool CanContinue(V1Job earlier, JsonObject manifest)
     {
-        var wait = new Wait($"the old Job {Namespace}/{Name} to be deleted", s_deleteTimeout, s_readAgain, client.Time);
-        while (await client.GetAsync(ApiVersion, "Job", Namespace, Name, token) is { } found)
+        var hasFailed = earlier.IsTrue("Failed") || earlier.IsTrue("FailureTarget");
+        var hasSameSpec = earlier.GetAnnotation(SpecDigest) == manifest.Metadata().Annotations.Find(SpecDigest);
+        var isStillUseful = !hasFailed && !earlier.IsTerminating() && hasSameSpec;
+        return HasSucceeded(earlier) || isStillUseful;
+    }
+
+    /// <summary>The kept Job of an earlier run; null if there is none, or if it had to be deleted.</summary>
+    private async Task<JsonObject?> FindEarlierAsync(
+        KubeClient client, JsonObject manifest, CancellationToken cancellationToken)
+    {
+        var wait = new Wait(
+            $"the old Job {Namespace}/{Name} to be deleted", s_deleteTimeout, s_pollInterval, client.Time);
+        while (await client.GetAsync(ApiVersion, "Job", Namespace, Name, cancellationToken) is { } earlier)
         {
-            var isUseless = found.IsTrue("Failed") || found.IsTrue("FailureTarget")
-                || found.At("metadata", "deletionTimestamp") is not null || DigestOf(found) != DigestOf(manifest);
-            if (HasSucceeded(found) || !isUseless)
-                return found;
-            // It only disappears after its pod, so two never write at once.
+            if (CanContinue(earlier.As<V1Job>(), manifest))
+                return earlier;
+
+            // With "Foreground", the Job only disappears after its pod, so two pods never write at once.
             await client.DeleteAsync(
-                ApiVersion, "Job", Namespace, Name, new() { PropagationPolicy = "Foreground" }, token);
-            if (!await wait.TryPauseAsync(token))
+                ApiVersion, "Job", Namespace, Name, new() { PropagationPolicy = "Foreground" }, cancellationToken);
+            if (!await wait.TryPauseAsync(cancellationToken))
                 throw new TimeoutException($"{wait.TimeoutMessage}. Check that the node of its pod works");
         }
 
         return null;
-
-        static string DigestOf(JsonObject job) => job.At("metadata", "annotations", SpecDigest).Text();
     }
 
     private BackupJob Changed(Action<JsonNode> change)
@@ -255,8 +278,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     private JsonObject Manifest(IReadOnlyList<string> command)
     {
-        var (spec, name) = (Spec.DeepClone(), IsKept ? Name : $"{Name}-{$"{Guid.NewGuid():N}"[..8]}");
-        (AgentIn(spec)["args"], spec["backoffLimit"]) = (new JsonArray([.. command.Select(word => (JsonNode)word)]), 0);
+        var name = IsKept ? Name : $"{Name}-{Guid.NewGuid().ToString("N")[..8]}";
+        var spec = Spec.DeepClone();
+        AgentIn(spec)["args"] = new JsonArray([.. command.Select(word => (JsonNode)word)]);
+        spec["backoffLimit"] = 0;
         if (AgentFiles is not null)
             Named(spec, "volumes", PodLayout.Agent)["secret"]!["secretName"] = name;
         var metadata = new JsonObject { ["name"] = name, ["namespace"] = Namespace, ["labels"] = Labels.DeepClone() };

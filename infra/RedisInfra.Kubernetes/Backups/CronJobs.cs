@@ -1,6 +1,4 @@
-using System.Globalization;
-using System.Text.Json.Nodes;
-using RedisInfra.Kubernetes.Readiness;
+using k8s.Models;
 using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Kubernetes.Backups;
@@ -8,22 +6,21 @@ namespace RedisInfra.Kubernetes.Backups;
 /// <summary>Reads the CronJobs of backups. Pure.</summary>
 public static class CronJobs
 {
-    /// <summary>The history of a CronJob.</summary>
-    /// <param name="cronJob">The CronJob.</param>
-    /// <param name="jobs">Jobs, among which are its own.</param>
-    public static JobHistory HistoryOf(JsonObject cronJob, IEnumerable<JsonObject> jobs)
+    /// <param name="jobs">The Jobs of the CronJob. Other Jobs are ignored.</param>
+    public static JobHistory HistoryOf(V1CronJob cronJob, IEnumerable<V1Job> jobs)
     {
-        var own = jobs.Where(job => job.IsOwnedBy(cronJob.Uid())).ToList();
-        _ = long.TryParse(cronJob.At("metadata", "annotations", BackupLayout.OverdueAfter).Text(), out var overdue);
+        var ownJobs = jobs.Where(job => job.HasOwner(cronJob.Uid())).ToList();
+        _ = long.TryParse(cronJob.GetAnnotation(BackupLayout.OverdueAfter), out var overdueSeconds);
+        DateTimeOffset? createdAt = cronJob.CreationTimestamp();
+
+        // The CronJob only notices the success of a Job a moment later.
+        var lastSuccess = ownJobs.Select(job => job.Status?.CompletionTime)
+            .Append(cronJob.Status?.LastSuccessfulTime).Max();
+        var lastFailure = ownJobs.Where(HasFailed).Max(job => job.Status?.StartTime);
         return new(
-            cronJob.Name(), Time(cronJob.At("metadata", "creationTimestamp")) ?? default, TimeSpan.FromSeconds(overdue),
-            // The CronJob notices a Job's success a moment later.
-            own.Select(job => job.At("status", "completionTime")).Append(cronJob.At("status", "lastSuccessfulTime"))
-                .Max(Time),
-            own.Where(job => job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null)
-                .Max(job => Time(job.At("status", "startTime"))));
+            cronJob.Name(), createdAt ?? default, TimeSpan.FromSeconds(overdueSeconds), lastSuccess, lastFailure);
     }
 
-    private static DateTimeOffset? Time(JsonNode? value) =>
-        DateTimeOffset.TryParse(value.Text(), CultureInfo.InvariantCulture, out var time) ? time : null;
+    private static bool HasFailed(V1Job job) =>
+        job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;
 }

@@ -8,13 +8,13 @@ internal sealed class GraceClock(ReadinessOptions options)
     /// <summary>
     /// The reasons whose grace period is over at <paramref name="now"/>, and the time when the next one ends.
     /// </summary>
-    public (IReadOnlyList<NotReadyReason> Over, TimeSpan? NextDue) Update(
+    public (IReadOnlyList<NotReadyReason> Expired, TimeSpan? NextDue) Update(
         IReadOnlyList<NotReadyReason> reasons, TimeSpan now)
     {
-        foreach (var gone in _since.Keys.Except(reasons.Select(r => (r.Kind, r.About))).ToList())
+        foreach (var gone in _since.Keys.Except(reasons.Select(reason => (reason.Kind, reason.About))).ToList())
             _since.Remove(gone);
 
-        var over = new List<NotReadyReason>();
+        var expired = new List<NotReadyReason>();
         TimeSpan? next = null;
         foreach (var reason in reasons)
         {
@@ -24,11 +24,11 @@ internal sealed class GraceClock(ReadinessOptions options)
 
             var due = _since[(reason.Kind, reason.About)] + grace;
             if (due <= now)
-                over.Add(reason);
+                expired.Add(reason);
             else if (next is null || due < next)
                 next = due;
         }
 
-        return (over, next);
+        return (expired, next);
     }
 }

@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Kubernetes.Readiness;
@@ -13,45 +13,39 @@ public static class MountedVolumes
     /// The names of the PVCs with the pod's data. A pod without a node has mounted none, and a pod that is being
     /// deleted can't keep any.
     /// </summary>
-    public static IEnumerable<string> ClaimNames(JsonObject pod)
+    public static IEnumerable<string> PvcNames(V1Pod pod)
     {
-        if (pod.At("spec", "nodeName").Text() == "" || IsTerminating(pod))
+        if (string.IsNullOrEmpty(pod.Spec?.NodeName) || pod.IsTerminating())
             return [];
-        return PodDiagnosis.DataVolumes(pod)
-            .Select(volume => volume.At("persistentVolumeClaim", "claimName").Text())
+        return PodDiagnosis.DataVolumes(pod.Spec)
+            .Select(volume => volume.PersistentVolumeClaim?.ClaimName ?? "")
             .Where(name => name != "");
     }
 
-    /// <summary>The name of the PersistentVolume of a PVC; null if the PVC has none, or doesn't exist.</summary>
-    public static string? VolumeName(JsonObject? claim) => (string?)claim.At("spec", "volumeName");
-
     /// <summary>The reason why the pod wouldn't get a volume back after a restart; null if there is none.</summary>
-    /// <param name="pod">The pod.</param>
-    /// <param name="claimName">One of its <see cref="ClaimNames"/>.</param>
-    /// <param name="claim">The PVC with that name; null if there is none.</param>
+    /// <param name="pvcName">One of the pod's <see cref="PvcNames"/>.</param>
+    /// <param name="pvc">The PVC with that name; null if there is none.</param>
     /// <param name="volume">The PersistentVolume of the PVC; null if there is none, or if it may not be read.</param>
-    public static VolumeFault? FindFault(JsonObject pod, string claimName, JsonObject? claim, JsonObject? volume)
+    public static VolumeFault? FindFault(
+        V1Pod pod, string pvcName, V1PersistentVolumeClaim? pvc, V1PersistentVolume? volume)
     {
-        if (claim is null)
-            return new(VolumeFaultKind.ClaimMissing, claimName);
-        if (IsNewerThanMount(claim, pod))
-            return new(VolumeFaultKind.ClaimReplaced, claimName);
-        if (claim.At("status", "phase").Text() == "Lost")
-            return new(VolumeFaultKind.VolumeMissing, claimName);
-        if (IsTerminating(claim))
-            return new(VolumeFaultKind.ClaimTerminating, claimName, VolumeName(claim));
-        if (IsTerminating(volume))
-            return new(VolumeFaultKind.VolumeTerminating, claimName, VolumeName(claim));
+        if (pvc is null)
+            return new(VolumeFaultKind.ClaimMissing, pvcName);
+        if (IsNewerThanMount(pvc, pod))
+            return new(VolumeFaultKind.ClaimReplaced, pvcName);
+        if (pvc.Status?.Phase == "Lost")
+            return new(VolumeFaultKind.VolumeMissing, pvcName);
+        if (pvc.IsTerminating())
+            return new(VolumeFaultKind.ClaimTerminating, pvcName, pvc.Spec?.VolumeName);
+        if (volume is not null && volume.IsTerminating())
+            return new(VolumeFaultKind.VolumeTerminating, pvcName, pvc.Spec?.VolumeName);
         return null;
     }
 
     /// <summary>A pod doesn't record the UIDs of its PVCs, but it only gets a node when all of them exist.</summary>
-    private static bool IsNewerThanMount(JsonObject claim, JsonObject pod)
+    private static bool IsNewerThanMount(V1PersistentVolumeClaim pvc, V1Pod pod)
     {
-        var createdAt = PodDiagnosis.Time(claim.At("metadata", "creationTimestamp"));
-        var scheduledAt = PodDiagnosis.Time(pod.Condition("PodScheduled")?["lastTransitionTime"]);
-        return createdAt - scheduledAt > s_clockSkew;
+        var scheduledAt = pod.Condition("PodScheduled")?.LastTransitionTime;
+        return pvc.CreationTimestamp() - scheduledAt > s_clockSkew;
     }
-
-    private static bool IsTerminating(JsonObject? value) => value.At("metadata", "deletionTimestamp") is not null;
 }

@@ -5,8 +5,8 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// <summary>Time limits of a <see cref="ReadinessWaiter"/>.</summary>
 public sealed record ReadinessOptions
 {
-    private static readonly TimeSpan s_mostKinds = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan s_claims = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_defaultTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_pvcTimeout = TimeSpan.FromMinutes(5);
 
     /// <value>
     /// The limit of the whole wait; default as in the official provider: 5 min for a PersistentVolumeClaim, 10 min for
@@ -28,8 +28,8 @@ public sealed record ReadinessOptions
     /// </value>
     public TimeSpan? ProbeGrace { get; init; }
 
-    internal TimeSpan TimeoutOf(JsonObject o) =>
-        Timeout ?? (o.Kind() == "PersistentVolumeClaim" ? s_claims : s_mostKinds);
+    internal TimeSpan TimeoutOf(JsonObject target) =>
+        Timeout ?? (target.Kind() == "PersistentVolumeClaim" ? s_pvcTimeout : s_defaultTimeout);
 
     /// <summary>The grace period of a reason; null: the whole wait.</summary>
     internal TimeSpan? GraceOf(NotReadyReason reason) => reason.Kind switch

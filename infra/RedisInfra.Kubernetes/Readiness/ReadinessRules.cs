@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
@@ -8,47 +10,47 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// </summary>
 public static class ReadinessRules
 {
-    /// <summary>
-    /// The time within which a load balancer usually has an address. After it the message also says what to do.
-    /// </summary>
-    internal static readonly TimeSpan Usual = TimeSpan.FromSeconds(15);
+    /// <summary>A load balancer usually has an address by then. Afterwards, the message also says what to do.</summary>
+    internal static readonly TimeSpan UsualLoadBalancerDelay = TimeSpan.FromSeconds(15);
 
-    /// <summary>Whether objects of this kind have something to wait for once they exist.</summary>
-    public static bool Waits(JsonObject o) => (Group(o), o.Kind()) switch
+    /// <summary>Whether there is anything to wait for once this object exists.</summary>
+    public static bool Waits(JsonObject json) => (GroupOf(json), json.Kind()) switch
     {
         ("apps", "StatefulSet" or "Deployment") => true,
         ("batch", "Job") => true,
         ("", "Pod" or "PersistentVolumeClaim") => true,
-        ("", "Service") => ServiceWaits(o),
+        ("", "Service") => Waits(json.As<V1Service>()),
         _ => false,
     };
 
-    /// <summary>The readiness of <paramref name="o"/>.</summary>
-    public static ReadinessState Check(JsonObject o, RelatedObjects related) => (Group(o), o.Kind()) switch
+    /// <summary>The readiness of an object of any kind.</summary>
+    public static ReadinessState Check(JsonObject json, RelatedObjects related) => (GroupOf(json), json.Kind()) switch
     {
-        ("apps", "StatefulSet") => WorkloadRules.StatefulSet(o, related),
-        ("apps", "Deployment") => WorkloadRules.Deployment(o, related),
-        ("batch", "Job") => WorkloadRules.Job(o, related),
-        ("", "Pod") => Pod(o, related),
-        ("", "PersistentVolumeClaim") => Claim(o, related),
-        ("", "Service") when ServiceWaits(o) => Service(o, related),
+        ("apps", "StatefulSet") => WorkloadRules.Check(json.As<V1StatefulSet>(), related),
+        ("apps", "Deployment") => WorkloadRules.Check(json.As<V1Deployment>(), related),
+        ("batch", "Job") => WorkloadRules.Check(json.As<V1Job>(), related),
+        ("", "Pod") => Check(json.As<V1Pod>(), related),
+        ("", "PersistentVolumeClaim") => Check(json.As<V1PersistentVolumeClaim>(), related),
+        ("", "Service") => Check(json.As<V1Service>(), related),
         _ => ReadinessState.Ready,
     };
 
-    /// <summary>Whether the controller has seen the last change, so that the status describes it.</summary>
-    public static bool IsObserved(JsonObject o) =>
-        o.At("status", "observedGeneration").Number() >= o.At("metadata", "generation").Number();
+    /// <summary>Whether the controller has seen the last change, so that the status describes that change.</summary>
+    public static bool IsObserved(V1StatefulSet set) => IsObserved(set.Status?.ObservedGeneration, set);
 
-    private static string Group(JsonObject o) =>
-        o.ApiVersion() is var v && v.Contains('/') ? v[..v.IndexOf('/')] : "";
+    internal static bool IsObserved(long? observedGeneration, IMetadata<V1ObjectMeta> workload) =>
+        (observedGeneration ?? 0) >= (workload.Generation() ?? 0);
 
-    private static ReadinessState Pod(JsonObject pod, RelatedObjects related)
+    private static string GroupOf(JsonObject json) => json.ApiVersion().Split('/') is [var group, _] ? group : "";
+
+    private static ReadinessState Check(V1Pod pod, RelatedObjects related)
     {
         if (PodDiagnosis.IsReady(pod))
             return ReadinessState.Ready;
+
         var reasons = PodDiagnosis.Diagnose(pod, related.Events);
         // Kubernetes restarts a sidecar even in a pod that should run only once, so such a pod never fails by itself.
-        if (pod.At("spec", "restartPolicy").Text() == "Never")
+        if (pod.Spec?.RestartPolicy == "Never")
             reasons = [.. reasons.Select(CrashAsFailure)];
         return ReadinessState.Waiting($"{pod.Name()}: {PodDiagnosis.Describe(pod)}", reasons);
     }
@@ -56,47 +58,48 @@ public static class ReadinessRules
     private static NotReadyReason CrashAsFailure(NotReadyReason reason) =>
         reason.Kind == ReasonKind.CrashLoop ? reason with { Kind = ReasonKind.Failed } : reason;
 
-    private static ReadinessState Claim(JsonObject claim, RelatedObjects related)
+    private static ReadinessState Check(V1PersistentVolumeClaim pvc, RelatedObjects related)
     {
-        // With WaitForFirstConsumer a claim is bound when a pod uses it: there is nothing to wait for before.
-        if (claim.At("status", "phase").Text() == "Bound"
-            || related.StorageClass?["volumeBindingMode"].Text() == "WaitForFirstConsumer"
-            || related.Events.About("PersistentVolumeClaim", claim.Name())
-                .Any(e => e["reason"].Text() == "WaitForFirstConsumer"))
-        {
+        // With this mode, a PVC is only bound when a pod uses it, so there is nothing to wait for before that.
+        const string LateBinding = "WaitForFirstConsumer";
+        var bindsLate = related.StorageClass?.VolumeBindingMode == LateBinding
+            || related.Events.About("PersistentVolumeClaim", pvc.Name()).Any(entry => entry.Reason == LateBinding);
+        var phase = pvc.Status?.Phase;
+        if (phase == "Bound" || bindsLate)
             return ReadinessState.Ready;
-        }
 
-        return ReadinessState.Waiting(
-            claim.At("status", "phase").Text() is { Length: > 0 } phase ? phase : "Pending",
-            PodDiagnosis.DiagnoseClaim(claim.Name(), related.Events) is { } reason ? [reason] : []);
+        var reason = PodDiagnosis.DiagnoseClaim(pvc.Name(), related.Events);
+        return ReadinessState.Waiting(string.IsNullOrEmpty(phase) ? "Pending" : phase, reason is null ? [] : [reason]);
     }
 
-    private static bool ServiceWaits(JsonObject o)
+    private static bool Waits(V1Service service)
     {
-        var type = o.At("spec", "type").Text();
-        var isHeadless = o.At("spec", "clusterIP").Text() == "None";
-        var hasSelector = o.At("spec", "selector") is JsonObject { Count: > 0 };
-        return type == "LoadBalancer" || (type != "ExternalName" && !isHeadless && hasSelector);
+        var hasClusterIp = service.Spec?.Type != "ExternalName" && service.Spec?.ClusterIP != "None";
+        return IsLoadBalancer(service) || (hasClusterIp && HasSelector(service));
     }
 
-    private static ReadinessState Service(JsonObject o, RelatedObjects related)
+    private static bool IsLoadBalancer(V1Service service) => service.Spec?.Type == "LoadBalancer";
+
+    private static bool HasSelector(V1Service service) => service.Spec?.Selector is { Count: > 0 };
+
+    private static ReadinessState Check(V1Service service, RelatedObjects related)
     {
-        if (o.At("spec", "type").Text() == "LoadBalancer" && !o.At("status", "loadBalancer", "ingress").Items().Any())
+        if (!Waits(service))
+            return ReadinessState.Ready;
+
+        var hasIngress = service.Status?.LoadBalancer?.Ingress is { Count: > 0 };
+        if (IsLoadBalancer(service) && !hasIngress)
         {
-            return ReadinessState.Waiting(related.Waited < Usual
+            return ReadinessState.Waiting(related.Waited < UsualLoadBalancerDelay
                 ? "no address from the load balancer yet"
                 : "no address from a load balancer yet. If this cluster has no load balancer for Services, there will "
                 + "never be one: stop this run, and set the type to NodePort or ClusterIP, install a load balancer "
                 + "such as MetalLB, or skip the wait (annotation pulumi.com/skipAwait: \"true\")");
         }
 
-        if (o.At("spec", "selector") is not JsonObject { Count: > 0 })
-            return ReadinessState.Ready;
-
-        var addresses = related.Endpoints.Where(e => e.Name() == o.Name())
-            .SelectMany(e => e["subsets"].Items()).Sum(s => s["addresses"].Items().Count());
-        if (addresses > 0)
+        var hasEndpoint = related.Endpoints.Where(endpoints => endpoints.Name() == service.Name())
+            .SelectMany(endpoints => endpoints.Subsets ?? []).Any(subset => subset.Addresses is { Count: > 0 });
+        if (!HasSelector(service) || hasEndpoint)
             return ReadinessState.Ready;
 
         return related.Pods.Count == 0

@@ -11,51 +11,53 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
     private readonly ReadinessOptions _options = options ?? new ReadinessOptions();
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
-    /// <summary>Waits until <paramref name="o"/>, as it was applied, is ready.</summary>
-    /// <param name="o">The object as the server returned it.</param>
+    /// <summary>Waits until <paramref name="target"/>, as it was applied, is ready.</summary>
+    /// <param name="target">The object as the server returned it.</param>
     /// <param name="report">Receives the report, and each new reason ("warning: …"), whenever they change.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The object when it is ready.</returns>
     /// <exception cref="ReadinessException">It didn't become ready in time, or a reason outlasted its grace
     /// period.</exception>
     /// <exception cref="KubeException">The server refused to let it be watched.</exception>
     public async Task<JsonObject> WaitAsync(
-        JsonObject o, Action<string>? report, CancellationToken cancellationToken)
+        JsonObject target, Action<string>? report, CancellationToken cancellationToken)
     {
-        if (!ReadinessRules.Waits(o))
-            return o;
+        if (!ReadinessRules.Waits(target))
+            return target;
 
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var run = new WaitRun(client, o, ended.Token);
+        await using var run = new WaitRun(client, target, ended.Token);
         var clock = new GraceClock(_options);
         var progress = new ProgressReport(report);
         var start = _time.GetTimestamp();
-        var timeout = _options.TimeoutOf(o);
+        var timeout = _options.TimeoutOf(target);
         try
         {
             while (true)
             {
                 var elapsed = _time.GetElapsedTime(start);
                 var next = timeout;
-                if (await run.SnapshotAsync(cancellationToken) is var (live, related))
+                if (await run.SnapshotAsync(cancellationToken) is { } snapshot)
                 {
+                    var (live, related) = snapshot;
                     var state = ReadinessRules.Check(live, related with { Waited = elapsed });
                     if (state.IsReady)
                         return live;
 
                     progress.Update(state);
-                    var (over, due) = clock.Update(state.Reasons, elapsed);
-                    if (over.Count > 0 || elapsed >= timeout)
-                        throw await GiveUpAsync(live, state, over, elapsed, cancellationToken);
+                    var (expired, due) = clock.Update(state.Reasons, elapsed);
+                    if (expired.Count > 0 || elapsed >= timeout)
+                        throw await GiveUpAsync(live, state, expired, elapsed, cancellationToken);
 
                     next = due is { } early && early < timeout ? early : timeout;
-                    if (elapsed < ReadinessRules.Usual && ReadinessRules.Usual < next)
-                        next = ReadinessRules.Usual;
+                    // The message about a load balancer changes at this time, even if no object does.
+                    var adviceAt = ReadinessRules.UsualLoadBalancerDelay;
+                    if (elapsed < adviceAt && adviceAt < next)
+                        next = adviceAt;
                 }
                 else if (elapsed >= timeout)
                 {
                     throw await GiveUpAsync(
-                        o, ReadinessState.Waiting("its state couldn't be read"), [], elapsed, cancellationToken);
+                        target, ReadinessState.Waiting("its state couldn't be read"), [], elapsed, cancellationToken);
                 }
 
                 await run.ChangedAsync(next - elapsed, _time, cancellationToken);
@@ -68,48 +70,48 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
     }
 
     private async Task<ReadinessException> GiveUpAsync(
-        JsonObject o, ReadinessState state, IReadOnlyList<NotReadyReason> over, TimeSpan elapsed,
+        JsonObject target, ReadinessState state, IReadOnlyList<NotReadyReason> expired, TimeSpan elapsed,
         CancellationToken cancellationToken)
     {
-        var isTimeout = over.Count == 0;
-        var place = o.Namespace() is { } ns ? $"{ns}/{o.Name()}" : o.Name();
+        var isTimeout = expired.Count == 0;
+        var address = target.Namespace() is { } ns ? $"{ns}/{target.Name()}" : target.Name();
         // The fatal ones first; the others may explain them.
-        var reasons = over.Concat(state.Reasons.Except(over)).ToList();
+        var reasons = expired.Concat(state.Reasons.Except(expired)).ToList();
         var lines = new List<string>
         {
             isTimeout
-                ? $"{o.Kind()} {place} isn't ready after {elapsed.TotalSeconds:0} s: {state.Summary}"
-                : $"{o.Kind()} {place} can't become ready: {state.Summary}",
+                ? $"{target.Kind()} {address} isn't ready after {elapsed.TotalSeconds:0} s: {state.Summary}"
+                : $"{target.Kind()} {address} can't become ready: {state.Summary}",
         };
         foreach (var reason in reasons)
         {
             lines.Add($"  {reason}");
             if (reason is { Container: { } container, Kind: ReasonKind.CrashLoop or ReasonKind.Failed })
             {
-                lines.AddRange((await LogAsync(o, reason.About, container, cancellationToken))
-                    .Select(l => $"    | {l}"));
+                lines.AddRange((await LogAsync(target, reason.About, container, cancellationToken))
+                    .Select(line => $"    | {line}"));
             }
         }
 
-        return new ReadinessException(string.Join('\n', lines), reasons, isTimeout, o);
+        return new ReadinessException(string.Join('\n', lines), reasons, isTimeout, target);
     }
 
     /// <summary>The last lines of the container's previous log, or else of its current one.</summary>
     private async Task<IReadOnlyList<string>> LogAsync(
-        JsonObject o, string pod, string container, CancellationToken cancellationToken)
+        JsonObject target, string pod, string container, CancellationToken cancellationToken)
     {
         foreach (var previous in new[] { true, false })
         {
             try
             {
-                var log = await client.LogsAsync(pod, container, 5, previous, o.Namespace(), cancellationToken);
+                var log = await client.LogsAsync(pod, container, 5, previous, target.Namespace(), cancellationToken);
                 var lines = log.Split('\n', StringSplitOptions.RemoveEmptyEntries);
                 if (lines.Length > 0)
                     return lines;
             }
             catch (KubeException)
             {
-                // No such run, or no right to read logs.
+                // No such run, or no permission to read logs.
             }
         }
 

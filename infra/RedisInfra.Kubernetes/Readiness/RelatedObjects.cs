@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
@@ -6,19 +6,19 @@ namespace RedisInfra.Kubernetes.Readiness;
 public sealed record RelatedObjects
 {
     /// <value>The pods its selector matches.</value>
-    public IReadOnlyList<JsonObject> Pods { get; init; } = [];
+    public IReadOnlyList<V1Pod> Pods { get; init; } = [];
 
     /// <value>A Deployment's ReplicaSets.</value>
-    public IReadOnlyList<JsonObject> ReplicaSets { get; init; } = [];
+    public IReadOnlyList<V1ReplicaSet> ReplicaSets { get; init; } = [];
 
     /// <value>The namespace's events.</value>
-    public IReadOnlyList<JsonObject> Events { get; init; } = [];
+    public IReadOnlyList<Corev1Event> Events { get; init; } = [];
 
     /// <value>A Service's Endpoints.</value>
-    public IReadOnlyList<JsonObject> Endpoints { get; init; } = [];
+    public IReadOnlyList<V1Endpoints> Endpoints { get; init; } = [];
 
-    /// <value>A claim's StorageClass; null when it isn't known.</value>
-    public JsonObject? StorageClass { get; init; }
+    /// <value>A PVC's StorageClass; null when it isn't known.</value>
+    public V1StorageClass? StorageClass { get; init; }
 
     /// <value>The time that the wait has lasted.</value>
     public TimeSpan Waited { get; init; }

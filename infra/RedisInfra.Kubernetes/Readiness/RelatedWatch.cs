@@ -1,13 +1,16 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
 /// <summary>Keeps the objects of one kind as a watch reports them.</summary>
 internal sealed class RelatedWatch(
-    KubeClient client, string apiVersion, string kind, string? place, KubeSelector? selector)
+    KubeClient client, string apiVersion, string kind, string? @namespace, KubeSelector? selector)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, JsonObject> _objects = [];
+    private readonly ConditionalWeakTable<JsonObject, object> _models = [];
     private JsonObject[] _list = [];
 
     /// <summary>Whether the existing objects have been read.</summary>
@@ -24,30 +27,34 @@ internal sealed class RelatedWatch(
         }
     }
 
-    /// <summary>Watches until cancelled; <paramref name="onChange"/> is called after each change.</summary>
-    /// <param name="isNeeded">Whether a refusal is thrown; else the kind counts as empty.</param>
-    /// <param name="onChange">Called after each change.</param>
-    /// <param name="cancellationToken">Ends the watch.</param>
+    /// <summary>The objects as typed models. Each version of an object is only converted once.</summary>
+    /// <exception cref="KubeException">One of the objects can't be read.</exception>
+    public IReadOnlyList<T> Read<T>() where T : class =>
+        [.. Objects.Select(json => (T)_models.GetValue(json, KubeModels.As<T>))];
+
+    /// <summary>Watches until cancelled, and calls <paramref name="onChange"/> after each change.</summary>
+    /// <param name="isNeeded">Whether a refusal is thrown. Otherwise the kind counts as empty.</param>
     public async Task RunAsync(bool isNeeded, Action onChange, CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var change in client.WatchAsync(apiVersion, kind, place, selector, null, cancellationToken))
+            var changes = client.WatchAsync(apiVersion, kind, @namespace, selector, null, cancellationToken);
+            await foreach (var change in changes)
             {
-                Take(change);
+                Apply(change);
                 if (IsSynced)
                     onChange();
             }
         }
-        catch (Exception e) when (!isNeeded && e is (KubeException or RedisInfra.Redis.Diagnostics.DiagnosticException))
+        catch (Exception exception) when (!isNeeded && exception is (KubeException or DiagnosticException))
         {
-            // For example without the right to read events: the wait continues with less information.
+            // For example without the permission to read events: the wait continues with less information.
             IsSynced = true;
             onChange();
         }
     }
 
-    private void Take(WatchEvent change)
+    private void Apply(WatchEvent change)
     {
         lock (_lock)
         {

@@ -1,35 +1,35 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
-/// <summary>An object's selector as text for a query.</summary>
+/// <summary>Formats the selector of an object for a query.</summary>
 internal static class Selectors
 {
-    /// <summary>The pods of a workload or Service; null when it selects none.</summary>
-    public static string? PodsOf(JsonObject o)
+    /// <summary>The pods of a Service or of a workload of any kind; null if it selects none.</summary>
+    public static string? PodsOf(JsonObject json)
     {
-        var selector = o.At("spec", "selector") as JsonObject;
-        if (o.Kind() == "Service")
-            return Labels(selector);
+        if (json["spec"]?["selector"] is not { } selectorJson)
+            return null;
 
-        var labels = Labels(selector?["matchLabels"] as JsonObject);
-        var expressions = selector?["matchExpressions"].Items().Select(Expression) ?? [];
-        var parts = (labels is null ? expressions : expressions.Prepend(labels)).ToList();
-        return parts.Count == 0 ? null : string.Join(',', parts);
+        var selector = json.Kind() == "Service"
+            ? new V1LabelSelector { MatchLabels = selectorJson.As<Dictionary<string, string>>() }
+            : selectorJson.As<V1LabelSelector>();
+        var labels = selector.MatchLabels.OrEmpty().Select(label => $"{label.Key}={label.Value}");
+        var expressions = (selector.MatchExpressions ?? []).Select(Format);
+        var terms = labels.Concat(expressions).ToList();
+        return terms.Count == 0 ? null : string.Join(',', terms);
     }
 
-    private static string? Labels(JsonObject? labels) => labels is null or { Count: 0 }
-        ? null : string.Join(',', labels.Select(l => $"{l.Key}={l.Value.Text()}"));
-
-    private static string Expression(JsonObject e)
+    private static string Format(V1LabelSelectorRequirement expression)
     {
-        var values = string.Join(',', (e["values"] as JsonArray ?? []).Select(v => v.Text()));
-        return e["operator"].Text() switch
+        var values = string.Join(',', expression.Values ?? []);
+        return expression.OperatorProperty switch
         {
-            "In" => $"{e["key"].Text()} in ({values})",
-            "NotIn" => $"{e["key"].Text()} notin ({values})",
-            "DoesNotExist" => $"!{e["key"].Text()}",
-            _ => e["key"].Text(),
+            "In" => $"{expression.Key} in ({values})",
+            "NotIn" => $"{expression.Key} notin ({values})",
+            "DoesNotExist" => $"!{expression.Key}",
+            _ => expression.Key,
         };
     }
 }

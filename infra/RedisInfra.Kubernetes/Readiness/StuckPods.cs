@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
@@ -9,33 +9,34 @@ namespace RedisInfra.Kubernetes.Readiness;
 public static class StuckPods
 {
     /// <summary>The time that a pod gets to become ready if only its probe fails.</summary>
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_probeGrace = TimeSpan.FromSeconds(30);
 
     /// <summary>The StatefulSet that created the pod; null when none did.</summary>
-    public static string? SetOf(JsonObject pod) => pod.At("metadata", "ownerReferences").Items()
-        .FirstOrDefault(owner => owner["kind"].Text() == "StatefulSet")?["name"].Text();
+    public static string? SetOf(V1Pod pod) =>
+        pod.OwnerReferences()?.FirstOrDefault(owner => owner.Kind == "StatefulSet")?.Name;
 
     /// <summary>
     /// The reason to replace the pod, now that <paramref name="set"/> has another revision; null when it may still
     /// become ready. This says nothing about its data: see <see cref="Model.Rollout.PodDeletion"/>.
     /// </summary>
-    /// <param name="pod">The pod.</param>
-    /// <param name="set">Its StatefulSet.</param>
-    /// <param name="events">The namespace's events.</param>
-    /// <param name="waited">The time since the StatefulSet has another revision.</param>
+    /// <param name="waited">The time since the StatefulSet has had another revision.</param>
     public static NotReadyReason? WhyReplaced(
-        JsonObject pod, JsonObject set, IReadOnlyList<JsonObject> events, TimeSpan waited)
+        V1Pod pod, V1StatefulSet set, IReadOnlyList<Corev1Event> events, TimeSpan waited)
     {
         if (!IsOutdated(pod, set))
             return null;
-        // A failing probe alone doesn't count at first: it also fails while a server loads its data.
-        return PodDiagnosis.Diagnose(pod, events).FirstOrDefault(found => found.Kind != ReasonKind.Probe)
-            ?? (waited > s_patience ? new(ReasonKind.Probe, pod.Name(), "it runs, but isn't ready") : null);
+
+        // A failing probe alone doesn't count at first, because it also fails while a server loads its data.
+        var reason = PodDiagnosis.Diagnose(pod, events).FirstOrDefault(reason => reason.Kind != ReasonKind.Probe);
+        if (reason is null && waited > s_probeGrace)
+            return new(ReasonKind.Probe, pod.Name(), "it runs, but isn't ready");
+        return reason;
     }
 
-    /// <summary>Whether the pod has another template than its StatefulSet.</summary>
-    public static bool IsOutdated(JsonObject pod, JsonObject set) =>
-        ReadinessRules.IsObserved(set) && pod.At("metadata", "deletionTimestamp") is null
-        && pod.At("metadata", "labels", "controller-revision-hash").Text()
-            != set.At("status", "updateRevision").Text();
+    /// <summary>Whether the pod has another template than its StatefulSet, and isn't being replaced yet.</summary>
+    public static bool IsOutdated(V1Pod pod, V1StatefulSet set) =>
+        ReadinessRules.IsObserved(set) && !pod.IsTerminating() && !HasUpdateRevision(pod, set);
+
+    internal static bool HasUpdateRevision(V1Pod pod, V1StatefulSet set) =>
+        (pod.GetLabel("controller-revision-hash") ?? "") == (set.Status?.UpdateRevision ?? "");
 }

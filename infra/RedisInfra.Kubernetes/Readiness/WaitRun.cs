@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Threading.Channels;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
@@ -12,32 +13,33 @@ internal sealed class WaitRun : IAsyncDisposable
     private readonly List<RelatedWatch> _watches = [];
     private readonly List<Task> _running = [];
     private readonly CancellationTokenSource _ended;
-    private readonly Task<JsonObject?> _storageClass;
+    private readonly Task<V1StorageClass?> _storageClass;
     private readonly RelatedWatch _self;
     private readonly RelatedWatch? _pods;
     private readonly RelatedWatch? _replicaSets;
     private readonly RelatedWatch? _endpoints;
     private readonly RelatedWatch _events;
 
-    public WaitRun(KubeClient client, JsonObject o, CancellationToken cancellationToken)
+    public WaitRun(KubeClient client, JsonObject target, CancellationToken cancellationToken)
     {
-        _object = o;
+        _object = target;
         _ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var place = o.Namespace();
-        _self = Add(client, o.ApiVersion(), o.Kind(), place, KubeSelector.ByName(o.Name()));
-        _events = Add(client, "v1", "Event", place, null);
-        if (o.Kind() is not ("Pod" or "PersistentVolumeClaim") && Selectors.PodsOf(o) is { } labels)
+        var @namespace = target.Namespace();
+        var byName = KubeSelector.ByName(target.Name());
+        _self = Add(client, target.ApiVersion(), target.Kind(), @namespace, byName);
+        _events = Add(client, "v1", "Event", @namespace, null);
+        if (target.Kind() is not ("Pod" or "PersistentVolumeClaim") && Selectors.PodsOf(target) is { } labels)
         {
-            _pods = Add(client, "v1", "Pod", place, new KubeSelector(labels));
-            if (o.Kind() == "Deployment")
-                _replicaSets = Add(client, o.ApiVersion(), "ReplicaSet", place, new KubeSelector(labels));
+            _pods = Add(client, "v1", "Pod", @namespace, new KubeSelector(labels));
+            if (target.Kind() == "Deployment")
+                _replicaSets = Add(client, target.ApiVersion(), "ReplicaSet", @namespace, new KubeSelector(labels));
         }
 
-        if (o.Kind() == "Service")
-            _endpoints = Add(client, "v1", "Endpoints", place, KubeSelector.ByName(o.Name()));
+        if (target.Kind() == "Service")
+            _endpoints = Add(client, "v1", "Endpoints", @namespace, byName);
 
-        _storageClass = o.Kind() == "PersistentVolumeClaim"
-            ? StorageClassAsync(client, _ended.Token) : Task.FromResult<JsonObject?>(null);
+        _storageClass = target.Kind() == "PersistentVolumeClaim"
+            ? StorageClassAsync(client, _ended.Token) : Task.FromResult<V1StorageClass?>(null);
     }
 
     /// <summary>The current objects; null until all have been read once.</summary>
@@ -49,7 +51,7 @@ internal sealed class WaitRun : IAsyncDisposable
             await _running[0]; // the object itself can't be watched
         }
 
-        if (!_watches.TrueForAll(w => w.IsSynced))
+        if (!_watches.TrueForAll(watch => watch.IsSynced))
             return null;
 
         if (_self.Objects.FirstOrDefault() is not { } live)
@@ -60,10 +62,10 @@ internal sealed class WaitRun : IAsyncDisposable
 
         return (live, new RelatedObjects
         {
-            Pods = _pods?.Objects ?? [],
-            ReplicaSets = _replicaSets?.Objects ?? [],
-            Events = _events.Objects,
-            Endpoints = _endpoints?.Objects ?? [],
+            Pods = _pods?.Read<V1Pod>() ?? [],
+            ReplicaSets = _replicaSets?.Read<V1ReplicaSet>() ?? [],
+            Events = _events.Read<Corev1Event>(),
+            Endpoints = _endpoints?.Read<V1Endpoints>() ?? [],
             StorageClass = await _storageClass.WaitAsync(cancellationToken),
         });
     }
@@ -74,8 +76,8 @@ internal sealed class WaitRun : IAsyncDisposable
         if (limit <= TimeSpan.Zero)
             return;
 
-        using var over = new CancellationTokenSource(limit, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(over.Token, cancellationToken);
+        using var deadline = new CancellationTokenSource(limit, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
             await _changed.Reader.ReadAsync(either.Token);
@@ -94,9 +96,10 @@ internal sealed class WaitRun : IAsyncDisposable
         _ended.Dispose();
     }
 
-    private RelatedWatch Add(KubeClient client, string apiVersion, string kind, string? place, KubeSelector? selector)
+    private RelatedWatch Add(
+        KubeClient client, string apiVersion, string kind, string? @namespace, KubeSelector? selector)
     {
-        var watch = new RelatedWatch(client, apiVersion, kind, place, selector);
+        var watch = new RelatedWatch(client, apiVersion, kind, @namespace, selector);
         var isFirst = _watches.Count == 0;
         _watches.Add(watch);
         _running.Add(RunAsync(watch, isFirst));
@@ -115,23 +118,20 @@ internal sealed class WaitRun : IAsyncDisposable
         }
     }
 
-    /// <summary>
-    /// The claim's class: the one it names, else the default one; null when there is none or no right to look.
-    /// </summary>
-    private async Task<JsonObject?> StorageClassAsync(KubeClient client, CancellationToken cancellationToken)
+    /// <summary>The class that the PVC names, or the default class; null if it is missing or can't be read.</summary>
+    private async Task<V1StorageClass?> StorageClassAsync(KubeClient client, CancellationToken cancellationToken)
     {
-        const string isDefault = "storageclass.kubernetes.io/is-default-class";
+        const string DefaultAnnotation = "storageclass.kubernetes.io/is-default-class";
         try
         {
-            var named = _object.At("spec", "storageClassName");
-            if (named is not null)
-            {
-                return named.Text() == "" ? null
-                    : await client.GetAsync("storage.k8s.io/v1", "StorageClass", null, named.Text(), cancellationToken);
-            }
+            var name = _object.As<V1PersistentVolumeClaim>().Spec?.StorageClassName;
+            if (name == "")
+                return null;
+            if (name is not null)
+                return await client.GetAsync<V1StorageClass>(null, name, cancellationToken);
 
-            var all = await client.ListAsync("storage.k8s.io/v1", "StorageClass", "", null, cancellationToken);
-            return all.Items.FirstOrDefault(c => c.At("metadata", "annotations", isDefault).Text() == "true");
+            var classes = await client.ListAsync<V1StorageClass>("", null, cancellationToken);
+            return classes.FirstOrDefault(storageClass => storageClass.GetAnnotation(DefaultAnnotation) == "true");
         }
         catch (KubeException)
         {

@@ -1,127 +1,145 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
 /// <summary>Decides whether the kinds that create pods are ready. Pure.</summary>
 internal static class WorkloadRules
 {
-    private const int NamedPods = 3; // at most so many pods are named in a summary
+    private const int MaxNamedPods = 3;
+    private const string DeploymentRevision = "deployment.kubernetes.io/revision";
+    private const string NotObserved = "the controller hasn't seen it yet";
 
-    public static ReadinessState StatefulSet(JsonObject o, RelatedObjects related)
+    public static ReadinessState Check(V1StatefulSet set, RelatedObjects related)
     {
-        var wanted = o.At("spec", "replicas").Number(1);
-        var pods = Owned(related.Pods, o.Uid());
-        var ready = o.At("status", "readyReplicas").Number();
-        if (!ReadinessRules.IsObserved(o))
-            return Waiting("the controller hasn't seen it yet", wanted, pods, related.Events, Refusals(o, related));
+        var desired = set.Size();
+        var pods = OwnedBy(set, related.Pods);
+        var refusals = FindRefusals(set, related);
+        if (!ReadinessRules.IsObserved(set))
+            return Waiting(NotObserved, desired, pods, related.Events, refusals);
 
-        var strategy = o.At("spec", "updateStrategy");
-        var partition = strategy.At("rollingUpdate", "partition").Number();
-        var revision = o.At("status", "updateRevision").Text();
-        var isUpdated = strategy.At("type").Text() == "OnDelete"
-            || (partition > 0
-                ? o.At("status", "updatedReplicas").Number() >= wanted - partition
-                : o.At("status", "currentRevision").Text() == revision);
-        var hasAll = ready >= wanted && o.At("status", "replicas").Number() == wanted;
-        if (hasAll && (isUpdated || wanted == 0))
+        var hasAllPods = (set.Status?.ReadyReplicas ?? 0) >= desired && (set.Status?.Replicas ?? 0) == desired;
+        if (hasAllPods && (IsUpdated(set) || desired == 0))
             return ReadinessState.Ready;
 
-        var stale = pods.Where(p => p.At("metadata", "labels", "controller-revision-hash").Text() != revision)
-            .Select(p => p.Name()).ToHashSet();
-        var state = Waiting(
-            hasAll && !isUpdated ? $"{wanted - stale.Count} of {wanted} pods updated" : "",
-            wanted, pods, related.Events,
-            Refusals(o, related));
-        return state with { Reasons = [.. state.Reasons.SelectMany(Judged)] };
-
-        // A broken pod of an earlier revision is replaced once the pods above it are ready. But in an ordered set the
-        // controller may wait for this very pod, forever.
-        IEnumerable<NotReadyReason> Judged(NotReadyReason reason)
-        {
-            if (partition > 0 || !stale.Contains(reason.About) || reason.Kind == ReasonKind.Probe)
-                return [reason];
-
-            return o.At("spec", "podManagementPolicy").Text() == "Parallel" && strategy.At("type").Text() != "OnDelete"
-                ? []
-                : [reason with
-                {
-                    Message = $"{reason.Message} (it has an earlier revision and blocks the update)",
-                }];
-        }
+        var outdated = pods.Where(pod => !StuckPods.HasUpdateRevision(pod, set)).Select(pod => pod.Name()).ToHashSet();
+        var progress = hasAllPods ? $"{desired - outdated.Count} of {desired} pods updated" : "";
+        var state = Waiting(progress, desired, pods, related.Events, refusals);
+        var reasons = state.Reasons.Select(reason => outdated.Contains(reason.About) ? OfOldPod(reason, set) : reason);
+        return state with { Reasons = [.. reasons.OfType<NotReadyReason>()] };
     }
 
-    public static ReadinessState Deployment(JsonObject o, RelatedObjects related)
+    public static ReadinessState Check(V1Deployment deployment, RelatedObjects related)
     {
-        var wanted = o.At("spec", "replicas").Number(1);
-        if (o.At("spec", "paused").Flag())
-        {
-            return ReadinessState.Ready; // it rolls nothing out until it is resumed
-        }
+        // A paused Deployment rolls nothing out until it is resumed.
+        if (deployment.Spec?.Paused == true)
+            return ReadinessState.Ready;
 
-        var revision = o.At("metadata", "annotations", "deployment.kubernetes.io/revision").Text();
-        var current = Owned(related.ReplicaSets, o.Uid()).Find(
-            r => r.At("metadata", "annotations", "deployment.kubernetes.io/revision").Text() == revision);
-        var pods = current is null ? [] : Owned(related.Pods, current.Uid());
-        var refusals = (IEnumerable<JsonObject>)(current is null ? [o] : [o, current]);
-        List<NotReadyReason> reasons = [.. refusals.Select(r => r.Condition("ReplicaFailure"))
-            .Where(c => c?["status"].Text() == "True").Take(1).Select(c => Refused(o.Name(), c!["message"].Text()))];
-        if (!ReadinessRules.IsObserved(o))
-            return Waiting("the controller hasn't seen it yet", wanted, pods, related.Events, reasons);
+        var desired = deployment.Spec?.Replicas ?? 1;
+        var revision = deployment.GetAnnotation(DeploymentRevision);
+        var replicaSet = OwnedBy(deployment, related.ReplicaSets)
+            .Find(candidate => candidate.GetAnnotation(DeploymentRevision) == revision);
+        var pods = replicaSet is null ? [] : OwnedBy(replicaSet, related.Pods);
+        var reasons = FindRefusals(deployment, replicaSet);
+        if (!ReadinessRules.IsObserved(deployment.Status?.ObservedGeneration, deployment))
+            return Waiting(NotObserved, desired, pods, related.Events, reasons);
 
-        var progressing = o.Condition("Progressing");
-        if (progressing?["reason"].Text() == "ProgressDeadlineExceeded")
-            reasons.Add(new(ReasonKind.Failed, o.Name(), $"the rollout is too slow: {progressing["message"].Text()}"));
+        var status = deployment.Status ?? new();
+        var progressing = status.Conditions?.FirstOrDefault(condition => condition.Type == "Progressing");
+        if (progressing?.Reason == "ProgressDeadlineExceeded")
+            reasons.Add(new(ReasonKind.Failed, deployment.Name(), $"the rollout is too slow: {progressing.Message}"));
 
-        var updated = o.At("status", "updatedReplicas").Number();
-        var isDone = updated >= wanted && o.At("status", "replicas").Number() <= updated
-            && o.At("status", "availableReplicas").Number() >= updated;
-        var isAvailable = progressing is null
-            || progressing["reason"].Text() == "NewReplicaSetAvailable" || wanted == 0;
-        return isDone && isAvailable ? ReadinessState.Ready : Waiting("", wanted, pods, related.Events, reasons);
+        var updated = status.UpdatedReplicas ?? 0;
+        var hasOldPods = (status.Replicas ?? 0) > updated;
+        var isRolledOut = updated >= desired && !hasOldPods && (status.AvailableReplicas ?? 0) >= updated;
+        var isAvailable = progressing is null || progressing.Reason == "NewReplicaSetAvailable" || desired == 0;
+        return isRolledOut && isAvailable ? ReadinessState.Ready : Waiting("", desired, pods, related.Events, reasons);
     }
 
-    /// <summary>A Job without retries. It is ready when it has succeeded.</summary>
-    public static ReadinessState Job(JsonObject o, RelatedObjects related) => o.IsTrue("Complete")
-        ? ReadinessState.Ready
-        : Waiting(
-            "", 1, Owned(related.Pods, o.Uid()), related.Events,
-            o.IsTrue("Failed") ? [new(ReasonKind.Failed, o.Name(), o.Condition("Failed")!["message"].Text())]
-                : Refusals(o, related));
+    /// <summary>A Job without retries is ready when it has succeeded.</summary>
+    public static ReadinessState Check(V1Job job, RelatedObjects related)
+    {
+        if (job.IsTrue("Complete"))
+            return ReadinessState.Ready;
 
-    /// <summary>"2 of 6 pods ready; orders-1-0: ContainerCreating", and the reasons of its pods.</summary>
+        var reasons = job.Condition("Failed") is { Status: "True" } failure
+            ? [new(ReasonKind.Failed, job.Name(), failure.Message ?? "")]
+            : FindRefusals(job, related);
+        return Waiting("", desired: 1, OwnedBy(job, related.Pods), related.Events, reasons);
+    }
+
+    /// <summary>The summary "2 of 6 pods ready; orders-1-0: ContainerCreating", with the reasons of the pods.</summary>
     public static ReadinessState Waiting(
-        string first, int wanted, IReadOnlyList<JsonObject> pods, IReadOnlyList<JsonObject> events,
-        IReadOnlyList<NotReadyReason> more)
+        string headline, int desired, IReadOnlyList<V1Pod> pods, IReadOnlyList<Corev1Event> events,
+        IReadOnlyList<NotReadyReason> workloadReasons)
     {
-        var waiting = pods.Where(p => !PodDiagnosis.IsReady(p)).OrderBy(p => p.Name(), StringComparer.Ordinal).ToList();
-        var named = waiting.Take(NamedPods).Select(p => $"{p.Name()}: {PodDiagnosis.Describe(p)}").ToList();
-        if (waiting.Count > NamedPods)
-            named.Add($"{waiting.Count - NamedPods} more");
+        var unready = pods.Where(pod => !PodDiagnosis.IsReady(pod))
+            .OrderBy(pod => pod.Name(), StringComparer.Ordinal).ToList();
+        List<string> parts = headline == "" ? [] : [headline];
+        parts.Add(string.Create(CultureInfo.InvariantCulture, $"{pods.Count - unready.Count} of {desired} pods ready"));
+        parts.AddRange(unready.Take(MaxNamedPods).Select(pod => $"{pod.Name()}: {PodDiagnosis.Describe(pod)}"));
+        if (unready.Count > MaxNamedPods)
+            parts.Add($"{unready.Count - MaxNamedPods} more");
 
-        var count = string.Create(
-            CultureInfo.InvariantCulture, $"{pods.Count - waiting.Count} of {wanted} pods ready");
-        return ReadinessState.Waiting(
-            string.Join("; ", named.Prepend(count).Prepend(first).Where(t => t != "")),
-            [.. more, .. waiting.SelectMany(p => PodDiagnosis.Diagnose(p, events))]);
+        var podReasons = unready.SelectMany(pod => PodDiagnosis.Diagnose(pod, events));
+        return ReadinessState.Waiting(string.Join("; ", parts), [.. workloadReasons, .. podReasons]);
     }
 
-    private static List<JsonObject> Owned(IReadOnlyList<JsonObject> objects, string uid) =>
-        [.. objects.Where(x => x.IsOwnedBy(uid))];
-
-    // Events outlast their causes: one about a pod that exists now, or older than the newest pod, doesn't count.
-    private static IReadOnlyList<NotReadyReason> Refusals(JsonObject o, RelatedObjects related)
+    private static bool IsUpdated(V1StatefulSet set)
     {
-        var pods = Owned(related.Pods, o.Uid());
-        var newest = pods.Select(p => p.At("metadata", "creationTimestamp").Text()).Max(StringComparer.Ordinal) ?? "";
-        var output = related.Events.About(o.Kind(), o.Name())
-            .FirstOrDefault(e => e["reason"].Text() == "FailedCreate"
-                && (e.At("involvedObject", "uid").Text() is var uid && (uid == "" || uid == o.Uid()))
-                && string.CompareOrdinal(e.When(), newest) >= 0
-                && !pods.Any(p => e["message"].Text().Contains($"Pod {p.Name()} ", StringComparison.Ordinal)));
-        return output is null ? [] : [Refused(o.Name(), output["message"].Text())];
+        if (UpdatesOnDelete(set))
+            return true;
+        if (PartitionOf(set) > 0)
+            return (set.Status?.UpdatedReplicas ?? 0) >= set.Size() - PartitionOf(set);
+        return set.Status?.CurrentRevision == set.Status?.UpdateRevision;
     }
 
-    private static NotReadyReason Refused(string about, string message) =>
-        new(ReasonKind.Refused, about, $"its pods are refused: {KubeErrors.OneLine(message)}");
+    /// <summary>
+    /// Null if the controller is going to replace the broken pod of an earlier revision. In an ordered StatefulSet,
+    /// the controller may instead wait for this very pod, forever.
+    /// </summary>
+    private static NotReadyReason? OfOldPod(NotReadyReason reason, V1StatefulSet set)
+    {
+        if (PartitionOf(set) > 0 || reason.Kind == ReasonKind.Probe)
+            return reason;
+        if (set.Spec?.PodManagementPolicy == "Parallel" && !UpdatesOnDelete(set))
+            return null;
+        return reason with { Message = $"{reason.Message} (it has an earlier revision and blocks the update)" };
+    }
+
+    private static bool UpdatesOnDelete(V1StatefulSet set) => set.Spec?.UpdateStrategy?.Type == "OnDelete";
+
+    private static int PartitionOf(V1StatefulSet set) => set.Spec?.UpdateStrategy?.RollingUpdate?.Partition ?? 0;
+
+    private static List<T> OwnedBy<T>(IMetadata<V1ObjectMeta> owner, IReadOnlyList<T> candidates)
+        where T : IMetadata<V1ObjectMeta> => [.. candidates.Where(candidate => candidate.HasOwner(owner.Uid()))];
+
+    private static List<NotReadyReason> FindRefusals(V1Deployment deployment, V1ReplicaSet? replicaSet)
+    {
+        const string Type = "ReplicaFailure";
+        var ofDeployment = deployment.Status?.Conditions?.FirstOrDefault(condition => condition.Type == Type);
+        if (ofDeployment?.Status == "True")
+            return [Refused(deployment.Name(), ofDeployment.Message)];
+
+        var ofReplicaSet = replicaSet?.Status?.Conditions?.FirstOrDefault(condition => condition.Type == Type);
+        return ofReplicaSet?.Status == "True" ? [Refused(deployment.Name(), ofReplicaSet.Message)] : [];
+    }
+
+    // Events outlast their causes. An event doesn't count if its pod exists now, or if a pod was created after it.
+    private static List<NotReadyReason> FindRefusals(IKubernetesObject<V1ObjectMeta> workload, RelatedObjects related)
+    {
+        var pods = OwnedBy(workload, related.Pods);
+        var lastCreation = pods.Max(pod => pod.CreationTimestamp()) ?? DateTime.MinValue;
+        var refusal = related.Events.About(workload.Kind, workload.Name())
+            .Where(entry => entry.Reason == "FailedCreate" && entry.MayBeAbout(workload.Uid()))
+            .FirstOrDefault(entry => entry.LastSeen() >= lastCreation && !pods.Any(pod => Names(entry, pod)));
+        return refusal is null ? [] : [Refused(workload.Name(), refusal.Message)];
+    }
+
+    private static bool Names(Corev1Event entry, V1Pod pod) =>
+        (entry.Message ?? "").Contains($"Pod {pod.Name()} ", StringComparison.Ordinal);
+
+    private static NotReadyReason Refused(string workload, string? message) =>
+        new(ReasonKind.Refused, workload, $"its pods are refused: {KubeErrors.OneLine(message ?? "")}");
 }

@@ -1,3 +1,4 @@
+using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
@@ -109,9 +110,9 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         IKubernetesObjects objects, BackupJob job, CancellationToken cancellationToken)
     {
         var selector = string.Join(',', job.Labels.Select(label => $"{label.Key}={label.Value}"));
-        foreach (var pod in await objects.ListAsync("v1", "Pod", selector, cancellationToken))
+        foreach (var pod in await objects.ListAsync<V1Pod>(selector, cancellationToken))
         {
-            if (KubernetesPods.Read(pod).IsOver)
+            if (pod.HasEnded())
                 await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
         }
     }

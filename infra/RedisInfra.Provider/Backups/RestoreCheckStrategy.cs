@@ -1,4 +1,6 @@
+using k8s.Models;
 using Pulumi;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
@@ -56,7 +58,8 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             await inputs.WriteAsync(objects, record, cancellationToken);
         }
         else if (haveSettingsChanged
-            && await objects.GetAsync(inputs.JobRef, cancellationToken) is { } job && !BackupJob.HasSucceeded(job))
+            && await objects.GetAsync(inputs.JobRef, cancellationToken) is { } job
+            && !BackupJob.HasSucceeded(job.As<V1Job>()))
         {
             // The Job must not write while its servers change.
             await objects.DeleteAsync(inputs.JobRef, cancellationToken);
@@ -72,7 +75,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             {
                 var record = await inputs.ReadRecordAsync(objects, cancellationToken);
                 var job = await objects.GetAsync(inputs.JobRef, cancellationToken);
-                var hasSucceeded = job is not null && BackupJob.HasSucceeded(job);
+                var hasSucceeded = job is not null && BackupJob.HasSucceeded(job.As<V1Job>());
                 // The Job must not begin to write after the servers were asked.
                 await objects.DeleteAsync(inputs.JobRef, cancellationToken);
                 if (record is { HasBegun: true, IsFinished: false } && !hasSucceeded)

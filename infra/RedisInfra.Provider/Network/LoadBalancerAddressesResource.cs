@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -16,8 +16,8 @@ namespace RedisInfra.Provider.Network;
 internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.LoadBalancerAddresses, LoadBalancerAddressesSpec>
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     protected override async Task RunAsync(
         Change<Inputs<LoadBalancerAddressesSpec>> change, CancellationToken cancellationToken)
@@ -42,19 +42,19 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         Change<Inputs<LoadBalancerAddressesSpec>> change, IKubernetesObjects objects, string service,
         CancellationToken cancellationToken)
     {
-        var limit = change.TimeoutOr(s_limit);
-        var wait = new Wait($"an address of {service}", limit, s_askAgain, environment.Time);
+        var timeout = change.TimeoutOr(s_timeout);
+        var wait = new Wait($"an address of {service}", timeout, s_pollInterval, environment.Time);
         while (true)
         {
-            var found = await ReadAsync(change.Inputs, objects, service, cancellationToken);
-            if (HostOf(found) is { } host)
+            var live = await ReadAsync(change.Inputs, objects, service, cancellationToken);
+            if (HostOf(live) is { } host)
                 return host;
             log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
             if (!await wait.TryPauseAsync(cancellationToken))
             {
                 throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
                     Where(change.Inputs, service),
-                    $"The Service has no address from a load balancer after {limit.TotalMinutes:0.#} min.",
+                    $"The Service has no address from a load balancer after {timeout.TotalMinutes:0.#} min.",
                     cause: "Clients outside of the Kubernetes cluster need a DNS name or an IPv4 address of each "
                         + "member.",
                     remedy: "Check the controller of your load balancers, or use node ports. Running up again "
@@ -63,14 +63,13 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         }
     }
 
-    private static async Task<JsonObject?> ReadAsync(
+    private static async Task<V1Service?> ReadAsync(
         Inputs<LoadBalancerAddressesSpec> inputs, IKubernetesObjects objects, string service,
         CancellationToken cancellationToken)
     {
         try
         {
-            return await objects.GetAsync(
-                new ObjectText("v1", "Service", inputs.Kubernetes.Namespace, service, ""), cancellationToken);
+            return await objects.GetAsync<V1Service>(inputs.Kubernetes.Namespace, service, cancellationToken);
         }
         catch (KubeException exception)
         {
@@ -84,9 +83,9 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         $"Service \"{inputs.Kubernetes.Namespace}/{service}\"";
 
     /// <summary>The DNS name or IPv4 address. Redis can't report an IPv6 address as a name.</summary>
-    private static string? HostOf(JsonObject? service) =>
-        (service?["status"]?["loadBalancer"]?["ingress"] as JsonArray ?? [])
-            .Select(entry => (string?)entry?["ip"] ?? (string?)entry?["hostname"])
+    private static string? HostOf(V1Service? service) =>
+        (service?.Status?.LoadBalancer?.Ingress ?? [])
+            .Select(ingress => ingress.Ip ?? ingress.Hostname)
             .FirstOrDefault(host => !string.IsNullOrEmpty(host) && !host.Contains(':', StringComparison.Ordinal));
 
     private static IEnumerable<(string Service, string Host)> Earlier(Change<Inputs<LoadBalancerAddressesSpec>> change)

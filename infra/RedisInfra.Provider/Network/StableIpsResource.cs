@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -33,7 +34,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         {
             var ips = await ListedAsync(objects, inputs, cancellationToken);
             var services = await ServicesAsync(objects, inputs, cancellationToken);
-            foreach (var pod in inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Spec.Pods)
+            var outdated = inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Spec.Pods;
+            foreach (var pod in outdated)
                 ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
             await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
         });
@@ -60,12 +62,12 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
-        IKubernetesObjects objects, Change<Inputs<StableIpsSpec>> change, string pod, string? listed,
+        IKubernetesObjects objects, Change<Inputs<StableIpsSpec>> change, string pod, string? listedIp,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var place = inputs.Place("Service", StableIpsObjects.ServiceNameOf(pod));
-        var ip = IpOf(await OwnAsync(objects, inputs, place, cancellationToken)) ?? listed;
+        var address = inputs.Place("Service", StableIpsObjects.ServiceNameOf(pod));
+        var ip = IpOf(await GetOwnAsync(objects, inputs, address, cancellationToken)) ?? listedIp;
         try
         {
             await objects.ApplyAsync(inputs.ServiceOf(pod, ip), cancellationToken);
@@ -77,8 +79,8 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             await log.WarnAsync(change.Urn, KubernetesErrors.MemberIpChanged.At(inputs.Where, text).ToString());
         }
 
-        return IpOf(await objects.GetAsync(place, cancellationToken))
-            ?? throw new DiagnosticException(Failed(inputs, "created", $"{place.Words} has no IP"));
+        return IpOf(await objects.GetAsync(address, cancellationToken))
+            ?? throw new DiagnosticException(Failed(inputs, "created", $"{address.Words} has no IP"));
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
@@ -87,21 +89,22 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     private static async Task<Dictionary<string, string>> ListedAsync(
         IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
-        (await OwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
+        (await GetOwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
 
     /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
-    private static async Task<JsonObject?> OwnAsync(
-        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText place, CancellationToken cancellationToken)
+    private static async Task<JsonObject?> GetOwnAsync(
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText address,
+        CancellationToken cancellationToken)
     {
-        var found = await objects.GetAsync(place, cancellationToken);
+        var found = await objects.GetAsync(address, cancellationToken);
         if (found is null || inputs.Owns(found))
             return found;
         throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-            inputs.Where, $"{place.Words} already exists, and doesn't have the label {inputs.Selector}.",
+            inputs.Where, $"{address.Words} already exists, and doesn't have the label {inputs.Selector}.",
             remedy: "Give the component another name or namespace. If the object belongs to it, add the label."));
     }
 
-    private static string? IpOf(JsonObject? service) => (string?)service?["spec"]?["clusterIP"];
+    private static string? IpOf(JsonObject? service) => service?.As<V1Service>().Spec?.ClusterIP;
 
     private static Task ActAsync(Inputs<StableIpsSpec> inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
@@ -23,8 +24,8 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
             return;
         var mark = new ObjectText("v1", "ConfigMap", inputs.Kubernetes.Namespace, name, "");
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var found = await objects.GetAsync(mark, cancellationToken);
-        if ((string?)found?["metadata"]?["uid"] is { } uid && uid == inputs.Spec.MarkUid)
+        var existing = await objects.GetAsync(mark, cancellationToken);
+        if (existing?.Metadata().Uid is { } uid && uid == inputs.Spec.MarkUid)
             return;
         throw new DiagnosticException(KubernetesErrors.ProvidersDisagree.At(
             inputs.Spec.Subject,
@@ -39,8 +40,8 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
             return;
         var mark = inputs.Kubernetes.Own("ConfigMap", "mark");
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var found = await objects.GetAsync(mark, cancellationToken);
-        if (found?["metadata"]?["annotations"]?[ProtectedAnnotation.Key] is null)
+        var existing = await objects.GetAsync(mark, cancellationToken);
+        if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)
             return;
         throw new DiagnosticException(KubernetesErrors.Protected.At(
             inputs.Spec.Subject,

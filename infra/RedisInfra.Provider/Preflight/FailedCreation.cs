@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
@@ -22,7 +23,8 @@ internal static class FailedCreation
                 if (facts.Stands is not false || recorded.OwnPods is null)
                     return facts.Stands is false;
                 await using var objects = await environment.OpenObjects(settings, token);
-                return !(await objects.ListAsync("v1", "Pod", recorded.OwnPods, token)).Any(PodDiagnosis.WasReady);
+                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, token);
+                return !pods.Any(PodDiagnosis.WasReady);
             },
             _ => Task.CompletedTask, cancellationToken);
 }

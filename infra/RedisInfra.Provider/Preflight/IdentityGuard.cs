@@ -19,14 +19,14 @@ internal sealed class IdentityGuard(
     private const string Output = "clusterIdentity";
 
     /// <summary>The time in which Kubernetes gives a new namespace its ServiceAccount.</summary>
-    private static readonly TimeSpan s_filledWithin = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_accountTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Longer than a login may take.</summary>
-    private static readonly TimeSpan s_answerWithin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>What a cluster says about its identity: either <paramref name="Found"/> or why there is none.</summary>
-    private sealed record Look(ClusterIdentity? Found, Diagnostic? Unread)
+    /// <summary>The identity of a cluster, or the reason why it can't be read.</summary>
+    private sealed record Observation(ClusterIdentity? Found, Diagnostic? Unread)
     {
         public ClusterIdentity Answer => Found ?? throw new UnreachableException(Unread!);
     }
@@ -47,8 +47,8 @@ internal sealed class IdentityGuard(
         var expected = ClusterFate.Successor(recorded);
         var isPreflight = request.Type == ObjectSchema.For<Components.Preflight>().Token;
         var settings = declared with { Namespace = old.Namespace };
-        var look = await LookAsync(settings, expected, Timeouts.Read, cancellationToken);
-        if (look.Found is { } found && found.Uid != expected)
+        var observed = await ObserveAsync(settings, expected, Timeouts.Read, cancellationToken);
+        if (observed.Found is { } found && found.Uid != expected)
         {
             var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
                 environment, readFacts, old with { Identity = recorded },
@@ -61,9 +61,9 @@ internal sealed class IdentityGuard(
 
         Pin(old, settings, expected);
         var response = await diff();
-        if (isPreflight && look.Unread is { } unread)
+        if (isPreflight && observed.Unread is { } unread)
             await log.WarnAsync(request.Urn, EffectKind.Unknown, $"{unread with { Severity = Severity.Warning }}");
-        if (expected != recorded || (isPreflight && look.Unread is not null))
+        if (expected != recorded || (isPreflight && observed.Unread is not null))
             response.Changes = true;
         return response;
     }
@@ -89,8 +89,9 @@ internal sealed class IdentityGuard(
         string? identity = null;
         if (Recorded(oldOutputs) is var (old, recorded))
         {
-            var (expected, before) = (ClusterFate.Successor(recorded), settings with { Namespace = old.Namespace });
-            (await LookAsync(before, expected, s_answerWithin, cancellationToken)).Answer.Require(expected);
+            var expected = ClusterFate.Successor(recorded);
+            var before = settings with { Namespace = old.Namespace };
+            (await ObserveAsync(before, expected, s_answerTimeout, cancellationToken)).Answer.Require(expected);
             Pin(old, before, expected);
             if (old.Namespace == settings.Namespace)
                 identity = expected;
@@ -98,8 +99,8 @@ internal sealed class IdentityGuard(
 
         // The namespace of a preflight may not exist before it has run.
         identity ??= await AdoptAsync(settings, cancellationToken);
-        var made = await apply();
-        made[Output] = new PropertyValue(identity ?? await WaitAsync(settings, cancellationToken));
+        var newOutputs = await apply();
+        newOutputs[Output] = new PropertyValue(identity ?? await WaitAsync(settings, cancellationToken));
     }
 
     public async Task<ReadResponse> ReadAsync(
@@ -135,10 +136,11 @@ internal sealed class IdentityGuard(
         KubernetesSettings settings, string recorded, bool forgetsUnreachable, CancellationToken cancellationToken)
     {
         var expected = ClusterFate.Successor(recorded);
-        var look = await LookAsync(settings, expected, s_answerWithin, cancellationToken);
-        if (look.Found?.Uid != expected && (ClusterFate.IsGone(recorded) || (forgetsUnreachable && look.Found is null)))
+        var observed = await ObserveAsync(settings, expected, s_answerTimeout, cancellationToken);
+        var mayForget = ClusterFate.IsGone(recorded) || (forgetsUnreachable && observed.Found is null);
+        if (observed.Found?.Uid != expected && mayForget)
             return false;
-        look.Answer.Require(expected);
+        observed.Answer.Require(expected);
         pins.Set(settings, expected);
         return true;
     }
@@ -147,7 +149,7 @@ internal sealed class IdentityGuard(
     private async Task<string?> AdoptAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
         var expected = pins.Pinned(settings).Identity;
-        var found = (await LookAsync(settings, expected, s_answerWithin, cancellationToken)).Answer;
+        var found = (await ObserveAsync(settings, expected, s_answerTimeout, cancellationToken)).Answer;
         if (expected is not null)
             found.Require(expected);
         if (found.Uid is not null)
@@ -157,7 +159,8 @@ internal sealed class IdentityGuard(
 
     private async Task<string> WaitAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the namespace to get its ServiceAccount", s_filledWithin, s_lookAgain, environment.Time);
+        var wait = new Wait(
+            "the namespace to get its ServiceAccount", s_accountTimeout, s_pollInterval, environment.Time);
         do
         {
             if (await AdoptAsync(settings, cancellationToken) is { } identity)
@@ -169,7 +172,7 @@ internal sealed class IdentityGuard(
             settings.Namespace, "the namespace doesn't exist, or has no ServiceAccount \"default\""));
     }
 
-    private async Task<Look> LookAsync(
+    private async Task<Observation> ObserveAsync(
         KubernetesSettings settings, string? expected, TimeSpan timeout, CancellationToken cancellationToken)
     {
         Diagnostic? unread = null;
@@ -181,7 +184,7 @@ internal sealed class IdentityGuard(
                 return Task.CompletedTask;
             },
             cancellationToken);
-        return new Look(found, unread);
+        return new Observation(found, unread);
     }
 
     /// <summary>An update connects with the old settings, too.</summary>

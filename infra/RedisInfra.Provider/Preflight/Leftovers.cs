@@ -1,3 +1,4 @@
+using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -16,11 +17,11 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     private static readonly (string ApiVersion, string Kind)[] s_monitoring =
         [("monitoring.coreos.com/v1", "PrometheusRule"), ("monitoring.coreos.com/v1", "ServiceMonitor")];
 
-    /// <summary>All other kinds that the provider creates, except claims: they may have data.</summary>
+    /// <summary>All other kinds that the provider creates, except PVCs: they may have data.</summary>
     private static readonly (string ApiVersion, string Kind)[] s_others =
         [("cert-manager.io/v1", Certificate), ("v1", "Pod"), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
 
-    /// <summary>What can't be deleted is a warning, so that a missing right doesn't keep a stack for ever.</summary>
+    /// <summary>A failure is only a warning, so that a missing permission doesn't keep a stack forever.</summary>
     public async Task DeleteAsync(Urn urn, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
         if (inputs.Kubernetes is not { Deployment: { } name } settings)
@@ -75,8 +76,8 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
         if (await objects.GetAsync(mark, cancellationToken) is not null)
             return mark.Words;
         var pods = inputs.OwnPods is null ? []
-            : await objects.ListAsync("v1", "Pod", inputs.OwnPods, cancellationToken);
-        return pods.Where(pod => pod["metadata"]?["deletionTimestamp"] is null)
+            : await objects.ListAsync<V1Pod>(inputs.OwnPods, cancellationToken);
+        return pods.Where(pod => !pod.IsTerminating())
             .Select(pod => $"Pod {pod.Namespace()}/{pod.Name()}").FirstOrDefault();
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
@@ -14,7 +15,7 @@ namespace RedisInfra.Provider.Preflight;
 /// </summary>
 internal static class LostState
 {
-    /// <summary>Lists the deployments that a new state may take over: "namespace/name,namespace/name".</summary>
+    /// <summary>Lists the deployments that a new state may adopt: "namespace/name,namespace/name".</summary>
     private const string Variable = "REDISINFRA_ADOPT";
 
     /// <summary>Whether the state knows nothing of a deployment with this name in this namespace.</summary>
@@ -22,11 +23,11 @@ internal static class LostState
         declared.Deployment is not null
         && (recorded?.Namespace, recorded?.Deployment) != (declared.Namespace, declared.Deployment);
 
-    /// <summary>Whether the user lets a new state take this deployment over.</summary>
+    /// <summary>Whether the user lets a new state adopt this deployment.</summary>
     public static bool IsAdopted(KubernetesSettings settings) =>
         Variables.Entries(Variable).Contains($"{settings.Namespace}/{settings.Deployment}");
 
-    /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be taken over.</summary>
+    /// <summary>The reason to refuse the deployment; null if it doesn't exist, or may be adopted.</summary>
     public static async Task<Diagnostic?> FindAsync(
         ProviderEnvironment environment, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
@@ -48,14 +49,16 @@ internal static class LostState
         IKubernetesObjects objects, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
         var settings = needs.Kubernetes!;
-        var (copies, mark) = (settings.Own("Secret", GeneratedValues.Role), settings.Own("ConfigMap", "mark"));
+        var copies = settings.Own("Secret", GeneratedValues.Role);
+        var mark = settings.Own("ConfigMap", "mark");
         var service = mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! };
         ObjectText[] signs = [mark, settings.Own("Secret", "auth"), settings.Own("Secret", "access"), service];
         var found = new Dictionary<ObjectText, JsonObject>();
-        foreach (var place in signs.Append(copies))
+        foreach (var address in signs.Append(copies))
         {
-            if (await objects.GetAsync(place, cancellationToken) is { } one && DeploymentLabels.IsOf(one, settings))
-                found[place] = one;
+            var existing = await objects.GetAsync(address, cancellationToken);
+            if (existing is not null && DeploymentLabels.IsOf(existing, settings))
+                found[address] = existing;
         }
 
         var id = $"{settings.Namespace}/{settings.Deployment}";
@@ -67,7 +70,7 @@ internal static class LostState
             return StateErrors.NotInState.At(
                 needs.Subject,
                 "The deployment isn't in the state of this stack, but its objects exist in the cluster: "
-                + $"{string.Join(", ", found.Keys.Select(place => place.Words))}.",
+                + $"{string.Join(", ", found.Keys.Select(address => address.Words))}.",
                 remedy: "Nothing was changed. Use the stack and the backend that deployed it, or choose another name. "
                     + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
                     + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
@@ -75,7 +78,7 @@ internal static class LostState
         }
 
         // The mark is created before anything is generated.
-        if (!hasCopies && found.Keys.Any(place => place != mark))
+        if (!hasCopies && found.Keys.Any(address => address != mark))
         {
             return StateErrors.CannotAdopt.At(
                 needs.Subject,
@@ -84,8 +87,7 @@ internal static class LostState
                     + "docs/how-to/lost-state.md#where-the-passwords-come-from.");
         }
 
-        var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync(
-            "apps/v1", "StatefulSet", needs.OwnPods, cancellationToken);
+        var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync<V1StatefulSet>(needs.OwnPods, cancellationToken);
         string[] differences =
         [
             .. OtherArguments(needs, found.GetValueOrDefault(mark)),
@@ -96,28 +98,35 @@ internal static class LostState
             remedy: "Nothing was changed. Declare what is deployed, adopt it, and change it in a later up.");
     }
 
-    private static IEnumerable<string> OtherArguments(DeploymentNeeds needs, JsonObject? mark) =>
-        from deployed in ImmutableAnnotation.Parse((string?)mark?["metadata"]?["annotations"]?[ImmutableAnnotation.Key])
-        let declared = needs.Immutable.GetValueOrDefault(deployed.Key, deployed.Value)
-        where declared != deployed.Value
-        orderby deployed.Key
-        select $"{deployed.Key} is {deployed.Value} and is declared as {declared}";
+    private static IEnumerable<string> OtherArguments(DeploymentNeeds needs, JsonObject? mark)
+    {
+        var annotation = mark?.Metadata().Annotations.Find(ImmutableAnnotation.Key);
+        foreach (var (argument, deployed) in ImmutableAnnotation.Parse(annotation).OrderBy(entry => entry.Key))
+        {
+            var declared = needs.Immutable.GetValueOrDefault(argument, deployed);
+            if (declared != deployed)
+                yield return $"{argument} is {deployed} and is declared as {declared}";
+        }
+    }
 
     /// <summary>
     /// Without the old declaration, nothing would move the keys of members that go. StatefulSets may only be missing
     /// if the first update never came as far as the Service.
     /// </summary>
     private static IEnumerable<string> OtherSizes(
-        DeploymentNeeds needs, IEnumerable<JsonObject> sets, bool isComplete)
+        DeploymentNeeds needs, IEnumerable<V1StatefulSet> sets, bool isComplete)
     {
-        var deployed = sets.ToDictionary(set => set.Name(), set => (int?)set["spec"]?["replicas"]);
-        return
-            from name in deployed.Keys.Union(isComplete ? needs.Sizes.Keys : [])
-            let has = deployed.GetValueOrDefault(name)
-            let declared = needs.Sizes.TryGetValue(name, out var size) ? size : (int?)null
-            where has != declared
-            orderby name
-            select $"StatefulSet {name} {(has is null ? "doesn't exist" : $"has the size {has}")} and "
-                + (declared is null ? "isn't declared" : $"is declared with {declared}");
+        var deployedSizes = sets.ToDictionary(set => set.Name(), set => set.Spec?.Replicas);
+        foreach (var name in deployedSizes.Keys.Union(isComplete ? needs.Sizes.Keys : []).Order())
+        {
+            var deployed = deployedSizes.GetValueOrDefault(name);
+            int? declared = needs.Sizes.TryGetValue(name, out var size) ? size : null;
+            if (deployed == declared)
+                continue;
+
+            var reality = deployed is null ? "doesn't exist" : $"has the size {deployed}";
+            var declaration = declared is null ? "isn't declared" : $"is declared with {declared}";
+            yield return $"StatefulSet {name} {reality} and {declaration}";
+        }
     }
 }

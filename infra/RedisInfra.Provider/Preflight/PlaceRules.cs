@@ -1,5 +1,6 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
@@ -12,7 +13,7 @@ internal static class PlaceRules
     {
         if (!facts.Nodes.TryGet(out var nodes))
             return null;
-        var usable = nodes.Where(node => Takes(node, needs)).ToList();
+        var usable = nodes.Where(node => node.Accepts(needs)).ToList();
         var places = PlacesOf(usable, needs.Key);
         var closed = needs.IsEven ? ClosedPlaces(nodes, places, needs) : [];
         // A place that takes no pods stays at 0, and then no other may have more than 1.
@@ -43,24 +44,11 @@ internal static class PlaceRules
     /// places, but not taints (nodeTaintsPolicy is Ignore by default).
     /// </summary>
     private static List<string> ClosedPlaces(IReadOnlyList<NodeFact> nodes, List<string> open, PlacesNeed needs) =>
-        [.. PlacesOf(nodes.Where(node => IsSelected(node, needs)), needs.Key).Except(open)];
+        [.. PlacesOf(nodes.Where(node => node.IsSelectedBy(needs)), needs.Key).Except(open)];
 
     private static List<string> PlacesOf(IEnumerable<NodeFact> nodes, string key) =>
     [
         .. nodes.Select(node => node.Labels.GetValueOrDefault(key)).OfType<string>().Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
-
-    /// <summary>
-    /// Whether the scheduler may use the node: it isn't cordoned, it is selected, and the pods tolerate its taints.
-    /// </summary>
-    public static bool Takes(NodeFact node, PlacesNeed needs) =>
-        node.IsSchedulable && IsSelected(node, needs)
-        && node.Taints.All(taint => needs.Tolerations.Any(toleration =>
-            (toleration.Key == "" || toleration.Key == taint.Key)
-            && (toleration.Value is null || toleration.Value == taint.Value)
-            && (toleration.Effect is null || toleration.Effect == taint.Effect)));
-
-    private static bool IsSelected(NodeFact node, PlacesNeed needs) =>
-        needs.NodeSelector.All(label => node.Labels.GetValueOrDefault(label.Key) == label.Value);
 }

@@ -71,11 +71,11 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
     private async Task<IReadOnlyList<Diagnostic>> ChangedAsync(
         string subject, PropertyBag old, PreflightSpec needs, CancellationToken cancellationToken)
     {
-        var stood = DeploymentNeeds.From(old);
-        var changed = PreflightRules.Changed(subject, stood, needs).ToList();
-        if (changed.Count == 0 || stood.Kubernetes is not { } settings)
+        var recorded = DeploymentNeeds.From(old);
+        var changed = PreflightRules.Changed(subject, recorded, needs).ToList();
+        if (changed.Count == 0 || recorded.Kubernetes is not { } settings)
             return changed;
-        var isEmpty = await FailedCreation.IsProvedAsync(environment, readFacts, settings, stood, cancellationToken);
+        var isEmpty = await FailedCreation.IsProvedAsync(environment, readFacts, settings, recorded, cancellationToken);
         return isEmpty ? [] : changed;
     }
 

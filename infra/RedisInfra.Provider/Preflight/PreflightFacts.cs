@@ -1,5 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
@@ -13,21 +13,10 @@ internal sealed record Answer<T>(T? Value, string? Missing) where T : class
     public bool TryGet([NotNullWhen(true)] out T? value) => (value = Value) is not null;
 }
 
-/// <summary>A node.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="IsSchedulable">Whether it takes new pods at all.</param>
-/// <param name="Labels">Its labels.</param>
-/// <param name="Taints">The taints that keep away pods that don't tolerate them.</param>
-internal sealed record NodeFact(
-    string Name, bool IsSchedulable, ImmutableDictionary<string, string> Labels, ImmutableArray<TaintFact> Taints);
-
-/// <summary>A taint.</summary>
-internal sealed record TaintFact(string Key, string Value, string Effect);
-
 /// <summary>A node port that a Service holds.</summary>
 internal sealed record NodePortFact(int Port, string Namespace, string Service);
 
-/// <summary>A right that we don't have.</summary>
+/// <summary>An RBAC permission that we don't have.</summary>
 internal sealed record MissingPermission(string Verb, string Resource, bool IsClusterWide);
 
 /// <summary>The cluster's answers to the questions of a preflight.</summary>
@@ -39,7 +28,7 @@ internal sealed record PreflightFacts
     /// <summary>The time of the check.</summary>
     public DateTimeOffset Now { get; init; }
 
-    /// <summary>The context of the kubeconfig that was used.</summary>
+    /// <summary>The phase of the namespace; "" if it doesn't exist.</summary>
     public Answer<string> Namespace { get; init; } = Answer<string>.NotAsked;
 
     /// <summary>
@@ -77,7 +66,8 @@ internal sealed record PreflightFacts
     /// <summary>The API versions in which the cluster has PodDisruptionBudgets.</summary>
     public Answer<IReadOnlyList<string>> BudgetVersions { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
 
-    public Answer<IReadOnlyList<MissingPermission>> Rights { get; init; } = Answer<IReadOnlyList<MissingPermission>>.NotAsked;
+    public Answer<IReadOnlyList<MissingPermission>> Rights { get; init; } =
+        Answer<IReadOnlyList<MissingPermission>>.NotAsked;
 
     /// <summary>The questions without an answer, with the reasons.</summary>
     public IEnumerable<(string What, string Why)> Gaps

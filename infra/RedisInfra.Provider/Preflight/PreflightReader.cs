@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
@@ -28,13 +30,15 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         var phase = AskAsync(true, () => PhaseAsync(cancellationToken));
         var service = AskAsync(needs.Service is not null, () => ServiceAsync(needs.Service!, cancellationToken));
         var domain = AskAsync(needs.ClusterDomain is not null, () => client.ClusterDomainAsync(cancellationToken));
-        var nodes = AskAsync(needs.Places.Length > 0, () => ListAsync("v1", "Node", Node, cancellationToken));
+        var nodes = AskAsync(
+            needs.Places.Length > 0, () => ListAsync<V1Node, NodeFact>(NodeFact.From, cancellationToken));
         var classes = AskAsync(
-            asksClass, () => ListAsync("storage.k8s.io/v1", "StorageClass", VolumeClass.Read, cancellationToken));
+            asksClass, () => ListAsync<V1StorageClass, VolumeClass>(VolumeClass.From, cancellationToken));
         var ports = AskAsync(needs.NodePorts.Length > 0, () => PortsAsync(cancellationToken));
         var certificates = AskAsync(
             needs.Certificates.Length > 0, () => CertificatesAsync(needs.Certificates, cancellationToken));
-        var rights = AskAsync(needs.Rules.Length > 0, () => RightsAsync(needs.Rules, cancellationToken));
+        var permissions = AskAsync(
+            needs.Rules.Length > 0, () => MissingPermissionsAsync(needs.Rules, cancellationToken));
         var budgets = AskAsync(needs.AsksBudgetVersions, () => client.ServedVersionsAsync(
             PreflightRules.BudgetVersion, "PodDisruptionBudget", cancellationToken));
         var version = AskAsync(
@@ -49,7 +53,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
             StorageClasses = await classes,
             NodePorts = await ports,
             Certificates = await certificates,
-            Rights = await rights,
+            Rights = await permissions,
             BudgetVersions = await budgets,
             Version = await version,
         };
@@ -57,7 +61,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         {
             VolumeClasses = await AskAsync(
                 PreflightRules.HasStorageClasses(needs, facts) is false,
-                () => ListAsync("v1", "PersistentVolume", ClassOf, cancellationToken)),
+                () => ListAsync<V1PersistentVolume, string>(ClassOf, cancellationToken)),
         };
     }
 
@@ -77,86 +81,74 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
 
     private async Task<string> PhaseAsync(CancellationToken cancellationToken)
     {
-        var found = await client.GetAsync("v1", "Namespace", null, @namespace, cancellationToken);
-        return found is null ? "" : (string?)found["status"]?["phase"] ?? "Active";
+        var existing = await client.GetAsync<V1Namespace>(null, @namespace, cancellationToken);
+        if (existing is null)
+            return "";
+        return existing.Status?.Phase ?? "Active";
     }
 
     /// <summary>The Service; an empty object when there is none.</summary>
-    private async Task<JsonObject> ServiceAsync(string name, CancellationToken cancellationToken) =>
-        await client.GetAsync("v1", "Service", @namespace, name, cancellationToken) ?? [];
+    private async Task<V1Service> ServiceAsync(string name, CancellationToken cancellationToken) =>
+        await client.GetAsync<V1Service>(@namespace, name, cancellationToken) ?? new();
 
-    private static bool IsOurs(JsonObject? service) =>
-        (string?)service?["metadata"]?["labels"]?["app.kubernetes.io/managed-by"] == "redisinfra";
+    private static bool IsOurs(V1Service service) => service.GetLabel("app.kubernetes.io/managed-by") == "redisinfra";
 
-    private async Task<IReadOnlyList<T>> ListAsync<T>(
-        string apiVersion, string kind, Func<JsonObject, T> read, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<TFact>> ListAsync<TModel, TFact>(
+        Func<TModel, TFact> read, CancellationToken cancellationToken)
+        where TModel : class, IKubernetesObject<V1ObjectMeta>
     {
-        var list = await client.ListAsync(apiVersion, kind, "", null, cancellationToken);
-        return [.. list.Items.Select(read)];
+        var models = await client.ListAsync<TModel>("", null, cancellationToken);
+        return [.. models.Select(read)];
     }
 
     private async Task<IReadOnlyList<NodePortFact>> PortsAsync(CancellationToken cancellationToken)
     {
-        var services = await client.ListAsync("v1", "Service", "", null, cancellationToken);
-        return
-        [
-            .. services.Items.SelectMany(service => Ports(service).Select(port => new NodePortFact(
-                port, (string?)service["metadata"]?["namespace"] ?? "", Name(service)))),
-        ];
+        var services = await client.ListAsync<V1Service>("", null, cancellationToken);
+        return [.. services.SelectMany(NodePortsOf)];
     }
 
     private async Task<IReadOnlyList<CertificateFact>> CertificatesAsync(
-        IEnumerable<CertificateNeed> needs, CancellationToken cancellationToken) => await Task.WhenAll(
-        needs.Select(async need => CertificateFact.Read(
-            need.Secret, await client.GetAsync("v1", "Secret", @namespace, need.Secret, cancellationToken))));
+        IEnumerable<CertificateNeed> needs, CancellationToken cancellationToken)
+    {
+        return await Task.WhenAll(needs.Select(need => ReadCertificateAsync(need.Secret)));
 
-    private async Task<IReadOnlyList<MissingPermission>> RightsAsync(
+        async Task<CertificateFact> ReadCertificateAsync(string name) =>
+            CertificateFact.Read(name, await client.GetAsync<V1Secret>(@namespace, name, cancellationToken));
+    }
+
+    private async Task<IReadOnlyList<MissingPermission>> MissingPermissionsAsync(
         ImmutableArray<AccessRule> rules, CancellationToken cancellationToken)
     {
-        var rights = rules.SelectMany(rule => rule.Resources.SelectMany(resource => rule.Verbs.Select(verb =>
-            (Rule: rule, Resource: resource, Verb: verb)))).ToList();
-        var answers = await Task.WhenAll(rights.Select(right =>
+        List<Task<MissingPermission?>> checks = [];
+        foreach (var rule in rules)
         {
-            var parts = right.Resource.Split('/', 2);
-            return client.CanIAsync(
-                new AccessQuestion(
-                    right.Verb, parts[0], right.Rule.Group, right.Rule.IsClusterWide ? "" : @namespace,
-                    parts.Length == 2 ? parts[1] : null),
-                cancellationToken);
-        }));
-        return
-        [
-            .. rights.Zip(answers).Where(pair => !pair.Second.IsAllowed).Select(pair => new MissingPermission(
-                pair.First.Verb, Words(pair.First.Rule.Group, pair.First.Resource), pair.First.Rule.IsClusterWide)),
-        ];
-    }
-
-    private static string Words(string group, string resource) => group.Length == 0 ? resource : $"{resource}.{group}";
-
-    public static NodeFact Node(JsonObject node) => new(
-        Name(node), (bool?)node["spec"]?["unschedulable"] is not true,
-        (node["metadata"]?["labels"] as JsonObject ?? []).ToImmutableDictionary(
-            label => label.Key, label => (string?)label.Value ?? "", StringComparer.Ordinal),
-        [
-            // PreferNoSchedule doesn't keep pods away.
-            .. (node["spec"]?["taints"] as JsonArray ?? []).OfType<JsonObject>().Select(taint => new TaintFact(
-                (string?)taint["key"] ?? "", (string?)taint["value"] ?? "", (string?)taint["effect"] ?? ""))
-                .Where(taint => taint.Effect != "PreferNoSchedule"),
-        ]);
-
-    private static string ClassOf(JsonObject volume) => (string?)volume["spec"]?["storageClassName"] ?? "";
-
-    private static IEnumerable<int> Ports(JsonObject service)
-    {
-        foreach (var port in (service["spec"]?["ports"] as JsonArray ?? []).OfType<JsonObject>())
-        {
-            if ((int?)port["nodePort"] is { } taken and > 0)
-                yield return taken;
+            foreach (var resource in rule.Resources)
+                checks.AddRange(rule.Verbs.Select(verb => CheckAsync(rule, resource, verb, cancellationToken)));
         }
 
-        if ((int?)service["spec"]?["healthCheckNodePort"] is { } health and > 0)
-            yield return health;
+        var results = await Task.WhenAll(checks);
+        return [.. results.OfType<MissingPermission>()];
     }
 
-    private static string Name(JsonObject item) => (string?)item["metadata"]?["name"] ?? "";
+    /// <returns>Null if the user has the permission.</returns>
+    private async Task<MissingPermission?> CheckAsync(
+        AccessRule rule, string resource, string verb, CancellationToken cancellationToken)
+    {
+        var parts = resource.Split('/', 2);
+        var subresource = parts.Length == 2 ? parts[1] : null;
+        var scope = rule.IsClusterWide ? "" : @namespace;
+        var question = new AccessQuestion(verb, parts[0], rule.Group, scope, subresource);
+        var answer = await client.CanIAsync(question, cancellationToken);
+        if (answer.IsAllowed)
+            return null;
+        return new(verb, rule.Group == "" ? resource : $"{resource}.{rule.Group}", rule.IsClusterWide);
+    }
+
+    private static string ClassOf(V1PersistentVolume volume) => volume.Spec?.StorageClassName ?? "";
+
+    private static IEnumerable<NodePortFact> NodePortsOf(V1Service service) => (service.Spec?.Ports ?? [])
+        .Select(port => port.NodePort ?? 0)
+        .Append(service.Spec?.HealthCheckNodePort ?? 0)
+        .Where(port => port > 0)
+        .Select(port => new NodePortFact(port, service.Namespace(), service.Name()));
 }

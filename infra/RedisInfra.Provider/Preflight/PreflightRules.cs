@@ -19,7 +19,7 @@ internal static class PreflightRules
         string subject, string @namespace, PreflightSpec needs, PreflightFacts facts) =>
     [
         .. CheckNamespace(subject, @namespace, needs, facts),
-        .. CheckRights(subject, @namespace, facts),
+        .. CheckPermissions(subject, @namespace, facts),
         .. CheckImages(subject, needs),
         .. CheckClusterDomain(subject, needs, facts),
         .. CheckVersion(subject, facts),
@@ -89,21 +89,21 @@ internal static class PreflightRules
         }
     }
 
-    private static IEnumerable<Diagnostic> CheckRights(string subject, string @namespace, PreflightFacts facts)
+    private static IEnumerable<Diagnostic> CheckPermissions(string subject, string @namespace, PreflightFacts facts)
     {
         if (!facts.Rights.TryGet(out var missing))
             yield break;
 
         // A namespace that doesn't exist has no permissions of its own, and one that exists needn't be created.
         var hasNamespace = !facts.Namespace.TryGet(out var phase) || phase == Active;
-        var relevant = missing.Where(right => hasNamespace != (right.Resource == Namespaces));
-        foreach (var scope in relevant.GroupBy(right => right.IsClusterWide).OrderBy(group => group.Key))
+        var relevant = missing.Where(permission => hasNamespace != (permission.Resource == Namespaces));
+        foreach (var scope in relevant.GroupBy(permission => permission.IsClusterWide).OrderBy(group => group.Key))
         {
             // "create, patch configmaps; list pods"
-            var needed = scope.GroupBy(right => right.Resource, StringComparer.Ordinal)
+            var needed = scope.GroupBy(permission => permission.Resource, StringComparer.Ordinal)
                 .GroupBy(
-                    right => string.Join(", ", right.Select(item => item.Verb)), right => right.Key,
-                    StringComparer.Ordinal)
+                    permission => string.Join(", ", permission.Select(item => item.Verb)),
+                    permission => permission.Key, StringComparer.Ordinal)
                 .Select(group => $"{group.Key} {string.Join(", ", group)}");
             var place = scope.Key ? "in the whole cluster" : $"in namespace \"{@namespace}\"";
             var role = scope.Key ? "ClusterRole" : "Role";

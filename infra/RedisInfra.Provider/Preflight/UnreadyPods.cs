@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -18,26 +18,29 @@ namespace RedisInfra.Provider.Preflight;
 /// </summary>
 internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log)
 {
-    private static readonly TimeSpan s_askTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_queryTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_limit = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_watchTimeout = TimeSpan.FromHours(1);
 
     /// <summary>
     /// The names of the pods that aren't ready; none when the cluster doesn't answer. The time limit is longer than
     /// that of questions that only inform: a pod that is missed here could block the update.
     /// </summary>
     public async Task<IReadOnlyList<string>> FindAsync(
-        Urn urn, KubernetesSettings settings, string selector, CancellationToken cancellationToken) =>
-            await environment.AskAsync(
-        s_askTimeout,
-        async token =>
-        {
-            await using var objects = await environment.OpenObjects(settings, token);
-            var pods = await objects.ListAsync("v1", "Pod", selector, token);
-            return pods.Where(pod => !PodDiagnosis.IsReady(pod) && StuckPods.SetOf(pod) is not null)
-                .Select(pod => pod.Name()).Order(StringComparer.Ordinal).ToList();
-        },
-        why => log.UncheckedAsync(urn, new Unchecked("its pods", why)), cancellationToken) ?? [];
+        Urn urn, KubernetesSettings settings, string selector, CancellationToken cancellationToken)
+    {
+        var names = await environment.AskAsync(
+            s_queryTimeout,
+            async token =>
+            {
+                await using var objects = await environment.OpenObjects(settings, token);
+                var pods = await objects.ListAsync<V1Pod>(selector, token);
+                return pods.Where(pod => !PodDiagnosis.IsReady(pod) && StuckPods.SetOf(pod) is not null)
+                    .Select(pod => pod.Name()).Order(StringComparer.Ordinal).ToList();
+            },
+            why => log.UncheckedAsync(urn, new Unchecked("its pods", why)), cancellationToken);
+        return names ?? [];
+    }
 
     /// <summary>
     /// Watches pods until each is ready or replaced, or the engine has ended. Nothing waits for this: the StatefulSets
@@ -45,39 +48,43 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
     /// </summary>
     public async Task WatchAsync(Urn urn, KubernetesSettings settings, string selector, IEnumerable<string> names)
     {
-        var ct = environment.EngineGone;
-        var wait = new Wait("pods to be ready or replaced", s_limit, s_pause, environment.Time);
+        var cancellationToken = environment.EngineGone;
+        var wait = new Wait("pods to be ready or replaced", s_watchTimeout, s_pause, environment.Time);
         var left = names.ToHashSet(StringComparer.Ordinal);
-        var outdated = new Dictionary<string, long>(StringComparer.Ordinal);
+        var outdatedSince = new Dictionary<string, long>(StringComparer.Ordinal);
         var warned = new HashSet<Diagnostic>();
         try
         {
-            await using var objects = await environment.OpenObjects(settings, ct);
-            await using var servers = await environment.OpenKubernetes(settings, ct);
+            await using var objects = await environment.OpenObjects(settings, cancellationToken);
+            await using var servers = await environment.OpenKubernetes(settings, cancellationToken);
             var deleter = new PodDeleter(environment, objects, servers);
             while (left.Count > 0)
             {
-                var pods = (await objects.ListAsync("v1", "Pod", selector, ct)).Where(pod => left.Contains(pod.Name()));
-                var sets = await objects.ListAsync("apps/v1", "StatefulSet", selector, ct);
-                var events = await EventsAsync(objects, ct);
-                foreach (var pod in pods)
+                var pods = await objects.ListAsync<V1Pod>(selector, cancellationToken);
+                var sets = await objects.ListAsync<V1StatefulSet>(selector, cancellationToken);
+                var events = await EventsAsync(objects, cancellationToken);
+                foreach (var pod in pods.Where(pod => left.Contains(pod.Name())))
                 {
                     if (PodDiagnosis.IsReady(pod))
                     {
                         left.Remove(pod.Name());
+                        continue;
                     }
-                    else if (sets.FirstOrDefault(one => one.Name() == StuckPods.SetOf(pod)) is { } set
-                        && StuckPods.IsOutdated(pod, set)
-                        && StuckPods.WhyReplaced(pod, set, events, Waited(pod.Uid())) is { } why)
-                    {
-                        if (await deleter.TryDeleteAsync(pod, set, ct) is not { } refusal)
-                            await log.InfoAsync(urn, $"{why}; it is replaced with the new revision");
-                        else if (warned.Add(refusal))
-                            await log.WarnAsync(urn, refusal.ToString());
-                    }
+
+                    var set = sets.FirstOrDefault(candidate => candidate.Name() == StuckPods.SetOf(pod));
+                    if (set is null || !StuckPods.IsOutdated(pod, set))
+                        continue;
+                    if (StuckPods.WhyReplaced(pod, set, events, Waited(pod.Uid())) is not { } why)
+                        continue;
+
+                    var refusal = await deleter.TryDeleteAsync(pod, set, cancellationToken);
+                    if (refusal is null)
+                        await log.InfoAsync(urn, $"{why}; it is replaced with the new revision");
+                    else if (warned.Add(refusal))
+                        await log.WarnAsync(urn, refusal.ToString());
                 }
 
-                if (!await wait.TryPauseAsync(ct))
+                if (!await wait.TryPauseAsync(cancellationToken))
                     return;
             }
         }
@@ -95,18 +102,18 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
 
         TimeSpan Waited(string pod)
         {
-            outdated.TryAdd(pod, environment.Time.GetTimestamp());
-            return environment.Time.GetElapsedTime(outdated[pod]);
+            outdatedSince.TryAdd(pod, environment.Time.GetTimestamp());
+            return environment.Time.GetElapsedTime(outdatedSince[pod]);
         }
     }
 
-    /// <summary>Events only add detail, so the right to read them isn't required.</summary>
-    private static async Task<IReadOnlyList<JsonObject>> EventsAsync(
+    /// <summary>Events only add detail, so the permission to read them isn't required.</summary>
+    private static async Task<IReadOnlyList<Corev1Event>> EventsAsync(
         IKubernetesObjects objects, CancellationToken cancellationToken)
     {
         try
         {
-            return await objects.ListAsync("v1", "Event", null, cancellationToken);
+            return await objects.ListAsync<Corev1Event>(null, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {

@@ -11,14 +11,14 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
 internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
 {
-    private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(30);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <exception cref="DiagnosticException">RI4814: it has failed, or hasn't ended in time.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_limit, s_lookAgain, time);
-        // One that runs already may have begun before keys were deleted.
+        var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_timeout, s_pollInterval, time);
+        // A rewrite that already runs may have begun before keys were deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
         // Nothing switches this off again by itself, and the next start converts the file if it has to.
         var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
@@ -38,7 +38,7 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
             }
             while (await wait.TryPauseAsync(cancellationToken));
 
-            throw Failed($"the rewrite hasn't ended after {s_limit.TotalMinutes} min");
+            throw Failed($"the rewrite hasn't ended after {s_timeout.TotalMinutes} min");
         }
     }
 

@@ -41,7 +41,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             {
                 await using var review = await RestartReview.OpenAsync(environment, declared, token);
                 hasFolderWork = review.Folders is { } folders && await CheckFoldersAsync(urn, folders, failures, token);
-                return await review.LookAsync(old, token);
+                return await review.ObserveAsync(old, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
@@ -64,7 +64,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var declared = DeclaredChange.From(change.Inputs.Bag)!;
         var old = change.Old is null ? null : DeclaredChange.From(change.Old.Bag);
         await using var review = await RestartReview.OpenAsync(environment, declared, either.Token);
-        var restart = await review.LookAsync(old, either.Token);
+        var restart = await review.ObserveAsync(old, either.Token);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
         {
@@ -79,7 +79,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         // The test pod and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
         // itself deletes its pod.
         if (restart.Pods.Count > 0)
-            Refuse((await review.LookAtDataAsync(old, either.Token)).Risks);
+            Refuse((await review.ObserveDataAsync(old, either.Token)).Risks);
 
         void Refuse(IEnumerable<Risk> risks)
         {

@@ -1,14 +1,18 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Provider.Rollout;
 
-/// <summary>The pod template of servers, and the pods with which it is tried. Pure.</summary>
+/// <summary>
+/// The pod template of servers, and the pods with which it is tried. The template stays JSON, because those pods are
+/// copies that are applied. Pure.
+/// </summary>
 internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
 {
     private const decimal TestPodMemory = 128 << 20;
@@ -17,6 +21,9 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
     /// </summary>
     private static readonly string[] s_files = ["config", PodLayout.Access, PodLayout.Agent];
+
+    /// <summary>The spec for reading.</summary>
+    public V1PodSpec TypedSpec => Spec.As<V1PodSpec>();
 
     public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
 
@@ -43,22 +50,10 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         return all.Find(container => (string?)container["name"] == name) ?? [];
     }
 
-    public static string ImageOf(JsonNode? spec) => (string?)ServerOf(spec)["image"] ?? "";
-
-    /// <summary>The server's requests or limits of memory in bytes, or of CPU in cores; 0 if it has none.</summary>
-    public static decimal Amount(JsonNode? spec, string side, string resource) => Of(ServerOf(spec), side, resource);
-
-    /// <summary>
-    /// The same for all containers that run together. One that isn't declared doesn't count: a service mesh adds it to
-    /// the new pod, too.
-    /// </summary>
-    public decimal Total(JsonNode? spec, string side, string resource) => Running(spec)
-        .IntersectBy(Running(Spec).Select(NameOf), NameOf).Sum(container => Of(container, side, resource));
-
-    /// <summary>As <see cref="RedisInfra.Model.Rollout.DeclaredServers.Folder"/>; the smallest, if there are two.</summary>
-    public static long? FolderOf(JsonNode? spec) => Items(spec?["volumes"])
-        .Where(volume => (string?)volume["name"] is "data" or "log" && volume["emptyDir"] is not null)
-        .Min(volume => (long?)(StorageSize.Amount((string?)volume["emptyDir"]!["sizeLimit"]) ?? long.MaxValue));
+    /// <summary>The container of a pod's spec that runs its agent; null if there is none.</summary>
+    public static JsonObject? AgentOf(JsonNode spec) => PodAgent.ContainerIn(spec.As<V1PodSpec>()) is { } agent
+        ? Items(spec["initContainers"]).First(container => NameOf(container) == agent.Name)
+        : null;
 
     public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
@@ -83,24 +78,26 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
             volume => new() { ["name"] = volume, ["emptyDir"] = new JsonObject() });
         MakeShortLived(pod, instance: name, component: "trial");
         var spec = pod["spec"]!.AsObject();
-        var (server, agent) = (ServerOf(spec), PodAgent.ContainerIn(spec)?.DeepClone());
+        var server = ServerOf(spec);
+        var agent = AgentOf(spec)?.DeepClone();
         var before = AddedInitContainers(spec).Where(container => container["restartPolicy"] is null).ToList();
         (spec["containers"] as JsonArray)?.RemoveAll(container => container != server);
         spec.Remove("initContainers");
         Remove(server, "lifecycle", "ports", "startupProbe", "livenessProbe");
         foreach (var mount in Mounts([server, agent, .. before]).Where(mount => NameOf(mount) is "data" or "log"))
             Remove(mount, "subPath", "subPathExpr");
-        // The kubelet only misses a ConfigMap or a Secret that is mounted.
-        foreach (var volume in AddedVolumes.Where(one =>
-            (one["configMap"] ?? one["secret"] ?? one["projected"]) is not null))
+        // The kubelet only notices a missing ConfigMap or Secret if a container mounts it.
+        foreach (var volume in AddedVolumes.Where(IsConfigMapOrSecret))
         {
             server["volumeMounts"]!.AsArray()
                 .Add(new JsonObject { ["name"] = NameOf(volume), ["mountPath"] = $"/trial/{NameOf(volume)}" });
         }
 
-        var (requests, limits) = (server["resources"]!["requests"]!, server["resources"]!["limits"]!);
-        var memory = $"{Math.Min(TestPodMemory, Amount(spec, "limits", "memory"))}";
-        (requests["memory"], limits["memory"], requests["cpu"]) = (memory, memory, "10m");
+        var memory = $"{Math.Min(TestPodMemory, PodResources.MemoryLimit(TypedSpec)):0}";
+        var resources = server["resources"]!;
+        resources["requests"]!["memory"] = memory;
+        resources["limits"]!["memory"] = memory;
+        resources["requests"]!["cpu"] = "10m";
         server["terminationMessagePolicy"] = "FallbackToLogsOnError";
         if (agent is null)
             return pod;
@@ -147,15 +144,14 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         ["failureThreshold"] = 120,
     };
 
-    /// <param name="namespace">Its namespace.</param>
-    /// <param name="name">Its name.</param>
     /// <param name="volumes">The volumes that it keeps.</param>
     /// <param name="other">Creates each other volume that is mounted.</param>
     private JsonObject Pod(
         string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
     {
-        var (spec, kept) = (Spec.DeepClone(), volumes.Select(volume => volume.DeepClone()).ToList());
-        var mounted = Mounts([ServerOf(spec), PodAgent.ContainerIn(spec)]).Select(NameOf);
+        var spec = Spec.DeepClone();
+        var kept = volumes.Select(volume => volume.DeepClone()).ToList();
+        var mounted = Mounts([ServerOf(spec), AgentOf(spec)]).Select(NameOf);
         spec["volumes"] = new JsonArray(
             [.. kept, .. mounted.Except(kept.Select(volume => (string)volume["name"]!)).Select(other)]);
         return new JsonObject
@@ -181,11 +177,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     private static IEnumerable<JsonObject> AddedInitContainers(JsonNode spec) =>
         Items(spec["initContainers"]).Where(container => !ReservedNames.Containers.Contains(NameOf(container)));
 
-    private static IEnumerable<JsonObject> Running(JsonNode? spec) => Items(spec?["initContainers"])
-        .Where(container => container["restartPolicy"] is not null).Concat(Items(spec?["containers"]));
-
-    private static decimal Of(JsonObject? container, string side, string resource) =>
-        StorageSize.Amount((string?)container?["resources"]?[side]?[resource]) ?? 0;
+    private static bool IsConfigMapOrSecret(JsonObject volume) =>
+        (volume["configMap"] ?? volume["secret"] ?? volume["projected"]) is not null;
 
     private static void Remove(JsonObject value, params string[] names) =>
         Array.ForEach(names, name => value.Remove(name));

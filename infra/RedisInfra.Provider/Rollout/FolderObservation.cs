@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Model.Storage;
 
 namespace RedisInfra.Provider.Rollout;
@@ -9,5 +9,5 @@ namespace RedisInfra.Provider.Rollout;
 /// <param name="Uninspected">The members that are about to start on volumes that nobody has looked at.</param>
 internal sealed record FolderObservation(
     FolderAssignment? Current,
-    IReadOnlyList<(JsonObject Pod, IReadOnlyList<FolderReport> Folders)> Answers,
+    IReadOnlyList<(V1Pod Pod, IReadOnlyList<FolderReport> Folders)> Answers,
     IReadOnlyList<(string Member, IReadOnlyDictionary<string, string> Claims)> Uninspected);

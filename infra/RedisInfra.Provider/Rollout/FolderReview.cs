@@ -1,7 +1,6 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -9,7 +8,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -41,8 +39,8 @@ internal sealed class FolderReview(
     public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
     {
         var current = await ReadAssignmentAsync(cancellationToken);
-        var existing = (await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken))
-            .Where(pod => pod["metadata"]?["deletionTimestamp"] is null && MemberOf(pod) is not null).ToList();
+        var allPods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        var existing = allPods.Where(pod => !pod.IsTerminating() && MemberOf(pod) is not null).ToList();
         // A ready pod has accepted its folders. It only has to say which installation that is if the Secret is gone.
         var asked = existing.Where(pod => current is null || !PodDiagnosis.IsReady(pod));
         var replies = await Concurrently.SelectAsync(asked, async pod => (Pod: pod, Folders: await AskAsync(pod)));
@@ -53,15 +51,15 @@ internal sealed class FolderReview(
         if (current is not null)
         {
             // The agents of members that exist guard their own folders, so a dead node holds up no update here.
-            var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
-            unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(workloads.SelectMany(MembersOf));
+            var membersOfWorkloads = await ListMembersOfWorkloadsAsync(cancellationToken);
+            unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(membersOfWorkloads);
         }
 
         var volumes = await Concurrently.SelectAsync(
-            unseen, async member => (Member: member, Claims: await FindClaimsAsync(member, cancellationToken)));
+            unseen, async member => (Member: member, Claims: await FindPvcsAsync(member, cancellationToken)));
         return new(current, answers, [.. volumes.Where(found => found.Claims.Count > 0)]);
 
-        Task<IReadOnlyList<FolderReport>?> AskAsync(JsonObject pod) => environment.AskAsync(
+        Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) => environment.AskAsync(
             Timeouts.Read,
             async token => (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), token)).Folders,
             _ => Task.CompletedTask, cancellationToken);
@@ -95,10 +93,7 @@ internal sealed class FolderReview(
     {
         if (!Differs(observation.Current, assignment))
             return;
-        var data = new JsonObject
-        {
-            [PodLayout.Assignment] = Convert.ToBase64String(Encoding.UTF8.GetBytes(ToJson(assignment))),
-        };
+        var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Assignment, ToJson(assignment)));
         await objects.ApplyAsync(
             SecretOf(inputs)!.With(DeploymentLabels.Common(inputs.Kubernetes), "data", data), cancellationToken);
 
@@ -115,7 +110,7 @@ internal sealed class FolderReview(
     private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
     {
         var secret = await objects.GetAsync(SecretOf(inputs)!, cancellationToken);
-        var json = secret?.SecretTexts().ToDictionary().GetValueOrDefault(PodLayout.Assignment);
+        var json = secret.SecretText(PodLayout.Assignment);
         return FolderAssignment.Parse(json) is { } found && found.Owner.Namespace == Namespace ? found : null;
     }
 
@@ -126,37 +121,44 @@ internal sealed class FolderReview(
     }
 
     /// <summary>Null for a pod that isn't declared. The pod of a Deployment has a random name.</summary>
-    private string? MemberOf(JsonObject pod) => inputs.Spec.Kind == "Deployment"
+    private string? MemberOf(V1Pod pod) => inputs.Spec.Kind == "Deployment"
         ? inputs.Spec.Members.FirstOrDefault()
         : inputs.Spec.Members.FirstOrDefault(member => member == pod.Name());
 
-    private IEnumerable<string> MembersOf(JsonObject workload) => Enumerable
-        .Range(0, (int?)workload["spec"]?["replicas"] ?? 1)
-        .Select(ordinal => inputs.Spec.Kind == "Deployment" ? workload.Name() : $"{workload.Name()}-{ordinal}");
+    private async Task<IEnumerable<string>> ListMembersOfWorkloadsAsync(CancellationToken cancellationToken)
+    {
+        if (inputs.Spec.Kind == "Deployment")
+        {
+            var deployments = await objects.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
+            return deployments.Where(workload => workload.Spec?.Replicas != 0).Select(workload => workload.Name());
+        }
+
+        var sets = await objects.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken);
+        return sets.SelectMany(set => set.PodNames());
+    }
 
     /// <summary>The PVCs of a member that have a volume already, by the name under which its pod mounts them.</summary>
-    private async Task<IReadOnlyDictionary<string, string>> FindClaimsAsync(
+    private async Task<IReadOnlyDictionary<string, string>> FindPvcsAsync(
         string member, CancellationToken cancellationToken)
     {
-        Dictionary<string, string> claims = [];
+        Dictionary<string, string> pvcs = [];
         foreach (var volume in inputs.Spec.Volumes.Where(volume => !volume.IsEphemeral))
         {
             var name = volume.ClaimOf(member);
-            var address = new ObjectText("v1", "PersistentVolumeClaim", Namespace, name, "");
-            var claim = await objects.GetAsync(address, cancellationToken);
-            if (claim?["spec"]?["volumeName"] is not null && claim["metadata"]?["deletionTimestamp"] is null)
-                claims[volume.Name] = name;
+            var pvc = await objects.GetAsync<V1PersistentVolumeClaim>(Namespace, name, cancellationToken);
+            if (pvc?.Spec?.VolumeName is not null && !pvc.IsTerminating())
+                pvcs[volume.Name] = name;
         }
 
-        return claims;
+        return pvcs;
     }
 
     private async Task<IReadOnlyList<FolderReport>> InspectAsync(
-        string member, IReadOnlyDictionary<string, string> claims, Action<string> report,
+        string member, IReadOnlyDictionary<string, string> pvcs, Action<string> report,
         CancellationToken cancellationToken)
     {
-        var pod = InspectionPod.Create(inputs.Pod, Namespace, member, claims);
-        var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()));
+        var pod = InspectionPod.Create(inputs.Pod, Namespace, member, pvcs);
+        var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>());
         var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
             pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
         if (reply?.Folders is { } folders)

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Rollout;
@@ -13,19 +12,16 @@ internal static class InspectionPod
     /// <summary>Volumes of Secrets that may not exist yet, and that an inspection doesn't read.</summary>
     private static readonly string[] s_unneeded = ["set", "ips", PodLayout.Founded, PodLayout.Assignment];
 
-    /// <param name="declared">The declared pod.</param>
-    /// <param name="namespace">Its namespace.</param>
-    /// <param name="member">The member.</param>
-    /// <param name="claims">The member's PVCs that have a volume, by the name under which the pod mounts them.</param>
+    /// <param name="pvcs">The member's PVCs that have a volume, by the name under which the pod mounts them.</param>
     public static JsonObject Create(
-        DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> claims)
+        DeclaredPod declared, string @namespace, string member, IReadOnlyDictionary<string, string> pvcs)
     {
         var pod = declared.AsPod(@namespace, $"{member}-inspect");
         var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
         DeclaredPod.MakeShortLived(pod, instance, component: "inspect");
 
         var spec = pod["spec"]!.AsObject();
-        var agent = Inspector(PodAgent.ContainerIn(spec)!);
+        var agent = Inspector(DeclaredPod.AgentOf(spec)!);
         var before = DeclaredPod.Items(spec["initContainers"]).Where(CreatesNfsFolder)
             .Select(container => container.DeepClone().AsObject()).ToList();
         List<JsonObject> containers = [.. before, agent];
@@ -33,7 +29,7 @@ internal static class InspectionPod
         var mounted = containers.SelectMany(container => DeclaredPod.Items(container["volumeMounts"]))
             .Select(mount => (string)mount["name"]!).Distinct();
 
-        spec["volumes"] = new JsonArray([.. mounted.Select(name => Volume(declared, name, claims))]);
+        spec["volumes"] = new JsonArray([.. mounted.Select(name => Volume(declared, name, pvcs))]);
         spec["initContainers"] = new JsonArray([.. before]);
         spec["containers"] = new JsonArray(agent);
         return pod;
@@ -61,10 +57,10 @@ internal static class InspectionPod
         variable["value"] = member;
     }
 
-    private static JsonObject Volume(DeclaredPod declared, string name, IReadOnlyDictionary<string, string> claims)
+    private static JsonObject Volume(DeclaredPod declared, string name, IReadOnlyDictionary<string, string> pvcs)
     {
-        if (claims.TryGetValue(name, out var claim))
-            return new() { ["name"] = name, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = claim } };
+        if (pvcs.TryGetValue(name, out var pvc))
+            return new() { ["name"] = name, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = pvc } };
         var volume = declared.VolumeNamed(name);
         var isNeeded = volume is not null && volume["persistentVolumeClaim"] is null && !s_unneeded.Contains(name);
         return isNeeded ? volume!.DeepClone().AsObject() : new() { ["name"] = name, ["emptyDir"] = new JsonObject() };

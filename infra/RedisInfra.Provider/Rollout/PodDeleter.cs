@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -25,11 +25,8 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     public bool IsLossAllowed { get; init; }
 
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
-    /// <param name="pod">The pod.</param>
-    /// <param name="set">Its StatefulSet.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>Null if it was deleted; otherwise why it stays.</returns>
-    public async Task<Diagnostic?> TryDeleteAsync(JsonObject pod, JsonObject set, CancellationToken cancellationToken)
+    public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, V1StatefulSet set, CancellationToken cancellationToken)
     {
         if (ServerOf(pod) == ServerContainers.Sentinel)
         {
@@ -37,8 +34,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             return null;
         }
 
-        var declared = DurabilityAnnotation.Parse(
-            (string?)set["metadata"]?["annotations"]?[DurabilityAnnotation.Key]) ?? Durability.Volume;
+        var declared = DurabilityAnnotation.Parse(set.GetAnnotation(DurabilityAnnotation.Key)) ?? Durability.Volume;
         var data = await ReadAsync(environment, pods, pod, cancellationToken) with { IsLossAllowed = IsLossAllowed };
         var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
         if (needsCopy && !await HasCopyAsync(declared, data, pod, cancellationToken))
@@ -64,38 +60,49 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 
     /// <summary>Asks the server in a pod what it holds.</summary>
     public static async Task<PodData> ReadAsync(
-        ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken) =>
-        new(pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod),
-            await AskAsync(environment, pods, pod, cancellationToken))
-        { IsReady = PodDiagnosis.IsReady(pod), GracePeriod = PodDiagnosis.GracePeriod(pod) };
-
-    /// <summary>Asks no more pods than necessary, those of the same StatefulSet first.</summary>
-    private async Task<bool> HasCopyAsync(
-        Durability declared, PodData data, JsonObject pod, CancellationToken cancellationToken)
+        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, CancellationToken cancellationToken)
     {
-        var ready = (await ReadyAsync()).Where(one => one.Name() != data.Name && ServerOf(one) == ServerOf(pod))
-            .GroupBy(one => StuckPods.SetOf(one) == StuckPods.SetOf(pod)).OrderByDescending(group => group.Key);
-        var others = new List<(string Uid, ServerData Data)>();
-        foreach (var some in ready.SelectMany(group => group.Chunk(Concurrently.Limit)))
+        var server = await AskAsync(environment, pods, pod, cancellationToken);
+        return new(pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod), server)
         {
-            others.AddRange(await Task.WhenAll(
-                some.Select(async one => (one.Uid(), await AskAsync(environment, pods, one, cancellationToken)))));
+            IsReady = PodDiagnosis.IsReady(pod),
+            GracePeriod = PodDiagnosis.GracePeriod(pod),
+        };
+    }
+
+    /// <summary>Asks no more pods than necessary, and the pods of the same StatefulSet first.</summary>
+    private async Task<bool> HasCopyAsync(
+        Durability declared, PodData data, V1Pod pod, CancellationToken cancellationToken)
+    {
+        var peers = (await ListReadyAsync()).Where(peer => peer.Name() != data.Name && ServerOf(peer) == ServerOf(pod));
+        var batches = peers.GroupBy(peer => StuckPods.SetOf(peer) == StuckPods.SetOf(pod))
+            .OrderByDescending(group => group.Key)
+            .SelectMany(group => group.Chunk(Concurrently.Limit));
+        var answers = new List<(string Uid, ServerData Data)>();
+        foreach (var batch in batches)
+        {
+            answers.AddRange(await Task.WhenAll(batch.Select(AskPeerAsync)));
             // Asking can take seconds, and a pod that somebody has deleted meanwhile still answers.
-            var staying = (await ReadyAsync()).Select(one => one.Uid()).ToHashSet();
-            others.RemoveAll(other => !staying.Contains(other.Uid));
-            if (PodDeletion.IsAllowed(declared, data, [.. others.Select(other => other.Data)]))
+            var stillReady = (await ListReadyAsync()).Select(peer => peer.Uid()).ToHashSet();
+            answers.RemoveAll(answer => !stillReady.Contains(answer.Uid));
+            if (PodDeletion.IsAllowed(declared, data, [.. answers.Select(answer => answer.Data)]))
                 return true;
         }
 
         return false;
 
-        async Task<IEnumerable<JsonObject>> ReadyAsync() => (await objects.ListAsync(
-            "v1", "Pod", $"{Instance}={pod["metadata"]?["labels"]?[Instance]}", cancellationToken))
-            .Where(PodDiagnosis.IsReady);
+        async Task<(string Uid, ServerData Data)> AskPeerAsync(V1Pod peer) =>
+            (peer.Uid(), await AskAsync(environment, pods, peer, cancellationToken));
+
+        async Task<IEnumerable<V1Pod>> ListReadyAsync()
+        {
+            var siblings = await objects.ListAsync<V1Pod>($"{Instance}={pod.GetLabel(Instance)}", cancellationToken);
+            return siblings.Where(PodDiagnosis.IsReady);
+        }
     }
 
     private static async Task<ServerData> AskAsync(
-        ProviderEnvironment environment, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken)
+        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, CancellationToken cancellationToken)
     {
         if (ServerOf(pod) is not { } container)
             return new ServerData.Unreachable(ServerContainers.Missing);
@@ -114,6 +121,6 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             ? new ServerData.Unreachable("it refuses the connection") : server;
     }
 
-    private static string? ServerOf(JsonObject pod) => s_servers.FirstOrDefault(name =>
-        (pod["spec"]?["containers"] as JsonArray ?? []).Any(container => (string?)container?["name"] == name));
+    private static string? ServerOf(V1Pod pod) =>
+        s_servers.FirstOrDefault(name => pod.Containers().Any(container => container.Name == name));
 }

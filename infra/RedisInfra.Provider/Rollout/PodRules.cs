@@ -1,14 +1,12 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Storage;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using static RedisInfra.Provider.Rollout.DeclaredPod;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -30,26 +28,39 @@ internal static class PodRules
 
     /// <summary>The first quota that has no room for the new pods when the old ones are gone.</summary>
     public static Risk? Quota(
-        string subject, DeclaredPod declared, IReadOnlyList<JsonObject> pods, IEnumerable<JsonObject> quotas) => (
-        from quota in quotas
-        where Covers(quota, declared.Spec)
-        from limit in quota["status"]?["hard"] as JsonObject ?? []
-        let name = s_resources.Contains(limit.Key) ? $"requests.{limit.Key}" : limit.Key
-        let needed = (StorageSize.Amount((string?)quota["status"]!["used"]?[limit.Key]) ?? 0)
-            + pods.Sum(pod => Use(declared, declared.Spec, name) - (Covers(quota, pod["spec"]!)
-                ? Use(declared, pod["spec"], name) : 0))
-        where Use(declared, declared.Spec, name) > 0 && needed > StorageSize.Amount((string?)limit.Value)
-        select new Risk(RiskKind.Doubt, DataErrors.QuotaExceeded.At(
-            subject,
-            $"With the new pods, the namespace would need {Words(name, needed)} of {name}, and ResourceQuota "
-            + $"{quota.Name()} allows {limit.Value}."))).FirstOrDefault();
+        string subject, DeclaredPod declared, IReadOnlyList<V1Pod> pods, IEnumerable<V1ResourceQuota> quotas)
+    {
+        var newSpec = declared.TypedSpec;
+        foreach (var quota in quotas.Where(quota => Covers(quota, newSpec)))
+        {
+            foreach (var (key, limit) in (quota.Status?.Hard).OrEmpty())
+            {
+                var name = s_resources.Contains(key) ? $"requests.{key}" : key;
+                var perNewPod = Usage(newSpec, newSpec, name);
+                if (perNewPod <= 0)
+                    continue;
+
+                var used = quota.Status!.Used.Find(key)?.ToDecimal() ?? 0;
+                var freed = pods.Where(pod => Covers(quota, pod.Spec)).Sum(pod => Usage(pod.Spec, newSpec, name));
+                var needed = used - freed + (pods.Count * perNewPod);
+                if (needed <= limit.ToDecimal())
+                    continue;
+
+                var text = $"With the new pods, the namespace would need {Format(name, needed)} of {name}, and "
+                    + $"ResourceQuota {quota.Name()} allows {limit}.";
+                return new(RiskKind.Doubt, DataErrors.QuotaExceeded.At(subject, text));
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Kubernetes gives the files on other volumes to the pod's group, but not those on NFS.</summary>
-    public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<JsonObject> pods)
+    public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<V1Pod> pods)
     {
-        var user = UserOf(declared.Spec);
-        // The user of a pod that isn't ready may be the mistake that this change takes back.
-        var owner = pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod["spec"]))
+        var user = UserOf(declared.TypedSpec);
+        // The user of a pod that isn't ready may be the mistake that this change reverts.
+        var owner = pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod.Spec))
             .FirstOrDefault(current => current != user);
         if (owner is null)
             return null;
@@ -58,75 +69,86 @@ internal static class PodRules
         return new(RiskKind.Doubt, DataErrors.OtherFileOwner.At(
             subject, $"The files on NFS belong to user {owner}, and the new pods would run as {newUser}."));
 
-        static string UserOf(JsonNode? spec) => $"{spec?["securityContext"]?["runAsUser"]}";
+        static string UserOf(V1PodSpec? spec) => $"{spec?.SecurityContext?.RunAsUser}";
     }
 
-    /// <summary>Whether the new pod needs something of a node that the old one didn't.</summary>
-    public static bool NeedsOtherNode(DeclaredPod declared, JsonObject pod) =>
-        s_resources.Any(name =>
-            declared.Total(declared.Spec, "requests", name) > declared.Total(pod["spec"], "requests", name))
-        || !JsonNode.DeepEquals(declared.Spec["nodeSelector"], pod["spec"]?["nodeSelector"])
-        // Kubernetes adds tolerations of its own.
-        || Tolerations(pod["spec"]).Except(Tolerations(declared.Spec))
-            .Any(one => !one.Key.StartsWith("node.kubernetes.io/", StringComparison.Ordinal));
-
-    /// <summary>Null if a node takes the pod and is large enough. What else runs there isn't counted.</summary>
-    public static Risk? Nodes(string subject, DeclaredPod declared, IEnumerable<JsonObject> nodes)
+    /// <summary>Whether the new pod needs something of a node that the old pod didn't.</summary>
+    public static bool NeedsOtherNode(DeclaredPod declared, V1Pod pod)
     {
+        var newSpec = declared.TypedSpec;
+        var requestsMore = s_resources.Any(name =>
+            PodResources.Total(newSpec, newSpec, "requests", name)
+            > PodResources.Total(pod.Spec, newSpec, "requests", name));
+        var hasSameSelector = newSpec.NodeSelector.OrEmpty().ToHashSet().SetEquals((pod.Spec?.NodeSelector).OrEmpty());
+        // Kubernetes adds tolerations of its own.
+        var losesToleration = Tolerations(pod.Spec).Except(Tolerations(newSpec))
+            .Any(toleration => !toleration.Key.StartsWith("node.kubernetes.io/", StringComparison.Ordinal));
+        return requestsMore || !hasSameSelector || losesToleration;
+    }
+
+    /// <summary>Null if a node accepts the pod and is large enough. What else runs there isn't counted.</summary>
+    public static Risk? Nodes(string subject, DeclaredPod declared, IEnumerable<V1Node> nodes)
+    {
+        var newSpec = declared.TypedSpec;
         var needs = new PlacesNeed("", 1, "")
         {
-            NodeSelector = (declared.Spec["nodeSelector"] as JsonObject ?? [])
-                .ToImmutableDictionary(label => label.Key, label => $"{label.Value}"),
-            Tolerations = [.. Tolerations(declared.Spec)],
+            NodeSelector = newSpec.NodeSelector.OrEmpty().ToImmutableDictionary(),
+            Tolerations = [.. Tolerations(newSpec)],
         };
-        var usable = nodes.Where(node => PlaceRules.Takes(PreflightReader.Node(node), needs)).ToList();
-        if (usable.Any(node => s_resources.All(name => Size(node, name) >= Needed(name))))
+        var usable = nodes.Where(node => NodeFact.From(node).Accepts(needs)).ToList();
+        if (usable.Any(node => s_resources.All(name => Allocatable(node, name) >= Needed(name))))
             return null;
         var text = usable.Count == 0
             ? "No node accepts the new pods: none has their labels without a taint that keeps them away."
-            : $"Each new pod would need {Both(Needed)}, and the largest node has {Both(Largest)}.";
+            : $"Each new pod would need {FormatBoth(Needed)}, and the largest node has {FormatBoth(Largest)}.";
         return new(RiskKind.Doubt, DataErrors.NoSuitableNode.At(subject, text));
 
-        decimal Largest(string name) => usable.Max(node => Size(node, name));
+        decimal Largest(string name) => usable.Max(node => Allocatable(node, name));
 
-        decimal Needed(string name) => declared.Total(declared.Spec, "requests", name);
-
-        static decimal Size(JsonObject node, string name) =>
-            StorageSize.Amount((string?)node["status"]?["allocatable"]?[name]) ?? 0;
-
-        static string Both(Func<string, decimal> amount) =>
-            $"{Words("memory", amount("memory"))} of memory and {Words("cpu", amount("cpu"))} CPU";
+        decimal Needed(string name) => PodResources.Total(newSpec, newSpec, "requests", name);
     }
 
-    /// <summary>What a pod counts for in a quota: "pods", "requests.memory", "limits.cpu".</summary>
-    private static decimal Use(DeclaredPod declared, JsonNode? spec, string name) => name.Split('.') switch
+    private static decimal Allocatable(V1Node node, string resource) =>
+        (node.Status?.Allocatable).Find(resource)?.ToDecimal() ?? 0;
+
+    /// <summary>What a pod counts for in an entry of a quota, such as "pods" or "requests.memory".</summary>
+    private static decimal Usage(V1PodSpec? spec, V1PodSpec declared, string name) => name.Split('.') switch
     {
         ["pods" or "count/pods"] => 1,
-        [("requests" or "limits") and var side, var resource] => declared.Total(spec, side, resource),
+        ["requests", var resource] => PodResources.Total(spec, declared, "requests", resource),
+        ["limits", var resource] => PodResources.Total(spec, declared, "limits", resource),
         _ => 0,
     };
 
-    /// <summary>Whether a quota counts the pod. Our pods have no deadline, and are never BestEffort.</summary>
-    private static bool Covers(JsonObject quota, JsonNode spec)
+    /// <summary>Whether a quota counts the pod.</summary>
+    private static bool Covers(V1ResourceQuota quota, V1PodSpec? spec)
     {
-        var priority = (string?)spec["priorityClassName"] ?? "";
-        return (quota["spec"]?["scopes"] as JsonArray ?? [])
-            .Select(scope => new JsonObject { ["scopeName"] = $"{scope}" })
-            .Concat(Items(quota["spec"]?["scopeSelector"]?["matchExpressions"]))
-            .All(scope => ((string?)scope["scopeName"], (string?)scope["operator"]) switch
-            {
-                ("PriorityClass", "In") => Lists(scope),
-                ("PriorityClass", "NotIn") => !Lists(scope),
-                ("PriorityClass", var test) => (priority == "") == (test == "DoesNotExist"),
-                (var name, _) => name is "NotTerminating" or "NotBestEffort",
-            });
-
-        bool Lists(JsonObject scope) => (scope["values"] as JsonArray ?? []).Any(value => $"{value}" == priority);
+        var priority = spec?.PriorityClassName ?? "";
+        var expressions = quota.Spec?.ScopeSelector?.MatchExpressions ?? [];
+        return (quota.Spec?.Scopes ?? []).All(scope => IsInScope(priority, scope, "Exists", []))
+            && expressions.All(term => IsInScope(priority, term.ScopeName, term.OperatorProperty, term.Values ?? []));
     }
 
-    private static IEnumerable<PodToleration> Tolerations(JsonNode? spec) => Items(spec?["tolerations"])
-        .Select(one => new PodToleration((string?)one["key"] ?? "", (string?)one["value"], (string?)one["effect"]));
+    private static bool IsInScope(string priority, string scope, string test, IList<string> values)
+    {
+        // Our pods have no deadline, and are never BestEffort.
+        if (scope != "PriorityClass")
+            return scope is "NotTerminating" or "NotBestEffort";
+        return test switch
+        {
+            "In" => values.Contains(priority),
+            "NotIn" => !values.Contains(priority),
+            "DoesNotExist" => priority == "",
+            _ => priority != "",
+        };
+    }
 
-    private static string Words(string name, decimal amount) =>
+    private static IEnumerable<PodToleration> Tolerations(V1PodSpec? spec) => (spec?.Tolerations ?? [])
+        .Select(toleration => new PodToleration(toleration.Key ?? "", toleration.Value, toleration.Effect));
+
+    private static string FormatBoth(Func<string, decimal> amount) =>
+        $"{Format("memory", amount("memory"))} of memory and {Format("cpu", amount("cpu"))} CPU";
+
+    private static string Format(string name, decimal amount) =>
         name.EndsWith("memory", StringComparison.Ordinal) ? Amounts.Bytes((long)amount) : $"{amount:0.###}";
 }

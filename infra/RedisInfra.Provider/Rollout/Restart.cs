@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Pods;
@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Rollout;
 /// <param name="Inputs">What is declared.</param>
 /// <param name="Old">What was declared before; null if that isn't known.</param>
 /// <param name="Pods">The pods that restart.</param>
-internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IReadOnlyList<JsonObject> Pods)
+internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IReadOnlyList<V1Pod> Pods)
 {
     /// <summary>All servers that share the keys.</summary>
     public IReadOnlyList<RunningServer> Servers { get; init; } = [];
@@ -27,16 +27,24 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
     /// another way to pull, or for other modules or additions to the pod; and when the only copy stops for another
     /// redis.conf.
     /// </summary>
-    public bool NeedsTestPod => Pods.Any(PodDiagnosis.IsReady) && (HasNewImage || HasNewAgent || HasOtherPull
-        || HasOtherModules || (Old is not null && Old.Pod.Additions != Inputs.Pod.Additions)
-        || (Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false } && Pods.Any(HasOtherFiles)));
+    public bool NeedsTestPod
+    {
+        get
+        {
+            if (!Pods.Any(PodDiagnosis.IsReady))
+                return false;
+            if (HasNewImage || HasNewAgent)
+                return true;
+            if (HasOtherPull || HasOtherModules || HasOtherAdditions)
+                return true;
+            var isOnlyCopy = Inputs is { Pod.IsRedis: true, Servers.HasReplicas: false };
+            return isOnlyCopy && Pods.Any(HasOtherFiles);
+        }
+    }
 
     /// <summary>The maxmemory in bytes of the servers that restart with less. Their data was checked.</summary>
     public IReadOnlyList<long> LoweredMaxMemory =>
-    [
-        .. Servers.Select(server => (server.Pod.Server as ServerData.RedisServer)?.Summary.MaxMemory ?? server.MaxMemory)
-            .Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order(),
-    ];
+        [.. Servers.Select(MaxMemoryOf).Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order()];
 
     /// <summary>What only a test pod can tell; null for nothing.</summary>
     public string? Open
@@ -53,24 +61,28 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
     }
 
     private bool HasNewImage => !Pods.Any(
-        pod => PodDiagnosis.IsReady(pod) && DeclaredPod.ImageOf(pod["spec"]) == Inputs.Spec.Image);
+        pod => PodDiagnosis.IsReady(pod) && PodResources.ServerOf(pod.Spec)?.Image == Inputs.Spec.Image);
 
     private bool HasNewAgent => !Pods.Any(
-        pod => PodDiagnosis.IsReady(pod) && Agent(pod["spec"]) == Agent(Inputs.Pod.Spec));
+        pod => PodDiagnosis.IsReady(pod) && Agent(pod.Spec) == Agent(Inputs.Pod.TypedSpec));
 
     private bool HasOtherPull => Old is not null && Pull(Old.Pod) != Pull(Inputs.Pod);
 
     private bool HasOtherModules => Old is not null && !Old.Spec.Modules.SequenceEqual(Inputs.Spec.Modules);
 
-    private bool HasOtherFiles(JsonObject pod) => (string?)pod["metadata"]?["annotations"]?[TemplateAnnotation.FilesKey]
-        != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];
+    private bool HasOtherAdditions => Old is not null && Old.Pod.Additions != Inputs.Pod.Additions;
+
+    private bool HasOtherFiles(V1Pod pod) =>
+        pod.GetAnnotation(TemplateAnnotation.FilesKey) != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];
+
+    private static long MaxMemoryOf(RunningServer server) =>
+        server.Pod.Server is ServerData.RedisServer redis ? redis.Summary.MaxMemory : server.MaxMemory;
 
     /// <summary>The agent's program, and the image with the runtime that must be able to start it.</summary>
-    private static (string? Secret, string? Image) Agent(JsonNode? spec)
+    private static (string? Secret, string? Image) Agent(V1PodSpec? spec)
     {
-        var volume = DeclaredPod.Items(spec?["volumes"])
-            .FirstOrDefault(volume => (string?)volume["name"] == PodLayout.Agent);
-        return ((string?)volume?["secret"]?["secretName"], (string?)PodAgent.ContainerIn(spec)?["image"]);
+        var program = spec?.Volumes?.FirstOrDefault(volume => volume.Name == PodLayout.Agent);
+        return (program?.Secret?.SecretName, PodAgent.ContainerIn(spec)?.Image);
     }
 
     private static string Pull(DeclaredPod pod) =>

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -35,51 +37,37 @@ internal sealed class RestartReview(
     }
 
     /// <summary>Finds what restarts, and what speaks against it. It creates nothing.</summary>
-    public async Task<Restart> LookAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    public async Task<Restart> ObserveAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var restart = await LookAtDataAsync(old, cancellationToken);
+        var restart = await ObserveDataAsync(old, cancellationToken);
         var restarting = restart.Pods;
         if (restarting.Count == 0)
             return restart;
 
         var gaps = restart.Gaps.ToList();
-        Risk?[] risks =
-        [
-            .. restart.Risks, await DryRunAsync(gaps, cancellationToken),
-            // A cluster that chooses the user chooses the same one again.
-            inputs.Spec.IsOnNfs && (inputs.Pod.User ?? old?.Pod.User) is not null
-                ? PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting) : null,
-            await WithAllAsync(
-                "ResourceQuota", quotas => PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas)),
-            !restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod)) ? null
-                : await WithAllAsync("Node", nodes => PodRules.Nodes(inputs.Subject, inputs.Pod, nodes)),
-        ];
+        List<Risk?> risks = [.. restart.Risks, await DryRunAsync(gaps, cancellationToken)];
+        // A cluster that chooses the user chooses the same user again.
+        var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
+        if (inputs.Spec.IsOnNfs && declaresUser)
+            risks.Add(PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting));
+        if (await TryListAsync<V1ResourceQuota>(gaps, cancellationToken) is { } quotas)
+            risks.Add(PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
+        var needsOtherNodes = restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod));
+        if (needsOtherNodes && await TryListAsync<V1Node>(gaps, cancellationToken) is { } nodes)
+            risks.Add(PodRules.Nodes(inputs.Subject, inputs.Pod, nodes));
         return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
-
-        async Task<Risk?> WithAllAsync(string kind, Func<IReadOnlyList<JsonObject>, Risk?> check)
-        {
-            try
-            {
-                return check(await objects.ListAsync("v1", kind, null, cancellationToken));
-            }
-            catch (KubeException exception) when (exception.IsForbidden)
-            {
-                gaps.Add(new Unchecked($"the room for the new pods in each {kind}", exception.Message));
-                return null;
-            }
-        }
     }
 
-    /// <summary>The part of <see cref="LookAsync"/> that is about the servers' data and volumes.</summary>
-    public async Task<Restart> LookAtDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
+    /// <summary>The part of <see cref="ObserveAsync"/> that is about the servers' data and volumes.</summary>
+    public async Task<Restart> ObserveDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var all = await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken);
+        var allPods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
-        var restarting = all.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
+        var restarting = allPods.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
             return new(inputs, old, []);
 
-        var servers = await Concurrently.SelectAsync(all, AskAsync);
+        var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
         var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
@@ -88,20 +76,26 @@ internal sealed class RestartReview(
             Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
         };
 
-        JsonObject? WorkloadOf(JsonObject pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
+        JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
 
-        async Task<RunningServer> AskAsync(JsonObject pod) => new(
-            await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken),
-            DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key)) ?? Durability.Volume,
-            (long)DeclaredPod.Amount(pod["spec"], "limits", "memory"), old?.Servers.MaxMemory ?? 0)
-        { Restarts = restarting.Contains(pod), Folder = DeclaredPod.FolderOf(pod["spec"]) };
+        async Task<RunningServer> QueryAsync(V1Pod pod)
+        {
+            var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
+            var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
+            var memoryLimit = (long)PodResources.MemoryLimit(pod.Spec);
+            return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
+            {
+                Restarts = restarting.Contains(pod),
+                Folder = PodResources.EphemeralLimit(pod.Spec),
+            };
+        }
     }
 
     /// <summary>Starts a server without data, and compares the data with what that server really is.</summary>
     public async Task<Restart> TryAsync(
         Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
-        var (found, failure) = await new TestPod(environment, objects, pods).RunAsync(
+        var (summary, failure) = await new TestPod(environment, objects, pods).RunAsync(
             inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
@@ -113,8 +107,9 @@ internal sealed class RestartReview(
             return restart with { Risks = [failed] };
         }
 
-        var real = found is null ? inputs.Servers
-            : inputs.Servers with { Version = found.Version, Modules = found.Modules };
+        var real = summary is null
+            ? inputs.Servers
+            : inputs.Servers with { Version = summary.Version, Modules = summary.Modules };
         return restart with
         {
             Inputs = inputs with { Servers = real },
@@ -127,14 +122,30 @@ internal sealed class RestartReview(
     {
         foreach (var name in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
         {
-            var pod = await objects.GetAsync(new("v1", "Pod", Namespace, name, ""), cancellationToken)
+            var pod = await objects.GetAsync<V1Pod>(Namespace, name, cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
             await new AofRewrite(environment.Time, pods, PodAgent.From(pod)).RunAsync(cancellationToken);
         }
     }
 
+    /// <summary>Null if the user may not list the kind. That is added to the gaps.</summary>
+    private async Task<IReadOnlyList<T>?> TryListAsync<T>(List<Unchecked> gaps, CancellationToken cancellationToken)
+        where T : class, IKubernetesObject<V1ObjectMeta>
+    {
+        try
+        {
+            return await objects.ListAsync<T>(null, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.IsForbidden)
+        {
+            var kind = KubeModels.TypeOf<T>().Kind;
+            gaps.Add(new Unchecked($"the room for the new pods in each {kind}", exception.Message));
+            return null;
+        }
+    }
+
     private async Task<IEnumerable<Risk>> VolumeRisksAsync(
-        IEnumerable<JsonObject> restarting, CancellationToken cancellationToken)
+        IEnumerable<V1Pod> restarting, CancellationToken cancellationToken)
     {
         var found = await Concurrently.SelectAsync(
             restarting,
@@ -167,14 +178,23 @@ internal sealed class RestartReview(
         $"{inputs.Digests?.Keys.Min(StringComparer.Ordinal) ?? inputs.Kubernetes.Deployment}-{purpose}";
 
     /// <summary>Pods of workloads that aren't declared any more are removed, and don't restart.</summary>
-    private bool Restarts(JsonObject pod, JsonObject? workload) => inputs.Digests is not { } digests
-        || digests.Any(declared => Owns(declared.Key, pod)
-            && (workload is null || Annotation(workload, TemplateAnnotation.Key) != declared.Value
-                || (StuckPods.SetOf(pod) is not null && StuckPods.IsOutdated(pod, workload))));
+    private bool Restarts(V1Pod pod, JsonObject? workload)
+    {
+        if (inputs.Digests is not { } digests)
+            return true;
 
-    private static bool Owns(string workload, JsonObject pod) =>
+        var declaredDigests = digests.Where(entry => Owns(entry.Key, pod)).Select(entry => entry.Value).ToList();
+        if (declaredDigests.Count == 0)
+            return false;
+        if (workload is null || declaredDigests.Any(digest => digest != Annotation(workload, TemplateAnnotation.Key)))
+            return true;
+
+        // An interrupted update has applied the template, but hasn't restarted every pod.
+        return StuckPods.SetOf(pod) is not null && StuckPods.IsOutdated(pod, workload.As<V1StatefulSet>());
+    }
+
+    private static bool Owns(string workload, V1Pod pod) =>
         pod.Name().StartsWith($"{workload}-", StringComparison.Ordinal);
 
-    private static string? Annotation(JsonObject? value, string key) =>
-        (string?)value?["metadata"]?["annotations"]?[key];
+    private static string? Annotation(JsonObject? workload, string key) => workload?.Metadata().Annotations.Find(key);
 }

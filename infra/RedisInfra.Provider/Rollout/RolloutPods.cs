@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
@@ -17,14 +17,14 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>The StatefulSets of a Rollout and their pods.</summary>
 internal sealed class RolloutPods : IAsyncDisposable
 {
-    private static readonly TimeSpan s_askAgain = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_createdWithin = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_creationTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>The time for the controller to see a change. It includes the election of another controller.</summary>
-    private static readonly TimeSpan s_observedWithin = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan s_controllerTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Enough for a second election.</summary>
-    private static readonly TimeSpan s_handedOverWithin = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_switchoverTimeout = TimeSpan.FromSeconds(15);
     private readonly Inputs<RolloutSpec> _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
@@ -34,7 +34,10 @@ internal sealed class RolloutPods : IAsyncDisposable
     private RolloutPods(
         ProviderEnvironment environment, Inputs<RolloutSpec> inputs, IKubernetesObjects objects, IKubernetesPods pods)
     {
-        (_inputs, _objects, _pods, _environment) = (inputs, objects, pods, environment);
+        _inputs = inputs;
+        _objects = objects;
+        _pods = pods;
+        _environment = environment;
         _deleter = new PodDeleter(environment, objects, pods) { IsLossAllowed = inputs.AllowsLoss };
     }
 
@@ -53,20 +56,18 @@ internal sealed class RolloutPods : IAsyncDisposable
         IReadOnlyCollection<string>? changed, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
-        var pods = (await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken))
+        var pods = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
             .ToLookup(StuckPods.SetOf);
         var digests = _inputs.Digests;
         var outdated = new List<RolloutPod>();
-        foreach (var (place, set) in sets.Index())
+        foreach (var (index, set) in sets.Index())
         {
             // An update that was interrupted may have applied a template that the state doesn't know.
-            var applied = (string?)set["metadata"]?["annotations"]?[TemplateAnnotation.Key];
+            var applied = set.GetAnnotation(TemplateAnnotation.Key);
             var willChange = changed is not null
                 && (changed.Contains(set.Name()) || (applied is not null && applied != digests[set.Name()]));
-            outdated.AddRange(
-                from pod in pods[set.Name()]
-                where willChange || StuckPods.IsOutdated(pod, set)
-                select new RolloutPod(pod.Name(), place, PodDiagnosis.IsReady(pod), IsMaster: false));
+            foreach (var pod in pods[set.Name()].Where(pod => willChange || StuckPods.IsOutdated(pod, set)))
+                outdated.Add(new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false));
         }
 
         return RolloutPlan.Order(outdated);
@@ -99,8 +100,8 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>The names of the declared StatefulSets that don't exist.</summary>
     public async Task<IReadOnlyList<string>> MissingSetsAsync(CancellationToken cancellationToken)
     {
-        var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Spec.Pods, cancellationToken);
-        return [.. _inputs.Workloads.Except(found.Select(set => set.Name()))];
+        var existing = await _objects.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
+        return [.. _inputs.Workloads.Except(existing.Select(set => set.Name()))];
     }
 
     /// <summary>The names of the pods that aren't ready.</summary>
@@ -109,37 +110,41 @@ internal sealed class RolloutPods : IAsyncDisposable
 
     /// <summary>Deletes pods at the same time, each unless data would be lost with it.</summary>
     /// <returns>For each pod its object, if it had one, and why it stays, if it does.</returns>
-    public async Task<(string Name, JsonObject? Old, Diagnostic? Refusal)[]> TryDeleteAsync(
+    public async Task<(string Name, V1Pod? Old, Diagnostic? Refusal)[]> TryDeleteAsync(
         IEnumerable<RolloutPod> step, CancellationToken cancellationToken)
     {
         var sets = (await SetsAsync(cancellationToken)).ToDictionary(set => set.Name());
-        return await Concurrently.SelectAsync(step, async one =>
+        return await Concurrently.SelectAsync(step, async planned =>
         {
-            var pod = await _objects.GetAsync(PlaceOf(one.Name), cancellationToken);
-            return (one.Name, pod, pod is null ? null
-                : await _deleter.TryDeleteAsync(pod, sets[StuckPods.SetOf(pod)!], cancellationToken));
+            var pod = await _objects.GetAsync<V1Pod>(_inputs.Kubernetes.Namespace, planned.Name, cancellationToken);
+            Diagnostic? refusal = null;
+            if (pod is not null)
+                refusal = await _deleter.TryDeleteAsync(pod, sets[StuckPods.SetOf(pod)!], cancellationToken);
+            return (planned.Name, pod, refusal);
         });
     }
 
-    /// <summary>Waits until another pod of its workload has taken over from a master that was deleted.</summary>
+    /// <summary>Waits until another pod of its workload has been promoted in place of a deleted master.</summary>
     /// <returns>Whether one has in time, and the workloads in which no pod was deleted are still ready.</returns>
     public async Task<bool> AwaitSwitchoverAsync(
         RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"a successor of {master.Name}", s_handedOverWithin, s_askAgain, _environment.Time);
+        var wait = new Wait($"a successor of {master.Name}", s_switchoverTimeout, s_pollInterval, _environment.Time);
         var sets = await SetsAsync(cancellationToken);
-        var ready = (await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken))
+        var ready = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
             .Where(PodDiagnosis.IsReady).ToDictionary(pod => pod.Name());
-        if (!sets.Select(PodsOf).All(names => names.All(ready.ContainsKey) || names.Intersect(deleted).Any()))
+        var shards = sets.Select(set => set.PodNames()).ToList();
+        var untouchedShards = shards.Where(names => !names.Intersect(deleted).Any());
+        if (!untouchedShards.All(names => names.All(ready.ContainsKey)))
             return false;
-        var mates = sets.Select(PodsOf).Where(names => names.Contains(master.Name)).SelectMany(names => names)
+        var shardPeers = shards.Where(names => names.Contains(master.Name)).SelectMany(names => names)
             .Where(name => name != master.Name && ready.ContainsKey(name)).ToList();
         return await wait.TryUntilAsync(HasSuccessorAsync, cancellationToken);
 
         async Task<bool> HasSuccessorAsync()
         {
             var answers = await Concurrently.SelectAsync(
-                mates, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
+                shardPeers, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
             return answers.Any(answer => answer.Server is ServerData.RedisServer { IsMaster: true } server
                 && server.FormerReplicationId == master.ReplicationId);
         }
@@ -151,11 +156,11 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task AwaitReplacementAsync(
         string name, string? old, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"{name} to be replaced", timeout, s_askAgain, _environment.Time);
-        var seen = _environment.Time.GetTimestamp();
+        var wait = new Wait($"{name} to be replaced", timeout, s_pollInterval, _environment.Time);
+        var lastSeen = _environment.Time.GetTimestamp();
         do
         {
-            var pod = await _objects.GetAsync(PlaceOf(name), cancellationToken);
+            var pod = await _objects.GetAsync(AddressOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
             {
                 await _objects.WaitAsync(pod, timeout, report, cancellationToken);
@@ -163,8 +168,8 @@ internal sealed class RolloutPods : IAsyncDisposable
             }
 
             if (pod is not null)
-                seen = _environment.Time.GetTimestamp();
-            else if (_environment.Time.GetElapsedTime(seen) > s_createdWithin)
+                lastSeen = _environment.Time.GetTimestamp();
+            else if (_environment.Time.GetElapsedTime(lastSeen) > s_creationTimeout)
                 await AwaitSetsAsync(timeout, report, cancellationToken); // It reports why, for example a quota.
         }
         while (await wait.TryPauseAsync(cancellationToken));
@@ -184,8 +189,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
         var unready = (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).ToList();
         await Concurrently.ForEachAsync(unready, pod => AwaitReplacementAsync(
-            pod.Name(), pod["metadata"]?["deletionTimestamp"] is null ? null : pod.Uid(), timeout, report,
-            cancellationToken));
+            pod.Name(), pod.IsTerminating() ? pod.Uid() : null, timeout, report, cancellationToken));
         return wereReady && unready.Count == 0;
     }
 
@@ -212,27 +216,23 @@ internal sealed class RolloutPods : IAsyncDisposable
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
 
-    private ObjectText PlaceOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
+    private ObjectText AddressOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
 
     /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
-    private async Task<IEnumerable<JsonObject>> AllAsync(CancellationToken cancellationToken)
+    private async Task<IEnumerable<V1Pod>> AllAsync(CancellationToken cancellationToken)
     {
-        var names = (await SetsAsync(cancellationToken)).SelectMany(PodsOf).ToHashSet();
-        var pods = await _objects.ListAsync("v1", "Pod", _inputs.Spec.Pods, cancellationToken);
+        var names = (await SetsAsync(cancellationToken)).SelectMany(set => set.PodNames()).ToHashSet();
+        var pods = await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
         return pods.Where(pod => names.Contains(pod.Name()));
     }
-
-    private static string[] PodsOf(JsonObject set) =>
-        [.. Enumerable.Range(0, SizeOf(set)).Select(number => $"{set.Name()}-{number}")];
-
-    private static int SizeOf(JsonObject set) => (int?)set["spec"]?["replicas"] ?? 1;
 
     private async Task<bool> AwaitSetsAsync(
         TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
         var waiting = (await SetsAsync(cancellationToken))
-            .Where(set => ((int?)set["status"]?["readyReplicas"] ?? 0) < SizeOf(set)).ToList();
-        await Concurrently.ForEachAsync(waiting, set => _objects.WaitAsync(set, timeout, report, cancellationToken));
+            .Where(set => (set.Status?.ReadyReplicas ?? 0) < set.Size()).ToList();
+        await Concurrently.ForEachAsync(
+            waiting, set => _objects.WaitAsync(KubeModels.ToJson(set), timeout, report, cancellationToken));
         return waiting.Count == 0;
     }
 
@@ -240,15 +240,15 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// The declared StatefulSets that exist, in their order. It waits until their controller has seen the last change.
     /// </summary>
     /// <exception cref="TimeoutException">The controller doesn't see it.</exception>
-    private async Task<IReadOnlyList<JsonObject>> SetsAsync(CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<V1StatefulSet>> SetsAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait(
-            $"Kubernetes to process the StatefulSets of {_inputs.Spec.Deployment}", s_observedWithin, s_askAgain,
-            _environment.Time);
+            $"Kubernetes to process the StatefulSets of {_inputs.Spec.Deployment}", s_controllerTimeout,
+            s_pollInterval, _environment.Time);
         while (true)
         {
-            var found = await _objects.ListAsync("apps/v1", "StatefulSet", _inputs.Spec.Pods, cancellationToken);
-            var sets = _inputs.Workloads.Join(found, name => name, set => set.Name(), (_, set) => set).ToList();
+            var existing = await _objects.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
+            var sets = _inputs.Workloads.Join(existing, name => name, set => set.Name(), (_, set) => set).ToList();
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;
             if (!await wait.TryPauseAsync(cancellationToken))

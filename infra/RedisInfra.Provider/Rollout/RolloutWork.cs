@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
@@ -12,7 +13,7 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
 /// Restarts pods in the rounds that <see cref="RolloutPlan"/> chooses. A round begins only while all pods are ready,
-/// and ends when its replacements are. A server that stops hands over by itself first.
+/// and ends when its replacements are. A server that stops does a switchover by itself first.
 /// </summary>
 internal sealed class RolloutWork(
     ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
@@ -24,8 +25,8 @@ internal sealed class RolloutWork(
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>How long a pod that can't be deleted safely is tried again: a replica may just be connecting.</summary>
-    private static readonly TimeSpan s_copyWithin = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_copyTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     private readonly TimeSpan _timeout = change.TimeoutOr(s_podTimeout);
     private readonly ConcurrentQueue<string> _done = [];
@@ -34,15 +35,17 @@ internal sealed class RolloutWork(
     private readonly Dictionary<string, string?> _deleted = [];
 
     /// <summary>How many pods restart together, in words.</summary>
-    public static string Pace(int most) => most > 1 ? $"up to {most} shards at once" : "one after another";
+    public static string Pace(int maxAtOnce) =>
+        maxAtOnce > 1 ? $"up to {maxAtOnce} shards at once" : "one after another";
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
         // The change may correct these. A pod that fails later stops the restart: the change may be the cause.
         var broken = await pods.UnreadyAsync(cancellationToken);
-        var nextDeletion = new Wait("a pod that can be deleted safely", s_copyWithin, s_askAgain, environment.Time);
-        var most = 0;
+        var nextDeletion = new Wait(
+            "a pod that can be deleted safely", s_copyTimeout, s_pollInterval, environment.Time);
+        var maxAtOnce = 0;
         Diagnostic? refusal = null;
         while (await pods.OutdatedAsync(null, cancellationToken) is [_, ..] left)
         {
@@ -55,10 +58,10 @@ internal sealed class RolloutWork(
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
             try
             {
-                // After a wait, another pod may be the master.
-                if ((round[0].IsReady || !broken.Contains(round[0].Name))
-                    && !await pods.AwaitAllAsync(_timeout, report, cancellationToken))
+                var replacesBrokenPod = !round[0].IsReady && broken.Contains(round[0].Name);
+                if (!replacesBrokenPod && !await pods.AwaitAllAsync(_timeout, report, cancellationToken))
                 {
+                    // After a wait, another pod may be the master, so the round is planned again.
                     nextDeletion.Renew();
                     continue;
                 }
@@ -77,17 +80,17 @@ internal sealed class RolloutWork(
                 throw Stopped(about, left);
             }
 
-            most = Math.Max(most, _deleted.Count);
+            maxAtOnce = Math.Max(maxAtOnce, _deleted.Count);
             if (refusal is null || _deleted.Count > 0)
                 nextDeletion.Renew();
             else if (!await nextDeletion.TryPauseAsync(cancellationToken))
-                throw new DiagnosticException(refusal with { Remedy = $"{State([.. round, .. left])} {refusal.Remedy}" });
+                throw Refused(refusal, [.. round, .. left]);
         }
 
         if (!_done.IsEmpty)
         {
             var elapsed = environment.Time.GetElapsedTime(start);
-            await log.InfoAsync(change.Urn, $"{Amounts.Count(_done.Count, "pod")} restarted, {Pace(most)}, in "
+            await log.InfoAsync(change.Urn, $"{Amounts.Count(_done.Count, "pod")} restarted, {Pace(maxAtOnce)}, in "
                 + $"{elapsed.TotalSeconds:0} s");
         }
     }
@@ -111,6 +114,9 @@ internal sealed class RolloutWork(
 
         return null;
     }
+
+    private DiagnosticException Refused(Diagnostic refusal, IEnumerable<RolloutPod> left) =>
+        new(refusal with { Remedy = $"{State(left)} {refusal.Remedy}" });
 
     private DiagnosticException Stopped(string broken, IEnumerable<RolloutPod> left) => new(
         RolloutErrors.PodNotReady.At(

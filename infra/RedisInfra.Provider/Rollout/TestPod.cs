@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -12,22 +13,23 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
 internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
-    private static readonly TimeSpan s_readyWithin = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>What the Redis server in it reports, if it has one; or why it doesn't start.</summary>
     public async Task<(DataSummary? Found, string? Failure)> RunAsync(
         JsonObject pod, bool isRedis, Action<string> report, CancellationToken cancellationToken)
     {
-        var (reply, failure) = await CallAsync(
-            pod,
-            token => isRedis
-                ? pods.CallAsync(PodAgent.From(pod), new AgentCall.Describe(), token) : Task.FromResult(AgentReply.Done),
-            report, cancellationToken);
+        var (reply, failure) = await CallAsync(pod, DescribeAsync, report, cancellationToken);
         if (reply is null || !isRedis)
             return (null, failure);
-        return reply.Server is { } server && DataSummary.From(server) is { Version: not null } found
-            ? (found, null) : (null, reply.Message);
+        if (reply.Server is { } server && DataSummary.From(server) is { Version: not null } summary)
+            return (summary, null);
+        return (null, reply.Message);
+
+        Task<AgentReply> DescribeAsync(CancellationToken callCancellation) => isRedis
+            ? pods.CallAsync(PodAgent.From(pod.As<V1Pod>()), new AgentCall.Describe(), callCancellation)
+            : Task.FromResult(AgentReply.Done);
     }
 
     /// <summary>The reply to a call that is made when the pod is ready; or why the pod doesn't start.</summary>
@@ -35,14 +37,14 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
-        var place = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
-        // That of a killed run.
-        await DeleteAsync(place, cancellationToken);
+        var address = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
+        // A run that was killed may have left a pod with this name.
+        await DeleteAsync(address, cancellationToken);
         try
         {
             await objects.ApplyAsync(pod, cancellationToken);
             await objects.WaitAsync(
-                await objects.GetAsync(place, cancellationToken) ?? pod, s_readyWithin, report, cancellationToken);
+                await objects.GetAsync(address, cancellationToken) ?? pod, s_readyTimeout, report, cancellationToken);
             return (await call(cancellationToken), null);
         }
         catch (KubeException exception)
@@ -51,28 +53,29 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         }
         catch (ReadinessException exception)
         {
-            return (null, LastWords(exception.Last) ?? exception.Message);
+            return (null, LastOutput(exception.Last.As<V1Pod>()) ?? exception.Message);
         }
         finally
         {
-            await DeleteAsync(place, CancellationToken.None);
+            await DeleteAsync(address, CancellationToken.None);
         }
     }
 
     /// <summary>The end of the output of a server that has stopped.</summary>
-    private static string? LastWords(JsonObject pod) => DeclaredPod.Items(pod["status"]?["containerStatuses"])
-        .Select(status => (string?)status["state"]?["terminated"]?["message"]).OfType<string>()
+    private static string? LastOutput(V1Pod pod) => (pod.Status?.ContainerStatuses ?? [])
+        .Select(status => status.State?.Terminated?.Message).OfType<string>()
         .Select(text => string.Join(' ', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(3)))
         .FirstOrDefault();
 
     /// <summary>Waits until it is gone, because it counts against quotas until then.</summary>
-    private Task DeleteAsync(ObjectText place, CancellationToken cancellationToken) => environment.TryAsync(
+    private Task DeleteAsync(ObjectText address, CancellationToken cancellationToken) => environment.TryAsync(
         Timeouts.Read,
         async token =>
         {
-            await objects.DeleteAsync(place, token);
-            var wait = new Wait($"the pod {place.Name} to be deleted", Timeouts.Read, s_lookAgain, environment.Time);
-            await wait.UntilAsync(async () => await objects.GetAsync(place, token) is null, token);
+            await objects.DeleteAsync(address, token);
+            var wait = new Wait(
+                $"the pod {address.Name} to be deleted", Timeouts.Read, s_pollInterval, environment.Time);
+            await wait.UntilAsync(async () => await objects.GetAsync(address, token) is null, token);
         },
         _ => Task.CompletedTask, cancellationToken);
 }

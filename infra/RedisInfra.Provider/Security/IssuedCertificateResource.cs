@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Security;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -86,7 +86,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         while (true)
         {
             var files = CertificateFact.Read(
-                inputs.Secret.Name, await objects.GetAsync(inputs.Secret, cancellationToken));
+                inputs.Secret.Name,
+                await objects.GetAsync<V1Secret>(inputs.Secret.Namespace, inputs.Secret.Name, cancellationToken));
             if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not { } problem)
                 return files;
             var (why, _) = problem;

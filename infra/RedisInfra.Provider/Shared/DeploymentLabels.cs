@@ -9,7 +9,8 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal static class DeploymentLabels
 {
-    private const string Name = "redisinfra.io/deployment", Namespace = "redisinfra.io/deployment-namespace";
+    private const string Name = "redisinfra.io/deployment";
+    private const string Namespace = "redisinfra.io/deployment-namespace";
 
     public static string Selector(KubernetesSettings settings) =>
         $"{Name}={settings.Deployment},{Namespace}={settings.Namespace}";
@@ -32,7 +33,8 @@ internal static class DeploymentLabels
             return value;
         var labelled = value.DeepClone().AsObject();
         var labels = labelled["metadata"]!["labels"] ??= new JsonObject();
-        (labels[Name], labels[Namespace]) = (settings.Deployment, settings.Namespace);
+        labels[Name] = settings.Deployment;
+        labels[Namespace] = settings.Namespace;
         return labelled;
     }
 }

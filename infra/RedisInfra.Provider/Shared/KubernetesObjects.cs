@@ -12,8 +12,11 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     private readonly KubeClient _client;
     private readonly KubernetesSettings _settings;
 
-    private KubernetesObjects(KubeClient client, KubernetesSettings settings) =>
-        (_client, _settings) = (client, settings);
+    private KubernetesObjects(KubeClient client, KubernetesSettings settings)
+    {
+        _client = client;
+        _settings = settings;
+    }
 
     public static async Task<IKubernetesObjects> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) => new KubernetesObjects(
@@ -29,7 +32,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken) =>
         (await _client.ListAsync(apiVersion, kind, null, new KubeSelector(labels), cancellationToken)).Items;
 
-    // All these objects are ours, so a field that somebody has changed by hand is set back.
+    // All these objects are ours, so a field that somebody has changed by hand is reverted.
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) =>
         _client.ApplyAsync(DeploymentLabels.On(value, _settings), new ApplyOptions { Force = true }, cancellationToken);
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
@@ -12,7 +13,11 @@ internal sealed class KubernetesPods : IKubernetesPods
     private readonly KubeClient _client;
     private readonly string _namespace;
 
-    public KubernetesPods(KubeClient client, string @namespace) => (_client, _namespace) = (client, @namespace);
+    public KubernetesPods(KubeClient client, string @namespace)
+    {
+        _client = client;
+        _namespace = @namespace;
+    }
 
     public static async Task<IKubernetesPods> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) =>
@@ -26,15 +31,14 @@ internal sealed class KubernetesPods : IKubernetesPods
 
     public async Task<IReadOnlyDictionary<string, string>> PodIpsAsync(CancellationToken cancellationToken)
     {
-        var pods = await _client.ListAsync("v1", "Pod", _namespace, null, cancellationToken);
-        return pods.Items.ToDictionary(Name, pod => (string?)pod["status"]?["podIP"] ?? "", StringComparer.Ordinal);
+        var pods = await _client.ListAsync<V1Pod>(_namespace, null, cancellationToken);
+        return pods.ToDictionary(pod => pod.Name(), pod => pod.Status?.PodIP ?? "", StringComparer.Ordinal);
     }
 
     public async Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken)
     {
-        var pods = await _client.ListAsync(
-            "v1", "Pod", _namespace, new KubeSelector(Labels: selector), cancellationToken);
-        return [.. pods.Items.Select(Read)];
+        var pods = await _client.ListAsync<V1Pod>(_namespace, selector, cancellationToken);
+        return [.. pods.Select(Read)];
     }
 
     public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
@@ -45,7 +49,7 @@ internal sealed class KubernetesPods : IKubernetesPods
         }
         catch (IOException failure) when (call is AgentCall.Describe && agent.Container == ServerContainers.Redis)
         {
-            var pod = await _client.GetAsync("v1", "Pod", _namespace, agent.Pod, cancellationToken);
+            var pod = await _client.GetAsync<V1Pod>(_namespace, agent.Pod, cancellationToken);
             if (pod is null)
                 throw;
             // An agent that keeps crashing runs for a moment each time, but doesn't listen.
@@ -77,8 +81,8 @@ internal sealed class KubernetesPods : IKubernetesPods
     public async Task<IReadOnlyDictionary<string, string>> SecretAsync(
         string name, CancellationToken cancellationToken)
     {
-        var secret = await _client.GetAsync("v1", "Secret", _namespace, name, cancellationToken);
-        return new Dictionary<string, string>(secret?.SecretTexts() ?? []);
+        var secret = await _client.GetAsync<V1Secret>(_namespace, name, cancellationToken);
+        return secret?.Strings() ?? [];
     }
 
     public Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken) =>
@@ -95,35 +99,27 @@ internal sealed class KubernetesPods : IKubernetesPods
     private async Task<IReadOnlyList<string>> NamesAsync(
         string version, string kind, string selector, CancellationToken cancellationToken)
     {
-        var found = await _client.ListAsync(
+        var list = await _client.ListAsync(
             version, kind, _namespace, new KubeSelector(Labels: selector), cancellationToken);
-        return [.. found.Items.Select(Name).Order(StringComparer.Ordinal)];
+        return [.. list.Items.Select(item => item.Name()).Order(StringComparer.Ordinal)];
     }
 
-    internal static PodState Read(JsonObject pod)
+    internal static PodState Read(V1Pod pod)
     {
-        var (spec, status) = (pod["spec"], pod["status"]);
-        var (_, server, secret) = PodAgent.From(pod);
-        return new PodState(
-            Name(pod),
-            // Without a container of that name, any other may run the server.
-            Items(status?["containerStatuses"]).Any(
-                one => (server == "" || (string?)one?["name"] == server) && one?["state"]?["running"] is not null),
-            (string?)status?["phase"] is "Succeeded" or "Failed")
+        var agent = PodAgent.From(pod);
+        // If no container has the name of a server, any container may run the server.
+        var isRunning = (pod.Status?.ContainerStatuses ?? [])
+            .Where(status => agent.Container == "" || status.Name == agent.Container)
+            .Any(status => status.State?.Running is not null);
+        var plainSecrets = pod.Volumes().Select(volume => volume.Secret?.SecretName);
+        var projectedSecrets = pod.Volumes().SelectMany(volume => volume.Projected?.Sources ?? [])
+            .Select(source => source.Secret?.Name);
+        return new PodState(pod.Name(), isRunning, pod.HasEnded())
         {
-            Container = server,
-            AgentSecret = secret,
-            IsReady = server != "" && PodDiagnosis.IsReady(pod),
-            Secrets =
-            [
-                .. Items(spec?["volumes"]).Select(one => (string?)one?["secret"]?["secretName"])
-                    .Concat(Items(spec?["volumes"]).SelectMany(one => Items(one?["projected"]?["sources"]))
-                        .Select(one => (string?)one?["secret"]?["name"])).OfType<string>(),
-            ],
+            Container = agent.Container,
+            AgentSecret = agent.Secret,
+            IsReady = agent.Container != "" && PodDiagnosis.IsReady(pod),
+            Secrets = [.. plainSecrets.Concat(projectedSecrets).OfType<string>()],
         };
     }
-
-    private static JsonArray Items(JsonNode? list) => list as JsonArray ?? [];
-
-    private static string Name(JsonObject item) => (string?)item["metadata"]?["name"] ?? "";
 }

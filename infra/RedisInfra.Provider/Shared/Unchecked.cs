@@ -14,16 +14,18 @@ internal sealed record Unchecked(string What, string Why)
     /// <summary>What the user can do, as complete sentences; null for the usual remedy.</summary>
     public string? Remedy { get; init; }
 
-    /// <summary>One for all these servers, or none without any. If their reasons differ, it has the first.</summary>
-    /// <param name="what">What should be checked at each.</param>
-    /// <param name="silent">The servers that couldn't be asked.</param>
-    public static IEnumerable<Unchecked> Create(string what, IEnumerable<(string Name, string Why)> silent)
+    /// <summary>One finding for all unreachable servers, with the first reason; none if there are none.</summary>
+    /// <param name="what">What should have been checked at each server.</param>
+    public static IEnumerable<Unchecked> Create(string what, IEnumerable<(string Name, string Why)> unreachable)
     {
-        if (silent.ToList() is not [var (name, why), ..] all)
-            yield break;
-        yield return new Unchecked(
-            $"{what} of {Amounts.List(all.Select(one => one.Name))}",
-            all.All(one => one.Why == why) ? why : $"for example {name}: {why}");
+        var servers = unreachable.ToList();
+        if (servers.Count == 0)
+            return [];
+
+        var first = servers[0];
+        var names = Amounts.List(servers.Select(server => server.Name));
+        var hasOneReason = servers.All(server => server.Why == first.Why);
+        return [new($"{what} of {names}", hasOneReason ? first.Why : $"for example {first.Name}: {first.Why}")];
     }
 
     /// <summary>The finding at a resource.</summary>

@@ -24,20 +24,27 @@ internal sealed record ExpansionPlan(
     /// <param name="facts">The cluster's objects; none when it couldn't be asked.</param>
     public static ExpansionPlan Create(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
     {
-        var small = inputs.Claims.SelectMany(claim => inputs.NamesOf(claim)
-            .Select(facts.Find).OfType<VolumeClaim>().Where(one => !one.IsOf(claim.Size))
-            .Select(one => (Claim: one, claim.Size))).ToList();
-        var asking = small.ToLookup(pair => pair.Claim.Asks(pair.Size));
-        var grows = asking[false].Where(pair => pair.Claim.IsBound).ToImmutableArray();
+        List<(VolumeClaim Claim, string Size)> tooSmall = [];
+        foreach (var declared in inputs.Claims)
+        {
+            var existing = inputs.NamesOf(declared).Select(facts.Find).OfType<VolumeClaim>();
+            foreach (var pvc in existing.Where(pvc => !pvc.HasAtLeast(declared.Size)))
+                tooSmall.Add((pvc, declared.Size));
+        }
+
+        var unrequested = tooSmall.Where(pair => !pair.Claim.RequestsAtLeast(pair.Size)).ToList();
+        var grows = unrequested.Where(pair => pair.Claim.IsBound).ToImmutableArray();
+        var fixedClasses = grows
+            .Where(pair => facts.Classes is not null && facts.ClassOf(pair.Claim) is not { Expands: true })
+            .GroupBy(pair => pair.Claim.StorageClass)
+            .Select(group => CannotGrow(inputs, group.Key, [.. group]));
+        var refusedChanges = old is null ? [] : Changes(inputs, old, facts);
         return new ExpansionPlan(
-            grows, [.. small.Where(pair => pair.Claim.IsBound)],
-            [.. asking[false].Select(pair => pair.Claim).Where(claim => !claim.IsBound)],
-            inputs.HasSet && old is not null && inputs.Differs(old),
-            [
-                .. old is null ? [] : Changes(inputs, old, facts),
-                .. grows.Where(pair => facts.Classes is not null && facts.ClassOf(pair.Claim) is not { Expands: true })
-                    .GroupBy(pair => pair.Claim.StorageClass).Select(group => Fixed(inputs, group.Key, [.. group])),
-            ]);
+            grows,
+            Waits: [.. tooSmall.Where(pair => pair.Claim.IsBound)],
+            Pending: [.. unrequested.Select(pair => pair.Claim).Where(pvc => !pvc.IsBound)],
+            LetsGo: inputs.HasSet && old is not null && inputs.Differs(old),
+            Refusals: [.. refusedChanges, .. fixedClasses]);
     }
 
     private static IEnumerable<Diagnostic> Changes(
@@ -60,8 +67,8 @@ internal sealed record ExpansionPlan(
             {
                 yield return StorageErrors.ImmutableSetting.At(
                     inputs.Where,
-                    $"The storage class of \"{claim.Name}\" changes from {Words(was.StorageClass)} to "
-                    + $"{Words(claim.StorageClass)}.",
+                    $"The storage class of \"{claim.Name}\" changes from {FormatClass(was.StorageClass)} to "
+                    + $"{FormatClass(claim.StorageClass)}.",
                     cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
                     remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
                         + "takeOver: see docs/how-to/change-topology.md.");
@@ -74,10 +81,10 @@ internal sealed record ExpansionPlan(
     {
         var declared = claim.StorageClass ?? facts.Classes?.FirstOrDefault(item => item.IsDefault)?.Name;
         return inputs.NamesOf(claim).Select(facts.Find).FirstOrDefault(
-            one => one is not null && one.StorageClass != declared);
+            pvc => pvc is not null && pvc.StorageClass != declared);
     }
 
-    private static Diagnostic Fixed(
+    private static Diagnostic CannotGrow(
         VolumesSpec inputs, string storageClass,
         ImmutableArray<(VolumeClaim Claim, string Size)> grows)
     {
@@ -86,11 +93,11 @@ internal sealed record ExpansionPlan(
             : $"Storage class \"{storageClass}\" doesn't have allowVolumeExpansion: true.";
         return StorageErrors.ImmutableSetting.At(
             inputs.Where, $"{Names(grows.Select(pair => pair.Claim))} can't grow to {grows[0].Size}.", cause,
-            remedy: $"Leave the size at {grows[0].Claim.Asked}, or set allowVolumeExpansion if the driver of the class "
-                + "supports it.");
+            remedy: $"Leave the size at {grows[0].Claim.Requested}, or set allowVolumeExpansion if the driver of the "
+                + "class supports it.");
     }
 
-    private static string Words(string? storageClass) =>
+    private static string FormatClass(string? storageClass) =>
         storageClass is null ? "the default one" : $"\"{storageClass}\"";
 
     /// <summary>The names of claims, as a list for messages.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Shared;
 
@@ -20,7 +21,7 @@ internal sealed record ServerClaim(
     public ObjectText Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");
 
     public bool Owns(JsonObject found) =>
-        Labels.All(label => (string?)found["metadata"]?["labels"]?[label.Key] == label.Value);
+        Labels.All(label => found.Metadata().Labels.Find(label.Key) == label.Value);
 
     public JsonObject Declared()
     {

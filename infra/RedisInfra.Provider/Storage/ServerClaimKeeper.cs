@@ -47,7 +47,7 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
                 throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
                     inputs.Where, "The PVC already exists, and doesn't have the labels of this deployment."));
             }
-            else if (found["metadata"]?["deletionTimestamp"] is not null)
+            else if (found.Metadata().DeletionTimestamp is not null)
             {
                 throw new DiagnosticException(Failed(inputs, "used", "it is being deleted"));
             }
@@ -92,7 +92,7 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
             {
                 var place = new ObjectText("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
                 if (await objects.GetAsync(place, cancellationToken) is { } found
-                    && found["metadata"]?["deletionTimestamp"] is null && DeploymentLabels.IsOf(found, settings))
+                    && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
                 {
                     return true;
                 }
@@ -101,7 +101,7 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
             }
             catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
             {
-                // The user only needs the rights for the kind that is declared. Without either, nobody knows.
+                // The user only needs the permission for the kind that is declared. Without either, nobody knows.
             }
         }
 

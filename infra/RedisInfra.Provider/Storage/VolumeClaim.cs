@@ -1,19 +1,17 @@
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>An existing claim.</summary>
-/// <param name="Name">Its name.</param>
+/// <summary>An existing PVC.</summary>
 /// <param name="StorageClass">Its class; "" for none.</param>
 /// <param name="IsBound">Whether it has a volume.</param>
-/// <param name="Asked">The size that it requests, as it is written.</param>
-/// <param name="Has">The size of its volume; "" before it has one.</param>
-/// <param name="IsForNode">Whether the volume has grown and only its file system remains, which the node grows.</param>
-/// <param name="Says">Its conditions about growing, as text; "" for none.</param>
+/// <param name="Requested">The size that it requests, as a quantity.</param>
+/// <param name="Capacity">The size of its volume; "" before it has a volume.</param>
+/// <param name="IsResizePending">Whether the volume has grown, and the node has yet to grow the file system.</param>
+/// <param name="Conditions">Its conditions about growing, for messages; "" for none.</param>
 internal sealed record VolumeClaim(
-    string Name, string StorageClass, bool IsBound, string Asked, string Has, bool IsForNode = false, string Says = "")
+    string Name, string StorageClass, bool IsBound, string Requested, string Capacity, bool IsResizePending = false,
+    string Conditions = "")
 {
-    /// <summary>Whether it requests at least <paramref name="size"/>.</summary>
-    public bool Asks(string size) => StorageSize.Bytes(Asked) >= StorageSize.Bytes(size);
+    public bool RequestsAtLeast(string size) => StorageSize.Bytes(Requested) >= StorageSize.Bytes(size);
 
-    /// <summary>Whether its volume has at least <paramref name="size"/>.</summary>
-    public bool IsOf(string size) => StorageSize.Bytes(Has) >= StorageSize.Bytes(size);
+    public bool HasAtLeast(string size) => StorageSize.Bytes(Capacity) >= StorageSize.Bytes(size);
 }

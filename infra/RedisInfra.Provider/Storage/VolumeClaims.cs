@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>Claims, through the Kubernetes API.</summary>
+/// <summary>PVCs, through the Kubernetes API.</summary>
 internal sealed class VolumeClaims : IVolumeClaims
 {
     private const string Claim = "PersistentVolumeClaim";
@@ -22,16 +23,16 @@ internal sealed class VolumeClaims : IVolumeClaims
     public async Task<IReadOnlyList<VolumeClaim>> FindAsync(
         IReadOnlyCollection<string> names, CancellationToken cancellationToken)
     {
-        var list = await _client.ListAsync("v1", Claim, null, null, cancellationToken);
-        return [.. list.Items.Where(item => names.Contains(item.Name())).Select(Read)];
+        var pvcs = await _client.ListAsync<V1PersistentVolumeClaim>(null, null, cancellationToken);
+        return [.. pvcs.Where(pvc => names.Contains(pvc.Name())).Select(Read)];
     }
 
     public async Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken)
     {
         try
         {
-            var list = await _client.ListAsync("storage.k8s.io/v1", "StorageClass", "", null, cancellationToken);
-            return [.. list.Items.Select(VolumeClass.Read)];
+            var classes = await _client.ListAsync<V1StorageClass>("", null, cancellationToken);
+            return [.. classes.Select(VolumeClass.From)];
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
@@ -44,7 +45,8 @@ internal sealed class VolumeClaims : IVolumeClaims
         List<AccessQuestion> needs = [new("patch", "persistentvolumeclaims")];
         if (letsGo)
             needs.Add(new("delete", "statefulsets", "apps"));
-        return [.. (await _client.CheckPermissionsAsync(needs, cancellationToken)).Select(missing => missing.ToString())];
+        var missing = await _client.CheckPermissionsAsync(needs, cancellationToken);
+        return [.. missing.Select(finding => finding.ToString())];
     }
 
     public Task GrowAsync(string claim, string size, CancellationToken cancellationToken) => _client.PatchAsync(
@@ -71,17 +73,17 @@ internal sealed class VolumeClaims : IVolumeClaims
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();
 
-    private static VolumeClaim Read(JsonObject claim)
+    private static VolumeClaim Read(V1PersistentVolumeClaim pvc)
     {
-        var growing = (claim["status"]?["conditions"] as JsonArray ?? []).OfType<JsonObject>()
-            .Where(condition => (string?)condition["status"] == "True").ToList();
+        var conditions = (pvc.Status?.Conditions ?? []).Where(condition => condition.Status == "True").ToList();
+        var descriptions = conditions.Select(condition => $"{condition.Type} {condition.Message}".TrimEnd());
         return new VolumeClaim(
-            claim.Name(), (string?)claim["spec"]?["storageClassName"] ?? "",
-            (string?)claim["status"]?["phase"] == "Bound", Storage(claim["spec"]?["resources"], "requests"),
-            Storage(claim["status"], "capacity"),
-            growing.Any(condition => (string?)condition["type"] == "FileSystemResizePending"),
-            string.Join("; ", growing.Select(condition => $"{condition["type"]} {condition["message"]}".TrimEnd())));
+            pvc.Name(), pvc.Spec?.StorageClassName ?? "", IsBound: pvc.Status?.Phase == "Bound",
+            Requested: SizeIn(pvc.Spec?.Resources?.Requests), Capacity: SizeIn(pvc.Status?.Capacity),
+            IsResizePending: conditions.Any(condition => condition.Type == "FileSystemResizePending"),
+            Conditions: string.Join("; ", descriptions));
     }
 
-    private static string Storage(JsonNode? node, string key) => (string?)node?[key]?["storage"] ?? "";
+    private static string SizeIn(IDictionary<string, ResourceQuantity>? resources) =>
+        resources.Find("storage")?.ToString() ?? "";
 }

@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
@@ -12,29 +12,28 @@ internal static class VolumeFaults
     /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
     /// <exception cref="KubeException">A PVC can't be read.</exception>
     public static async Task<IReadOnlyList<VolumeFault>> FindAsync(
-        IKubernetesObjects objects, JsonObject pod, CancellationToken cancellationToken)
+        IKubernetesObjects objects, V1Pod pod, CancellationToken cancellationToken)
     {
         var faults = new List<VolumeFault>();
-        foreach (var name in MountedVolumes.ClaimNames(pod))
+        foreach (var name in MountedVolumes.PvcNames(pod))
         {
-            var claim = await objects.GetAsync(
-                new("v1", "PersistentVolumeClaim", pod.Namespace()!, name, ""), cancellationToken);
-            var volume = await ReadVolumeAsync(objects, claim, cancellationToken);
-            if (MountedVolumes.FindFault(pod, name, claim, volume) is { } fault)
+            var pvc = await objects.GetAsync<V1PersistentVolumeClaim>(pod.Namespace(), name, cancellationToken);
+            var volume = await ReadVolumeAsync(objects, pvc, cancellationToken);
+            if (MountedVolumes.FindFault(pod, name, pvc, volume) is { } fault)
                 faults.Add(fault);
         }
 
         return faults;
     }
 
-    private static async Task<JsonObject?> ReadVolumeAsync(
-        IKubernetesObjects objects, JsonObject? claim, CancellationToken cancellationToken)
+    private static async Task<V1PersistentVolume?> ReadVolumeAsync(
+        IKubernetesObjects objects, V1PersistentVolumeClaim? pvc, CancellationToken cancellationToken)
     {
-        if (MountedVolumes.VolumeName(claim) is not { } name)
+        if (pvc?.Spec?.VolumeName is not { } name)
             return null;
         try
         {
-            return await objects.GetAsync(new("v1", "PersistentVolume", "", name, ""), cancellationToken);
+            return await objects.GetAsync<V1PersistentVolume>("", name, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {

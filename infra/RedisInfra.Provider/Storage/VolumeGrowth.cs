@@ -23,22 +23,22 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         IVolumeClaims claims, VolumesSpec inputs, VolumesSpec? old,
         CancellationToken cancellationToken)
     {
-        var found = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
+        var existing = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
         return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
-            Claims = [.. found],
-            Classes = found.Count > 0 ? await claims.ClassesAsync(cancellationToken) : null,
+            Claims = [.. existing],
+            Classes = existing.Count > 0 ? await claims.ClassesAsync(cancellationToken) : null,
         });
     }
 
     /// <summary>Reports what will be done.</summary>
-    public async Task TellAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
+    public async Task ReportAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
     {
-        foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Asked, pair.Size)))
+        foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Requested, pair.Size)))
         {
             await log.InfoAsync(
                 urn, EffectKind.Data,
-                $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Asked} to "
+                $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Requested} to "
                 + $"{group.Key.Size} while their pods run");
         }
 
@@ -59,7 +59,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports that the claims couldn't be read.</summary>
-    public Task UnaskedAsync(Urn urn, VolumesSpec inputs, string why)
+    public Task ReportUncheckedAsync(Urn urn, VolumesSpec inputs, string why)
     {
         var finding = KubernetesErrors.NotCheckedYet.At(
             inputs.Where, $"RedisInfra couldn't check the existing PVCs: {why.TrimEnd('.')}.",
@@ -100,11 +100,11 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         var wait = new Wait("the volumes to grow", timeout, s_pause, environment.Time);
         while (sizes.Count > 0)
         {
-            var found = await claims.FindAsync(sizes.Keys, cancellationToken);
-            var left = found.Where(claim => !claim.IsOf(sizes[claim.Name])).ToList();
+            var existing = await claims.FindAsync(sizes.Keys, cancellationToken);
+            var left = existing.Where(claim => !claim.HasAtLeast(sizes[claim.Name])).ToList();
             if (left.Count == 0)
                 return;
-            if (wait.Elapsed > s_nodeTimeout && left.All(claim => claim.IsForNode))
+            if (wait.Elapsed > s_nodeTimeout && left.All(claim => claim.IsResizePending))
             {
                 // Some drivers grow a file system only when it is mounted again.
                 await log.WarnAsync(
@@ -116,7 +116,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
             if (!await wait.TryPauseAsync(cancellationToken))
             {
                 throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
-                    inputs.Where, $"The volumes haven't grown within {timeout.TotalSeconds} s: {Says(left)}.",
+                    inputs.Where, $"The volumes haven't grown within {timeout.TotalSeconds} s: {Format(left)}.",
                     remedy: "Find the cause with kubectl describe pvc, and correct it. Running up again continues."));
             }
         }
@@ -124,8 +124,10 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
 
     private static string SetOf(Inputs<VolumesSpec> inputs) => $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
 
-    private static string Says(List<VolumeClaim> left) => string.Join(", ", left.Select(claim => claim.Says.Length > 0
-        ? $"{claim.Name} has {claim.Has} ({claim.Says})" : $"{claim.Name} has {claim.Has}"));
+    private static string Format(List<VolumeClaim> pvcs) => string.Join(", ", pvcs.Select(Format));
+
+    private static string Format(VolumeClaim pvc) =>
+        pvc.Conditions == "" ? $"{pvc.Name} has {pvc.Capacity}" : $"{pvc.Name} has {pvc.Capacity} ({pvc.Conditions})";
 
     private static async Task ActAsync(VolumesSpec inputs, string what, Func<Task> act)
     {

@@ -49,7 +49,8 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         CheckRequest request, Inputs<VolumesSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
-        var (old, declared) = (request.OldInputs, request.NewInputs);
+        var old = request.OldInputs;
+        var declared = request.NewInputs;
         if (inputs is null || PropertyValues.Changes(old, declared).Count == 0)
             return declared;
         var before = PropertyValues.SameNamespace(old, declared) ? Read(old)?.Spec : null;
@@ -60,12 +61,20 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     private async Task<IEnumerable<CheckFailure>> PlanAsync(
         Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
+        var isChanged = old is not null && inputs.Spec.Differs(old);
         var refusals = await environment.AskAsync(
             Timeouts.Preview, token => RefusalsAsync(urn, inputs, old, token),
-            why => old is not null && inputs.Spec.Differs(old) ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
-                : _growth.UnaskedAsync(urn, inputs.Spec, why),
+            why => isChanged
+                ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
+                : _growth.ReportUncheckedAsync(urn, inputs.Spec, why),
             cancellationToken);
-        refusals ??= [.. ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts()).Refusals.Select(one => one.ToString())];
+        if (refusals is null)
+        {
+            // Some changes can be refused without the cluster, for example a smaller size.
+            var plan = ExpansionPlan.Create(inputs.Spec, old, new VolumeFacts());
+            refusals = [.. plan.Refusals.Select(refusal => refusal.ToString())];
+        }
+
         return refusals.Select(refusal => new CheckFailure("", refusal));
     }
 
@@ -74,10 +83,10 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     {
         await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
         var plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
-        var rights = plan.IsEmpty ? [] : await claims.MissingRightsAsync(plan.LetsGo, cancellationToken);
-        List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. rights];
+        var missingPermissions = plan.IsEmpty ? [] : await claims.MissingRightsAsync(plan.LetsGo, cancellationToken);
+        List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. missingPermissions];
         if (refusals.Count == 0)
-            await _growth.TellAsync(urn, inputs, plan);
+            await _growth.ReportAsync(urn, inputs, plan);
         return refusals;
     }
 
@@ -94,8 +103,8 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         }
         catch (KubeException exception) when (exception.IsForbidden && (old is null || !inputs.Spec.Differs(old)))
         {
-            // Without another size, the right to read claims isn't needed.
-            await _growth.UnaskedAsync(urn, inputs.Spec, exception.Message);
+            // Without another size, the permission to read PVCs isn't needed.
+            await _growth.ReportUncheckedAsync(urn, inputs.Spec, exception.Message);
             return;
         }
         if (!plan.Refusals.IsEmpty)

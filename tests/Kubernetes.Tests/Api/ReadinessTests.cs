@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using Xunit.Abstractions;
@@ -246,7 +247,7 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
         await foreach (var change in _client.WatchAsync(
             "v1", "Pod", null, new KubeSelector($"app={set.Name()}"), null, cancellationToken))
         {
-            if (change.Kind != WatchEventKind.Synced && PodDiagnosis.IsReady(change.Object)
+            if (change.Kind != WatchEventKind.Synced && PodDiagnosis.IsReady(change.Object.As<V1Pod>())
                 && ready.Add(change.Object.Name()) && ready.Count == (int?)set["spec"]!["replicas"])
             {
                 return Stopwatch.GetTimestamp();

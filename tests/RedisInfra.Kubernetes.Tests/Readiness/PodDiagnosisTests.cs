@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
@@ -51,7 +52,7 @@ public sealed class PodDiagnosisTests
     public void Diagnose_KubeletThatHasNotReadTheObjectYet_IsNoReason(string kind)
     {
         var recorded = Recorded.Load("secret");
-        recorded.Pod["status"]!["containerStatuses"]![0]!["state"]!["waiting"]!["message"] =
+        recorded.Pod.Status.ContainerStatuses[0].State.Waiting.Message =
             $"failed to sync {kind} cache: timed out waiting for the condition";
         Assert.Empty(PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events));
     }
@@ -63,14 +64,13 @@ public sealed class PodDiagnosisTests
         const string Mount = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 Mounting "
             + "arguments: -t nfs -o hard nfs.example:/export/x /y Output: mount.nfs: Connection refused";
         var recorded = Recorded.Load("secret");
-        recorded.Pod["status"]!["containerStatuses"]![0]!["state"]!["waiting"] =
-            new JsonObject { ["reason"] = "ContainerCreating" };
+        recorded.Pod.Status.ContainerStatuses[0].State.Waiting = new() { Reason = "ContainerCreating" };
         var events = new[] { "Unable to attach or mount volumes: timed out", Mount }
-            .Select(output => new JsonObject
+            .Select(output => new Corev1Event
             {
-                ["reason"] = "FailedMount",
-                ["message"] = output,
-                ["involvedObject"] = new JsonObject { ["kind"] = "Pod", ["name"] = recorded.Pod.Name() },
+                Reason = "FailedMount",
+                Message = output,
+                InvolvedObject = new() { Kind = "Pod", Name = recorded.Pod.Name() },
             }).ToList();
 
         var reason = Assert.Single(PodDiagnosis.Diagnose(recorded.Pod, events));
@@ -107,7 +107,7 @@ public sealed class PodDiagnosisTests
     public void Diagnose_ProbeEventOfAnEarlierRun_DoesNotCount()
     {
         var recorded = Recorded.Load("probe");
-        recorded.Pod["status"]!["containerStatuses"]![0]!["state"]!["running"]!["startedAt"] = "2999-01-01T00:00:00Z";
+        recorded.Pod.Status.ContainerStatuses[0].State.Running.StartedAt = DateTime.MaxValue;
         Assert.Empty(PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events));
     }
 
@@ -115,7 +115,7 @@ public sealed class PodDiagnosisTests
     public void Diagnose_EventsOfAnEarlierPodOfThatName_DoNotCount()
     {
         var recorded = Recorded.Load("probe");
-        recorded.Pod["metadata"]!["uid"] = "another";
+        recorded.Pod.Metadata.Uid = "another";
         Assert.Empty(PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events));
     }
 
@@ -123,7 +123,7 @@ public sealed class PodDiagnosisTests
     public void Diagnose_PodThatIsBeingDeleted_HasNoReason()
     {
         var recorded = Recorded.Load("image");
-        recorded.Pod["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+        recorded.Pod.Metadata.DeletionTimestamp = DateTime.UnixEpoch;
         Assert.Empty(PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events));
         Assert.Equal("Terminating", PodDiagnosis.Describe(recorded.Pod));
     }
@@ -136,7 +136,7 @@ public sealed class PodDiagnosisTests
              "containerStatuses":[
              {"name":"job","state":{"terminated":{"exitCode":2,"reason":"Error","message":"no such key\n"}}}]}}
             """)!.AsObject();
-        var reason = Assert.Single(PodDiagnosis.Diagnose(pod, []));
+        var reason = Assert.Single(PodDiagnosis.Diagnose(pod.As<V1Pod>(), []));
         Assert.Equal(
             new NotReadyReason(
                 ReasonKind.Failed, "p", "the pod failed: container \"job\" ended with exit code 2: no such key", "job"),

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
@@ -67,7 +68,7 @@ public sealed class ReadinessRulesTests
              "status":{"phase":"Pending","containerStatuses":[{"name":"redis","restartCount":0,
              "state":{"waiting":{"reason":"ImagePullBackOff","message":"Back-off"}}}]}}
             """);
-        var state = ReadinessRules.Check(o, new() { Pods = [broken] });
+        var state = ReadinessRules.Check(o, new() { Pods = [broken.As<V1Pod>()] });
         Assert.False(state.IsReady);
         Assert.Equal(counts, state.Reasons.Any(r => r is { Kind: ReasonKind.ImagePull, About: "s-0" }));
     }
@@ -122,8 +123,8 @@ public sealed class ReadinessRulesTests
         var none = Parse(
             """{"kind":"Endpoints","metadata":{"name":"s"},"subsets":[{"notReadyAddresses":[{"ip":"1"}]}]}""");
         var one = Parse("""{"kind":"Endpoints","metadata":{"name":"s"},"subsets":[{"addresses":[{"ip":"1"}]}]}""");
-        Assert.False(ReadinessRules.Check(o, s_none with { Endpoints = [none] }).IsReady);
-        Assert.True(ReadinessRules.Check(o, s_none with { Endpoints = [one] }).IsReady);
+        Assert.False(ReadinessRules.Check(o, s_none with { Endpoints = [none.As<V1Endpoints>()] }).IsReady);
+        Assert.True(ReadinessRules.Check(o, s_none with { Endpoints = [one.As<V1Endpoints>()] }).IsReady);
     }
 
     [Fact]
@@ -134,7 +135,7 @@ public sealed class ReadinessRulesTests
             """);
         Assert.False(ReadinessRules.Check(o, s_none).IsReady);
         var later = Parse("""{"volumeBindingMode":"WaitForFirstConsumer"}""");
-        Assert.True(ReadinessRules.Check(o, s_none with { StorageClass = later }).IsReady);
+        Assert.True(ReadinessRules.Check(o, s_none with { StorageClass = later.As<V1StorageClass>() }).IsReady);
         o["status"]!["phase"] = "Bound";
         Assert.True(ReadinessRules.Check(o, s_none).IsReady);
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
@@ -6,7 +7,7 @@ namespace RedisInfra.Kubernetes.Tests.Readiness;
 /// <summary>Objects and events as a real API server gave them.</summary>
 internal sealed record Recorded(IReadOnlyList<JsonObject> Objects, RelatedObjects Related)
 {
-    public JsonObject Pod => Related.Pods[0];
+    public V1Pod Pod => Related.Pods[0];
 
     public static Recorded Load(string name)
     {
@@ -15,9 +16,9 @@ internal sealed record Recorded(IReadOnlyList<JsonObject> Objects, RelatedObject
         var objects = Items(all, "objects");
         return new Recorded(objects, new RelatedObjects
         {
-            Pods = Items(all, "pods"),
-            Events = Items(all, "events"),
-            ReplicaSets = [.. objects.Where(o => o.Kind() == "ReplicaSet")],
+            Pods = [.. Items(all, "pods").Select(KubeModels.As<V1Pod>)],
+            Events = [.. Items(all, "events").Select(KubeModels.As<Corev1Event>)],
+            ReplicaSets = [.. objects.Where(o => o.Kind() == "ReplicaSet").Select(KubeModels.As<V1ReplicaSet>)],
         });
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
@@ -49,11 +50,11 @@ public sealed class StuckPodsTests
         Assert.Equal((isEphemeral, served), (PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod)));
     }
 
-    private static JsonObject Set(int observed = 2) => JsonNode.Parse($$$"""
+    private static V1StatefulSet Set(int observed = 2) => JsonNode.Parse($$$"""
         {"metadata":{"name":"s","generation":2},"status":{"observedGeneration":{{{observed}}},"updateRevision":"new"} }
-        """)!.AsObject();
+        """)!.As<V1StatefulSet>();
 
-    private static JsonObject Pod(
+    private static V1Pod Pod(
         string state, string revision = "old", string volume = "persistentVolumeClaim", string since = Later) =>
         JsonNode.Parse($$$"""
             {"metadata":{"name":"s-0","labels":{"controller-revision-hash":"{{{revision}}}"},
@@ -62,5 +63,5 @@ public sealed class StuckPodsTests
              "status":{"phase":"Running","startTime":"{{{Began}}}",
               "conditions":[{"type":"Ready","status":"False","lastTransitionTime":"{{{since}}}"}],
               "containerStatuses":[{"name":"redis","ready":false,"restartCount":1,"state":{{{state}}} }]} }
-            """)!.AsObject();
+            """)!.As<V1Pod>();
 }

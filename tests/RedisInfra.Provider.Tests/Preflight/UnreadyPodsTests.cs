@@ -170,7 +170,7 @@ public sealed class UnreadyPodsTests : IDisposable
         """)!.AsObject();
 
     private void PutPod(bool isReady) => _cluster.Standing[Pod] = JsonNode.Parse($$$"""
-        {"apiVersion":"v1","kind":"Pod","metadata":{"name":"cache-0","namespace":"prod","labels":{
+        {"apiVersion":"v1","kind":"Pod","metadata":{"name":"cache-0","uid":"1","namespace":"prod","labels":{
         "app.kubernetes.io/managed-by":"redisinfra",
         "controller-revision-hash":"old","app.kubernetes.io/instance":"cache"},
         "ownerReferences":[{"kind":"StatefulSet","name":"cache"}]},"spec":{"containers":[{"name":"redis"}]},

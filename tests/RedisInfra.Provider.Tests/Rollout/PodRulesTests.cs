@@ -1,11 +1,13 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 
 public sealed class PodRulesTests
 {
-    private static readonly JsonObject[] s_running = [Pod("256Mi"), Pod("256Mi")];
+    private static readonly V1Pod[] s_running = [Pod("256Mi").As<V1Pod>(), Pod("256Mi").As<V1Pod>()];
 
     [Theory]
     [InlineData("512Mi", "limits.memory", "1Gi", "512Mi", null)]
@@ -23,7 +25,7 @@ public sealed class PodRulesTests
               "status": { "hard": { "{{name}}": "{{hard}}" }, "used": { "{{name}}": "{{used}}" } } }
             """);
 
-        var risk = PodRules.Quota("q", Declared(memory), s_running, [quota]);
+        var risk = PodRules.Quota("q", Declared(memory), s_running, [quota.As<V1ResourceQuota>()]);
 
         Assert.Equal(why is null, risk is null);
         Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
@@ -41,7 +43,7 @@ public sealed class PodRulesTests
             """);
         var declared = Declared("256Mi", $"\"priorityClassName\": \"{priority}\",");
 
-        Assert.Equal(isRefused, PodRules.Quota("q", declared, s_running, [quota]) is not null);
+        Assert.Equal(isRefused, PodRules.Quota("q", declared, s_running, [quota.As<V1ResourceQuota>()]) is not null);
     }
 
     [Theory]
@@ -60,7 +62,7 @@ public sealed class PodRulesTests
                 """),
         ];
 
-        var risk = PodRules.Nodes("q", Declared(memory, more), nodes);
+        var risk = PodRules.Nodes("q", Declared(memory, more), nodes.Select(KubeModels.As<V1Node>));
 
         Assert.True(PodRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
         Assert.Equal(why is null, risk is null);
@@ -76,7 +78,7 @@ public sealed class PodRulesTests
         Assert.Equal(
             """[{"name":"config","configMap":{}},{"name":"data","emptyDir":{}}]""",
             trial["spec"]!["volumes"]!.ToJsonString());
-        Assert.Equal(128 << 20, DeclaredPod.Amount(trial["spec"], "limits", "memory"));
+        Assert.Equal(128 << 20, PodResources.MemoryLimit(trial.As<V1Pod>().Spec));
     }
 
     [Fact]
@@ -120,8 +122,8 @@ public sealed class PodRulesTests
               { "name": "tunnel", "restartPolicy": "Always", "resources": { "limits": { "memory": "2Mi" } } } ],
             """);
 
-        Assert.Equal(3 << 20, declared.Total(declared.Spec, "limits", "memory"));
-        Assert.Equal(1 << 20, Declared("1Mi").Total(declared.Spec, "limits", "memory"));
+        Assert.Equal(3 << 20, PodResources.Total(declared.TypedSpec, declared.TypedSpec, "limits", "memory"));
+        Assert.Equal(1 << 20, PodResources.Total(declared.TypedSpec, Declared("1Mi").TypedSpec, "limits", "memory"));
     }
 
     private static DeclaredPod Declared(string memory, string more = "") =>

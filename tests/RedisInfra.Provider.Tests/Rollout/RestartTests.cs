@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 
@@ -29,7 +31,8 @@ public sealed class RestartTests
     {
         var declared = new DeclaredPod(new JsonObject(), new JsonObject(), Spec(agent, runtime));
         var servers = new DataCheckSpec("redis:8.8", MemoryLimit: 0) { HasReplicas = true };
-        return new(new(servers, new("prod", null, null, null, true), declared), null, pods);
+        var change = new DeclaredChange(servers, new("prod", null, null, null, true), declared);
+        return new(change, null, [.. pods.Select(KubeModels.As<V1Pod>)]);
     }
 
     private static JsonObject Pod(string agent, string runtime, bool isReady) => new()

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
@@ -89,7 +91,7 @@ public sealed partial class RolloutTests
     public async Task Update_PodThatFailsMeanwhile_IsNotDeleted()
     {
         _cluster.Deleted += _ => _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"] = new JsonArray();
-        _cluster.WhyNotReady = value => PodDiagnosis.IsReady(value)
+        _cluster.WhyNotReady = value => PodDiagnosis.IsReady(value.As<V1Pod>())
             ? null : new ReadinessException("no link", [], isTimeout: true, value);
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());

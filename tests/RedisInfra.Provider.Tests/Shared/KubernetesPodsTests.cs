@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
@@ -32,7 +34,7 @@ public sealed class KubernetesPodsTests
         Assert.Equal(("", true, false), (pod.Container, pod.IsRunning, pod.IsReady));
     }
 
-    private static JsonObject Pod(params (string Name, bool Runs)[] containers) => new()
+    private static V1Pod Pod(params (string Name, bool Runs)[] containers) => new JsonObject
     {
         ["spec"] = new JsonObject
         {
@@ -50,5 +52,5 @@ public sealed class KubernetesPodsTests
                 }),
             ]),
         },
-    };
+    }.As<V1Pod>();
 }

@@ -42,8 +42,8 @@ internal sealed class FakeVolumes : IVolumeClaims
             throw Refused("claims is forbidden");
         if (LooksUntilGrown-- <= 0)
         {
-            foreach (var claim in Claims.Values.Where(claim => claim.IsBound && !claim.IsForNode).ToList())
-                Claims[claim.Name] = claim with { Has = claim.Asked };
+            foreach (var claim in Claims.Values.Where(claim => claim.IsBound && !claim.IsResizePending).ToList())
+                Claims[claim.Name] = claim with { Capacity = claim.Requested };
         }
 
         return Task.FromResult<IReadOnlyList<VolumeClaim>>(
@@ -61,7 +61,7 @@ internal sealed class FakeVolumes : IVolumeClaims
         if (MissingRights.Count > 0)
             throw Refused("you may not patch claims");
         Done.Add($"{claim} {size}");
-        Claims[claim] = Claims[claim] with { Asked = size };
+        Claims[claim] = Claims[claim] with { Requested = size };
         return Task.CompletedTask;
     }
 

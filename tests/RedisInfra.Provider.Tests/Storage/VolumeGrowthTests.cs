@@ -43,7 +43,7 @@ public sealed class VolumeGrowthTests
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
 
         Assert.Equal(["data-orders-0-0 2Gi", "data-orders-0-1 2Gi", "let go orders-0"], _cluster.Done);
-        Assert.All(_cluster.Claims.Values, claim => Assert.True(claim.IsOf("2Gi")));
+        Assert.All(_cluster.Claims.Values, claim => Assert.True(claim.HasAtLeast("2Gi")));
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class VolumeGrowthTests
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
 
         Assert.Equal(["let go orders-0"], _cluster.Done);
-        Assert.True(_cluster.Claims["data-orders-0-1"].IsOf("2Gi"));
+        Assert.True(_cluster.Claims["data-orders-0-1"].HasAtLeast("2Gi"));
     }
 
     /// <summary>The template's text changes, so Kubernetes would replace the set with its pods.</summary>
@@ -161,7 +161,7 @@ public sealed class VolumeGrowthTests
         Stands("1Gi");
         _cluster.LooksUntilGrown = int.MaxValue;
         _cluster.Claims["data-orders-0-1"] =
-            new VolumeClaim("data-orders-0-1", "lab", true, "2Gi", "1Gi", Says: "Resizing the driver is busy");
+            new VolumeClaim("data-orders-0-1", "lab", true, "2Gi", "1Gi", Conditions: "Resizing the driver is busy");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Update(
             Request(Inputs("1Gi"), Inputs("2Gi"), preview: false, TimeSpan.FromMilliseconds(1)),

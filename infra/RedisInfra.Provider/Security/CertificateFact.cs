@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 
-namespace RedisInfra.Provider.Preflight;
+namespace RedisInfra.Provider.Security;
 
 /// <summary>A Secret with a certificate for servers.</summary>
 /// <param name="Secret">Its name.</param>
@@ -16,8 +16,8 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
 
     private const string Certificate = "tls.crt", Key = "tls.key";
 
-    public static CertificateFact Read(string name, JsonObject? secret) =>
-        new(name, secret?.SecretTexts().ToImmutableDictionary());
+    public static CertificateFact Read(string name, V1Secret? secret) =>
+        new(name, secret?.Strings().ToImmutableDictionary());
 
     /// <summary>The reason why servers or their clients can't use it, and what to do; null if they can.</summary>
     /// <param name="hosts">The names that the certificate must match.</param>

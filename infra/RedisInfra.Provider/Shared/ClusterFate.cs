@@ -1,6 +1,6 @@
 using static RedisInfra.Provider.Shared.Variables;
 
-namespace RedisInfra.Provider.Preflight;
+namespace RedisInfra.Provider.Shared;
 
 /// <summary>
 /// What the user says has become of a cluster. The variables name identities, so one that stays set has no effect on

@@ -1,9 +1,10 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using RedisInfra.Provider.Preflight;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Provider.Security;
 
-namespace RedisInfra.Provider.Tests.Preflight;
+namespace RedisInfra.Provider.Tests.Security;
 
 /// <summary>The Secret of tls is checked before anything uses it.</summary>
 public sealed class CertificateFactTests
@@ -77,6 +78,6 @@ public sealed class CertificateFactTests
             ["data"] = new JsonObject(files.Select(file => KeyValuePair.Create(
                 file.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(file.Value))))),
         };
-        return CertificateFact.Read("own", secret).ProblemFor(s_hosts, now ?? s_now)?.Why;
+        return CertificateFact.Read("own", secret.As<V1Secret>()).ProblemFor(s_hosts, now ?? s_now)?.Why;
     }
 }

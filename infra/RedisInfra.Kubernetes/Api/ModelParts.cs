@@ -1,0 +1,36 @@
+using System.Text;
+using k8s.Models;
+
+namespace RedisInfra.Kubernetes;
+
+/// <summary>Parts of typed models that are read in many places. A missing list is empty here.</summary>
+public static class ModelParts
+{
+    public static IList<V1Container> Containers(this V1Pod pod) => pod.Spec?.Containers ?? [];
+
+    public static IList<V1Volume> Volumes(this V1Pod pod) => pod.Spec?.Volumes ?? [];
+
+    public static V1PodCondition? Condition(this V1Pod pod, string type) =>
+        pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == type);
+
+    public static V1JobCondition? Condition(this V1Job job, string type) =>
+        job.Status?.Conditions?.FirstOrDefault(condition => condition.Type == type);
+
+    public static bool IsTrue(this V1Pod pod, string condition) => pod.Condition(condition)?.Status == "True";
+
+    public static bool IsTrue(this V1Job job, string condition) => job.Condition(condition)?.Status == "True";
+
+    /// <summary>Whether the pod's containers have ended and won't be started again.</summary>
+    public static bool HasEnded(this V1Pod pod) => pod.Status?.Phase is "Succeeded" or "Failed";
+
+    /// <summary>The declared number of pods. The default of Kubernetes is 1.</summary>
+    public static int Size(this V1StatefulSet set) => set.Spec?.Replicas ?? 1;
+
+    /// <summary>The names of the pods that the StatefulSet should have.</summary>
+    public static string[] PodNames(this V1StatefulSet set) =>
+        [.. Enumerable.Range(0, set.Size()).Select(ordinal => $"{set.Name()}-{ordinal}")];
+
+    /// <summary>The decoded entries of a Secret.</summary>
+    public static Dictionary<string, string> Strings(this V1Secret secret) =>
+        secret.Data.OrEmpty().ToDictionary(entry => entry.Key, entry => Encoding.UTF8.GetString(entry.Value ?? []));
+}
