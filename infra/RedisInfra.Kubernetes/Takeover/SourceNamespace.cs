@@ -1,3 +1,6 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Kubernetes.Takeover;
@@ -8,18 +11,70 @@ public static class SourceNamespace
     /// <summary>Its pods and Services.</summary>
     /// <exception cref="KubeException">The server refused.</exception>
     public static async Task<PodDirectory> DirectoryAsync(
-        this KubeClient client, string @namespace, CancellationToken token)
+        this KubeClient client, string @namespace, CancellationToken cancellationToken)
     {
-        var lists = await Task.WhenAll(
-            client.ListAsync("v1", "Pod", @namespace, null, token),
-            client.ListAsync("v1", "Service", @namespace, null, token));
-        return new(@namespace, [.. lists[0].Items], [.. lists[1].Items]);
+        var pods = client.ListAsync<V1Pod>(@namespace, null, cancellationToken);
+        var services = client.ListAsync("v1", "Service", @namespace, null, cancellationToken);
+        await Task.WhenAll(pods, services);
+        return new(@namespace, [.. (await pods).Select(ReadPod)], [.. (await services).Items.Select(ReadService)]);
     }
 
-    /// <summary>The texts of one of its Secrets.</summary>
-    /// <exception cref="IOException">It doesn't exist.</exception>
+    /// <summary>The entries of one of its Secrets.</summary>
+    /// <exception cref="IOException">The Secret doesn't exist.</exception>
     public static async Task<IReadOnlyDictionary<string, string>> SecretAsync(
-        this KubeClient client, string @namespace, string name, CancellationToken token) =>
-        (await client.GetAsync("v1", "Secret", @namespace, name, token))?.SecretTexts().ToDictionary()
-        ?? throw new IOException($"the Secret {@namespace}/{name} doesn't exist");
+        this KubeClient client, string @namespace, string name, CancellationToken cancellationToken)
+    {
+        var secret = await client.GetAsync<V1Secret>(@namespace, name, cancellationToken);
+        return secret?.Strings() ?? throw new IOException($"the Secret {@namespace}/{name} doesn't exist");
+    }
+
+    /// <summary>It needs the JSON, because the ports of a Service are sent back in a patch.</summary>
+    public static ServiceInfo ReadService(JsonObject json)
+    {
+        var service = json.As<V1Service>();
+        var spec = service.Spec ?? new();
+        var ports = (spec.Ports ?? [])
+            .Select(port => new ServicePort(port.Name ?? "", port.Port, port.TargetPort?.Value ?? $"{port.Port}"));
+        // Depending on their settings, these tools use a label, an annotation or a finalizer.
+        var metadata = $"{json["metadata"]}";
+        return new(service.Name(), spec.Selector.OrEmpty(), [.. ports])
+        {
+            Labels = service.Labels().OrEmpty(),
+            Owner = OwnerOf(service.Metadata),
+            IsHeadless = spec.ClusterIP == "None",
+            IsExposed = spec.Type is "LoadBalancer" or "NodePort",
+            ClusterIps = [.. spec.ClusterIPs ?? []],
+            ExternalName = spec.ExternalName,
+            HelmRelease = service.GetAnnotation("meta.helm.sh/release-name"),
+            IsSynced = metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"),
+            PortManifests = [.. (json["spec"]?["ports"] as JsonArray ?? []).OfType<JsonObject>()],
+        };
+    }
+
+    internal static PodInfo ReadPod(V1Pod pod)
+    {
+        var containers = pod.Containers();
+        var ips = (pod.Status?.PodIPs ?? []).Select(address => address.Ip).Append(pod.Status?.PodIP);
+        var ports = containers.SelectMany(container => container.Ports ?? [])
+            .Select(port => new ServicePort(port.Name ?? "", port.ContainerPort, ""));
+        var secretsInVariables = containers.SelectMany(container => container.Env ?? [])
+            .Select(variable => variable.ValueFrom?.SecretKeyRef?.Name);
+        var secretsInVolumes = pod.Volumes().Select(volume => volume.Secret?.SecretName);
+        return new(pod.Name(), pod.Labels().OrEmpty())
+        {
+            Owner = OwnerOf(pod.Metadata),
+            HasEnded = pod.HasEnded(),
+            Ips = [.. ips.OfType<string>().Distinct()],
+            Hostname = pod.Spec?.Hostname,
+            Subdomain = pod.Spec?.Subdomain,
+            Image = containers.FirstOrDefault()?.Image ?? "",
+            Ports = [.. ports],
+            HasTcpLivenessProbe = containers.Any(container => container.LivenessProbe?.TcpSocket is not null),
+            Secrets = [.. secretsInVariables.Concat(secretsInVolumes).OfType<string>()],
+            AccessSecrets = PodAgent.AccessSecrets(pod),
+        };
+    }
+
+    private static ObjectOwner? OwnerOf(V1ObjectMeta? metadata) =>
+        metadata?.OwnerReferences is [var owner, ..] ? new(owner.Kind, owner.Name, owner.Uid) : null;
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using LabelSet = System.Collections.Generic.IReadOnlyDictionary<string, string>;
@@ -18,9 +17,8 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
 
     /// <summary>The reasons to refuse the deployment; none if no object conflicts with it.</summary>
     /// <param name="subject">The deployment in messages.</param>
-    /// <param name="objects">Pods, workloads and Services of its namespace, including its own, each with its kind.
-    /// </param>
-    public IEnumerable<Diagnostic> Find(string subject, IReadOnlyList<JsonObject> objects)
+    /// <param name="objects">The pods, workloads and Services of its namespace, including its own.</param>
+    public IEnumerable<Diagnostic> Find(string subject, IReadOnlyList<LabelledObject> objects)
     {
         var foreign = objects.Where(item => !IsOurs(item)).ToList();
         var lookalikes = foreign.Where(HasLabelsOfOurPods).ToList();
@@ -34,9 +32,10 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
         }
 
         // What already selects a running deployment is no reason to refuse a change of that deployment.
-        var deployed = objects.Where(IsOurs).Select(PodLabels).OfType<LabelSet>().Where(IsSelectedByUs).ToList();
+        var deployed = objects.Where(IsOurs).Select(item => item.PodLabels).OfType<LabelSet>()
+            .Where(IsSelectedByUs).ToList();
         var selecting = foreign.Except(lookalikes)
-            .Where(item => WouldSelectOurPods(item) && !deployed.Any(labels => Selects(item, labels))).ToList();
+            .Where(item => WouldSelectOurPods(item) && !deployed.Any(item.Selects)).ToList();
         if (selecting.Count > 0)
         {
             yield return KubernetesErrors.LabelConflict.At(
@@ -47,14 +46,14 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
         }
     }
 
-    private bool HasLabelsOfOurPods(JsonObject item) => PodLabels(item) is { } labels && IsSelectedByUs(labels);
+    private bool HasLabelsOfOurPods(LabelledObject item) => item.PodLabels is { } labels && IsSelectedByUs(labels);
 
     private bool IsSelectedByUs(LabelSet labels) => Selectors.Any(selector => HasAll(labels, selector));
 
-    private bool WouldSelectOurPods(JsonObject item)
+    private bool WouldSelectOurPods(LabelledObject item)
     {
-        var isIntended = Kind(item) == "Service" && Map(item["spec"]?["selector"]).ContainsKey(ManagedBy);
-        return !isIntended && Selectors.Any(selector => Selects(item, LabelsOfOurPod(selector)));
+        var isIntended = item.Kind == "Service" && item.Selector.Any(requirement => requirement.Key == ManagedBy);
+        return !isIntended && Selectors.Any(selector => item.Selects(LabelsOfOurPod(selector)));
     }
 
     private Dictionary<string, string> LabelsOfOurPod(LabelSet selector)
@@ -65,50 +64,11 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
         return labels;
     }
 
-    private static bool Selects(JsonObject item, LabelSet labels)
-    {
-        // A Service without a selector selects no pod.
-        if (item["spec"]?["selector"] is not JsonObject { Count: > 0 } selector)
-            return false;
-        if (Kind(item) == "Service")
-            return HasAll(labels, Map(selector));
-
-        var expressions = selector["matchExpressions"] as JsonArray ?? [];
-        return HasAll(labels, Map(selector["matchLabels"]))
-            && expressions.All(expression => Satisfies(labels, expression!));
-    }
-
-    private static bool Satisfies(LabelSet labels, JsonNode expression)
-    {
-        var exists = labels.TryGetValue($"{expression["key"]}", out var value);
-        var isListed = (expression["values"] as JsonArray ?? []).Any(listed => $"{listed}" == value);
-        return $"{expression["operator"]}" switch
-        {
-            "In" => isListed,
-            "NotIn" => !isListed,
-            "Exists" => exists,
-            _ => !exists,
-        };
-    }
-
-    /// <summary>The labels of a pod, or those that a workload gives its pods; null for a Service.</summary>
-    private static LabelSet? PodLabels(JsonObject item) => Kind(item) switch
-    {
-        "Service" => null,
-        "Pod" => Map(item["metadata"]?["labels"]),
-        _ => Map(item["spec"]?["template"]?["metadata"]?["labels"]),
-    };
-
-    private static bool IsOurs(JsonObject item) => (string?)item["metadata"]?["labels"]?[ManagedBy] == Manager;
+    private static bool IsOurs(LabelledObject item) => item.Labels.GetValueOrDefault(ManagedBy) == Manager;
 
     private static bool HasAll(LabelSet labels, LabelSet wanted) =>
         wanted.All(label => labels.GetValueOrDefault(label.Key) == label.Value);
 
-    private static Dictionary<string, string> Map(JsonNode? labels) =>
-        (labels as JsonObject ?? []).ToDictionary(label => label.Key, label => $"{label.Value}");
-
-    private static string Kind(JsonObject item) => $"{item["kind"]}";
-
-    private static string Names(IEnumerable<JsonObject> objects) =>
-        Amounts.List(objects.Select(item => $"{Kind(item)} {item["metadata"]?["name"]}"));
+    private static string Names(IEnumerable<LabelledObject> objects) =>
+        Amounts.List(objects.Select(item => $"{item.Kind} {item.Name}"));
 }

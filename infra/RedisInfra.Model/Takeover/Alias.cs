@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A declared alias, and what exists under its name.</summary>
@@ -7,7 +5,7 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Service">The Service; null if there is none.</param>
 /// <param name="IsForeign">Whether that belongs to somebody else.</param>
 /// <param name="Plan">How it comes to lead to the deployment.</param>
-public sealed record Alias(string Namespace, string Name, JsonObject? Service, bool IsForeign, AliasPlan Plan)
+public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, bool IsForeign, AliasPlan Plan)
 {
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";

@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Takeover;
 public sealed class AliasPlan
 {
     private readonly AliasRoutes _routes;
-    private readonly JsonNode? _spec;
+    private readonly ServiceInfo? _service;
     private readonly bool _isFar;
     private readonly List<(ServicePort Old, AliasRoute Route, ServicePort New)> _ports = [];
     private readonly List<string> _changes = [];
@@ -16,24 +16,22 @@ public sealed class AliasPlan
     /// <param name="place">The namespace and the name of the Service.</param>
     /// <param name="service">The Service; null if it doesn't exist.</param>
     /// <param name="isTls">Whether its clients use TLS; null if it already leads to this deployment.</param>
-    public AliasPlan(AliasRoutes routes, (string Namespace, string Name) place, JsonObject? service, bool? isTls)
+    public AliasPlan(AliasRoutes routes, (string Namespace, string Name) place, ServiceInfo? service, bool? isTls)
     {
-        (_routes, _spec, _isFar) = (routes, service?["spec"], place.Namespace != routes.Namespace);
+        _routes = routes;
+        _service = service;
+        _isFar = place.Namespace != routes.Namespace;
         var name = $"{place.Namespace}/{place.Name}";
-        var ports = ServicePort.Read(service) is [_, ..] declared ? declared
-            : (routes.Data ?? routes.Sentinels)!.Ports;
+        var ports = ServicePort.Read(service);
+        if (ports.Count == 0)
+            ports = (routes.Data ?? routes.Sentinels)!.Ports;
+
+        var namesShowTls = ports.Any(port => port.IsTls);
         foreach (var port in ports.OrderByDescending(port => port.Kind))
-            Add(name, port, ports.Any(one => one.IsTls) ? port.IsTls : isTls);
+            Add(name, port, namesShowTls ? port.IsTls : isTls);
         if (_isFar)
             _changes.Add($"{name} becomes a DNS alias, which clients may only see after 30 s");
-        Refusal = service?["metadata"]?["ownerReferences"] is JsonArray and [{ } owner, ..]
-                ? $"it belongs to the {owner["kind"]} {owner["name"]}, whose operator would set it back or delete it"
-            : (string?)_spec?["clusterIP"] == "None" ? "it is headless"
-            : _isFar && (string?)_spec?["type"] is "LoadBalancer" or "NodePort"
-                ? "it would lose its address outside of the Kubernetes cluster in another namespace"
-            : ports.GroupBy(port => (port.Kind, port.IsTls)).Any(same => same.DistinctBy(one => one.Target).Count() > 1)
-                ? "its ports lead to several pools or servers"
-            : _ports.Count == 0 ? "this deployment has nothing for its ports" : null;
+        Refusal = FindRefusal(ports);
     }
 
     /// <summary>Why a takeover can't switch it; null if it can.</summary>
@@ -43,9 +41,18 @@ public sealed class AliasPlan
     public IReadOnlyList<string> Changes => _changes;
 
     /// <summary>Whether the Service already is as planned.</summary>
-    public bool IsDone => _spec is not null && (_isFar ? (string?)_spec["externalName"] == ExternalName
-        : JsonNode.DeepEquals(_spec["selector"], Selector())
-            && _ports.All(port => port.Old.Target == TargetOf(port.Route, port.New)));
+    public bool IsDone
+    {
+        get
+        {
+            if (_service is null)
+                return false;
+            if (_isFar)
+                return _service.ExternalName == ExternalName;
+            return _service.Selector.ToHashSet().SetEquals(Selector())
+                && _ports.All(port => port.Old.Target == TargetOf(port.Route, port.New));
+        }
+    }
 
     /// <summary>One Service for proxies and Sentinels selects both. Each port has a name that only one has.</summary>
     private bool IsMixed => _ports.DistinctBy(port => port.Route).Count() > 1;
@@ -55,46 +62,99 @@ public sealed class AliasPlan
     /// <summary>The spec of a new Service, or a merge patch for that of the existing one.</summary>
     public JsonObject Spec()
     {
-        var spec = _isFar ? new JsonObject { ["type"] = "ExternalName", ["externalName"] = ExternalName }
-            : new JsonObject { ["selector"] = Selector() };
+        var selector = new JsonObject();
+        var spec = new JsonObject();
+        if (_isFar)
+        {
+            spec["type"] = "ExternalName";
+            spec["externalName"] = ExternalName;
+        }
+        else
+        {
+            foreach (var (key, value) in Selector())
+                selector[key] = value;
+            spec["selector"] = selector;
+        }
+
         spec["ports"] = new JsonArray([.. _ports.Select(port => Port(port.Old, TargetOf(port.Route, port.New)))]);
-        if (_spec is null)
+        if (_service is null)
             return spec;
+
+        // In a merge patch, null removes a field.
         spec["publishNotReadyAddresses"] = null;
         if (_isFar)
+        {
             spec["selector"] = null;
-        else if (_spec["externalName"] is not null)
-            (spec["type"], spec["externalName"]) = ("ClusterIP", null);
-        foreach (var label in _spec["selector"]?.AsObject() ?? [])
-            spec["selector"]?.AsObject().TryAdd(label.Key, null);
+            return spec;
+        }
+
+        if (_service.ExternalName is not null)
+        {
+            spec["type"] = "ClusterIP";
+            spec["externalName"] = null;
+        }
+
+        foreach (var key in _service.Selector.Keys)
+            selector.TryAdd(key, null);
         return spec;
+    }
+
+    private string? FindRefusal(IReadOnlyList<ServicePort> ports)
+    {
+        if (_service?.Owner is { } owner)
+            return $"it belongs to the {owner.Kind} {owner.Name}, whose operator would set it back or delete it";
+        if (_service is { IsHeadless: true })
+            return "it is headless";
+        if (_isFar && _service is { IsExposed: true })
+            return "it would lose its address outside of the Kubernetes cluster in another namespace";
+
+        var similarPorts = ports.GroupBy(port => (port.Kind, port.IsTls));
+        if (similarPorts.Any(group => group.DistinctBy(port => port.Target).Count() > 1))
+            return "its ports lead to several pools or servers";
+        return _ports.Count == 0 ? "this deployment has nothing for its ports" : null;
     }
 
     private void Add(string service, ServicePort old, bool? isTls)
     {
         var route = old.Kind == PortKind.Sentinel ? _routes.Sentinels : _routes.Data;
-        var port = route?.Ports.OrderByDescending(one => isTls is { } wanted ? one.IsTls == wanted
-            : one.Target == old.Target || (!one.IsTls && route.PodPort == old.Target)).First();
-        // Ports with TLS have no names in the pods, and a DNS alias has one target.
-        if (route is null || _ports.Any(other => other.Route != route && (_isFar || other.New.IsTls || port!.IsTls)))
+        var port = route is null ? null : ChoosePort(route, old, isTls);
+        if (route is null || port is null || !CanAdd(route, port))
         {
             _changes.Add($"{service} loses its port {old.Number}");
             return;
         }
 
-        _ports.Add((old, route, port!));
-        if (isTls is { } has && has != port!.IsTls)
-            _changes.Add($"they {(has ? "can't" : "must")} use TLS at {service}:{old.Number}");
-        if (_isFar && old.Number != port!.Number)
+        _ports.Add((old, route, port));
+        if (isTls is { } usesTls && usesTls != port.IsTls)
+            _changes.Add($"they {(usesTls ? "can't" : "must")} use TLS at {service}:{old.Number}");
+        if (_isFar && old.Number != port.Number)
             _changes.Add($"they must use the port {port.Number} of {service} instead of {old.Number}");
     }
 
+    /// <summary>The port of the route that suits the clients; otherwise its first port.</summary>
+    private static ServicePort ChoosePort(AliasRoute route, ServicePort old, bool? isTls)
+    {
+        return route.Ports.FirstOrDefault(Suits) ?? route.Ports[0];
+
+        bool Suits(ServicePort port)
+        {
+            if (isTls is not null)
+                return port.IsTls == isTls;
+            return port.Target == old.Target || (!port.IsTls && route.PodPort == old.Target);
+        }
+    }
+
+    // A DNS alias has only one target. Two routes need named ports, and ports with TLS have no names in the pods.
+    private bool CanAdd(AliasRoute route, ServicePort port) => _ports.Where(other => other.Route != route)
+        .All(other => !_isFar && !other.New.IsTls && !port.IsTls);
+
     private string TargetOf(AliasRoute route, ServicePort port) => IsMixed ? route.PodPort : port.Target;
 
-    private JsonObject Selector()
+    /// <summary>The labels that the pods of all routes have in common.</summary>
+    private Dictionary<string, string> Selector()
     {
-        var labels = _ports.Select(port => port.Route.Selector.AsEnumerable()).Aggregate((a, b) => a.Intersect(b));
-        var selector = new JsonObject(labels.Select(label => KeyValuePair.Create(label.Key, (JsonNode?)label.Value)));
+        var selector = _ports.Select(port => port.Route.Selector.AsEnumerable())
+            .Aggregate((common, labels) => common.Intersect(labels)).ToDictionary();
         if (IsMixed)
             selector["app.kubernetes.io/managed-by"] = "redisinfra";
         return selector;
@@ -103,8 +163,9 @@ public sealed class AliasPlan
     /// <summary>An existing port keeps all else, such as its node port.</summary>
     private JsonObject Port(ServicePort old, string target)
     {
-        var port = _spec?["ports"]?.AsArray().FirstOrDefault(one => (int?)one?["port"] == old.Number)?.DeepClone()
-            .AsObject() ?? new JsonObject { ["name"] = old.Name, ["port"] = old.Number, ["protocol"] = "TCP" };
+        var existing = _service?.PortManifests.FirstOrDefault(manifest => (int?)manifest["port"] == old.Number);
+        var port = existing?.DeepClone().AsObject()
+            ?? new JsonObject { ["name"] = old.Name, ["port"] = old.Number, ["protocol"] = "TCP" };
         port["targetPort"] = int.TryParse(target, CultureInfo.InvariantCulture, out var number) ? number : target;
         return port;
     }

@@ -1,5 +1,5 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;
 
@@ -13,7 +13,7 @@ public sealed record ClientRules(
 {
     private IEnumerable<ServerLocation> Places => Source.Servers.Select(server => server.Location);
 
-    private IEnumerable<JsonObject> Switched => Aliases.Select(alias => alias.Service).OfType<JsonObject>();
+    private IEnumerable<ServiceInfo> Switched => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
 
     /// <param name="knowsPassword">Whether the deployment accepts the passwords of the source's clients.</param>
     /// <param name="isTls">Whether the source uses TLS.</param>
@@ -27,38 +27,48 @@ public sealed record ClientRules(
             changes.Add("they must use another password, unless password and sentinelPassword are the old ones");
         if (isTls && Request.Target.HasOwnCa)
             changes.Add("they must trust a new CA, unless you set tls.secret or tls.issuer");
-        var left = Directory.ServicesOf(Source)
-            .Except(Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name));
+
         var sets = Directory.StatefulSetsOf(Source).ToList();
-        return new(
-            [
-                .. from alias in existing
-                   let why = alias.Plan.Refusal ?? LeadsElsewhere(alias.Namespace, alias.Service!)
-                   where why is not null
-                   select TakeoverErrors.ServiceNotSwitchable.At(
-                       Request.Target.Name, $"The Service {alias} can't be switched: {why}."),
-            ],
-            changes,
-            [
-                .. left.Select(name => $"the Service {name} isn't in aliases, so its clients stay at the old servers"),
-                .. sets.Select(name => $"after the switch, the StatefulSet {name} keeps its pods, but starts none"),
-                .. Switched.Any(IsSynced)
-                    ? ["Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back"]
-                    : Array.Empty<string>(),
-            ])
+        return new([.. Refusals(existing)], changes, [.. Notes(sets)])
         {
             Advice = Advice(),
             StatefulSets = sets,
-            Proxies =
-            [
-                .. from service in Source.Ring is null ? [] : Switched
-                   where Directory.PodsOf(service).Any() && Directory.PodsOf(service).All(IsProxy)
-                       && !Directory.Behind(service).Any(place => Places.Any(one => one.Host == place.Host))
-                   select string.Join(
-                       ',', service["spec"]!["selector"]!.AsObject().Select(label => $"{label.Key}={label.Value}")),
-            ],
+            Proxies = Source.Ring is null ? [] : [.. Switched.Where(LeadsOnlyToProxies).Select(FormatSelector)],
         };
     }
+
+    private IEnumerable<Diagnostic> Refusals(List<Alias> existing)
+    {
+        foreach (var alias in existing)
+        {
+            var reason = alias.Plan.Refusal ?? LeadsElsewhere(alias.Namespace, alias.Service!);
+            if (reason is null)
+                continue;
+            yield return TakeoverErrors.ServiceNotSwitchable.At(
+                Request.Target.Name, $"The Service {alias} can't be switched: {reason}.");
+        }
+    }
+
+    private IEnumerable<string> Notes(List<string> statefulSets)
+    {
+        var aliased = Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name);
+        foreach (var name in Directory.ServicesOf(Source).Except(aliased))
+            yield return $"the Service {name} isn't in aliases, so its clients stay at the old servers";
+        foreach (var name in statefulSets)
+            yield return $"after the switch, the StatefulSet {name} keeps its pods, but starts none";
+        if (Switched.Any(service => service.IsSynced))
+            yield return "Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back";
+    }
+
+    private bool LeadsOnlyToProxies(ServiceInfo service)
+    {
+        var pods = Directory.PodsOf(service).ToList();
+        var leadsToServer = Directory.Behind(service).Any(pod => Places.Any(server => server.Host == pod.Host));
+        return pods.Count > 0 && pods.All(IsProxy) && !leadsToServer;
+    }
+
+    private static string FormatSelector(ServiceInfo service) =>
+        string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
 
     private string Advice()
     {
@@ -83,28 +93,28 @@ public sealed record ClientRules(
 
     private string HelmAdvice()
     {
-        var release = Switched.Select(one => (string?)one["metadata"]?["annotations"]?["meta.helm.sh/release-name"])
-            .OfType<string>().FirstOrDefault();
+        var release = Switched.Select(service => service.HelmRelease).OfType<string>().FirstOrDefault();
         return release is null ? ""
             : "Don't run helm uninstall or helm upgrade yet: they would delete or reset the Services. "
                 + $"{DestructiveAdvice.ForgetHelmRelease(Directory.Namespace, release)}.\n";
     }
 
-    private static bool IsSynced(JsonObject service) => $"{service["metadata"]}" is var metadata
-        && (metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"));
-
     /// <summary>A wrong name in aliases would take clients away from other servers, whose keys aren't copied.</summary>
-    private string? LeadsElsewhere(string @namespace, JsonObject service)
+    private string? LeadsElsewhere(string @namespace, ServiceInfo service)
     {
-        var pods = Directory.PodsOf(service).Select(pod => (string)pod["metadata"]!["name"]!).ToList();
-        var known = Places.Concat(Source.Unreachable.Select(silent => silent.Location)).Select(place => place.Host);
-        return service["spec"]?["selector"] is null ? null
-            : @namespace != Directory.Namespace ? "it isn't in the namespace of the source"
-            : pods.Count == 0 || pods.Intersect(known).Any() || Directory.PodsOf(service).All(IsProxy) ? null
-            : $"it leads to {pods[0]}, which is no server of the source and no proxy";
+        if (service.Selector.Count == 0)
+            return null;
+        if (@namespace != Directory.Namespace)
+            return "it isn't in the namespace of the source";
+
+        var pods = Directory.PodsOf(service).ToList();
+        var servers = Places.Concat(Source.Unreachable.Select(server => server.Location));
+        var leadsToServer = pods.Any(pod => servers.Any(server => server.Host == pod.Name));
+        if (pods.Count == 0 || leadsToServer || pods.All(IsProxy))
+            return null;
+        return $"it leads to {pods[0].Name}, which is no server of the source and no proxy";
     }
 
-    private bool IsProxy(JsonObject pod) => Request.Deployment is { } name
-        ? (string?)pod["metadata"]?["labels"]?["app.kubernetes.io/instance"] == name
-        : PodDirectory.IsProxy(pod);
+    private bool IsProxy(PodInfo pod) =>
+        Request.Deployment is { } name ? pod.AppLabel("instance") == name : pod.IsProxy;
 }

@@ -1,85 +1,78 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>The pods and Services of a namespace. It finds the pod behind an address that a server names.</summary>
-/// <param name="Namespace">The namespace.</param>
-/// <param name="Pods">Its pods.</param>
-/// <param name="Services">Its Services.</param>
-public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Pods, IReadOnlyList<JsonObject> Services)
+public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods, IReadOnlyList<ServiceInfo> Services)
 {
     /// <summary>For servers outside of Kubernetes.</summary>
     public static PodDirectory Empty { get; } = new("", [], []);
 
-    private IEnumerable<JsonObject> Living =>
-        Pods.Where(pod => (string?)pod["status"]?["phase"] is not ("Succeeded" or "Failed"));
+    private IEnumerable<PodInfo> Living => Pods.Where(pod => !pod.HasEnded);
 
     /// <summary>The Service with this name; null if there is none.</summary>
-    public JsonObject? Service(string name) => Services.FirstOrDefault(service => NameOf(service) == name);
+    public ServiceInfo? Service(string name) => Services.FirstOrDefault(service => service.Name == name);
 
-    /// <summary>The pod of a place; null if there is none.</summary>
-    public JsonObject? Pod(ServerLocation place) => Living.FirstOrDefault(pod => place.IsPod && NameOf(pod) == place.Host);
+    /// <summary>The pod of a server; null if there is none.</summary>
+    public PodInfo? Pod(ServerLocation location) =>
+        Living.FirstOrDefault(pod => location.IsPod && pod.Name == location.Host);
 
-    /// <summary>The pods that a Service selects, also those that aren't ready.</summary>
-    public IEnumerable<JsonObject> PodsOf(JsonObject? service) => Living.Where(pod =>
-        service?["spec"]?["selector"] is JsonObject { Count: > 0 } selector
-        && selector.All(label => JsonNode.DeepEquals(label.Value, pod["metadata"]?["labels"]?[label.Key])));
-
-    /// <summary>The servers and Sentinels behind a Service; with a port, only those behind it.</summary>
-    public IEnumerable<ServerLocation> Behind(JsonObject? service, int? port = null) =>
-        from one in ServicePort.Read(service)
-        where (port ?? one.Number) == one.Number
-        from pod in PodsOf(service)
-        let number = PortOf(pod, one.Target)
-        where number > 0
-        select new ServerLocation(NameOf(pod), number, IsPod: true);
-
-    /// <summary>The pods at an IP or a DNS name; none if it is outside of this namespace.</summary>
-    public IEnumerable<ServerLocation> Locate(ServerLocation address)
+    /// <summary>The pods that a Service selects, including those that aren't ready.</summary>
+    public IEnumerable<PodInfo> PodsOf(ServiceInfo service)
     {
-        var (host, labels) = (address.Host, address.Host.TrimEnd('.').Split('.'));
-        return Living.Where(pod => (string?)pod["status"]?["podIP"] == host
-                || Items(pod["status"]?["podIPs"]).Any(ip => (string?)ip?["ip"] == host)
-                || (labels is [var first, var second, .. var rest] && IsHere(rest)
-                    && (first, second) == ((string?)pod["spec"]?["hostname"], (string?)pod["spec"]?["subdomain"])))
-            .Select(pod => new ServerLocation(NameOf(pod), address.Port, IsPod: true))
-            .Concat(Services.Where(service => (NameOf(service) == labels[0] && IsHere(labels[1..]))
-                    || Items(service["spec"]?["clusterIPs"]).Any(ip => (string?)ip == host))
-                .SelectMany(service => Behind(service, address.Port)));
+        if (service.Selector.Count == 0)
+            return [];
+        return Living.Where(pod => service.Selector.All(label => pod.Labels.Contains(label)));
     }
 
-    /// <summary>Whether a place is in a pod that Kubernetes doesn't restart when its port is closed.</summary>
-    public bool MayClose(ServerLocation place) => Pod(place) is { } pod
-        && Items(pod["spec"]?["containers"]).All(container => container?["livenessProbe"]?["tcpSocket"] is null);
-
-    /// <summary>The uid of the workload that has the pod of a place; null if there is none.</summary>
-    public string? OwnerOf(ServerLocation place) => (string?)Owner(Pod(place))?["uid"];
-
-    /// <summary>The deployment of RedisInfra that has the pod of a place; null for others.</summary>
-    public string? DeploymentOf(ServerLocation place) =>
-        Pod(place) is { } pod && App(pod, "managed-by") == "redisinfra" ? App(pod, "instance") : null;
-
-    /// <summary>The workloads of these places, as kubectl names them.</summary>
-    public IEnumerable<string> Workloads(IEnumerable<ServerLocation> places) => (
-        from pod in places.Select(Pod).OfType<JsonObject>()
-        let name = (string?)Owner(pod)?["name"]
-        select (string?)Owner(pod)?["kind"] switch
-        {
-            null => $"pod/{NameOf(pod)}",
-            "ReplicaSet" when Label(pod, "pod-template-hash") is { } hash => $"deployment/{name[..^(hash.Length + 1)]}",
-            var kind => $"{kind.ToLowerInvariant()}/{name}",
-        }).Distinct().Order(StringComparer.Ordinal);
-
-    /// <summary>Whether the workloads of these places have pods that are at none of the places.</summary>
-    public bool WorkloadsHaveOtherPods(IEnumerable<ServerLocation> places)
+    /// <summary>The servers and Sentinels behind a Service, or only those behind one of its ports.</summary>
+    public IEnumerable<ServerLocation> Behind(ServiceInfo service, int? port = null)
     {
-        var pods = places.Select(Pod).OfType<JsonObject>().ToList();
-        var owners = pods.Select(OwnerName).OfType<string>().ToList();
-        return Living.Except(pods).Any(pod => OwnerName(pod) is { } owner && owners.Contains(owner));
+        foreach (var servicePort in ServicePort.Read(service))
+        {
+            if (port is not null && port != servicePort.Number)
+                continue;
+            foreach (var pod in PodsOf(service))
+            {
+                var podPort = PortOf(pod, servicePort.Target);
+                if (podPort > 0)
+                    yield return new ServerLocation(pod.Name, podPort, IsPod: true);
+            }
+        }
+    }
 
-        static string? OwnerName(JsonObject pod) => (string?)Owner(pod)?["name"];
+    /// <summary>The pods at an IP or a DNS name; none if the address is outside of this namespace.</summary>
+    public IEnumerable<ServerLocation> Locate(ServerLocation address)
+    {
+        var labels = address.Host.TrimEnd('.').Split('.');
+        var pods = Living.Where(pod => pod.Ips.Contains(address.Host) || IsDnsNameOf(pod, labels));
+        var services = Services.Where(
+            service => service.ClusterIps.Contains(address.Host) || IsDnsNameOf(service, labels));
+        return pods.Select(pod => new ServerLocation(pod.Name, address.Port, IsPod: true))
+            .Concat(services.SelectMany(service => Behind(service, address.Port)));
+    }
+
+    /// <summary>Whether a server is in a pod that Kubernetes doesn't restart when its port is closed.</summary>
+    public bool MayClose(ServerLocation location) => Pod(location) is { HasTcpLivenessProbe: false };
+
+    /// <summary>The UID of the workload that has the pod of a server; null if there is none.</summary>
+    public string? OwnerOf(ServerLocation location) => Pod(location)?.Owner?.Uid;
+
+    /// <summary>The deployment of RedisInfra that has the pod of a server; null for other pods.</summary>
+    public string? DeploymentOf(ServerLocation location) =>
+        Pod(location) is { IsManagedByUs: true } pod ? pod.AppLabel("instance") : null;
+
+    /// <summary>The workloads of these servers, as kubectl names them.</summary>
+    public IEnumerable<string> Workloads(IEnumerable<ServerLocation> locations) =>
+        PodsAt(locations).Select(WorkloadOf).Distinct().Order(StringComparer.Ordinal);
+
+    /// <summary>Whether the workloads of these servers also have pods with none of these servers.</summary>
+    public bool WorkloadsHaveOtherPods(IEnumerable<ServerLocation> locations)
+    {
+        var pods = PodsAt(locations).ToList();
+        var owners = pods.Select(pod => pod.Owner?.Name).OfType<string>().ToList();
+        return Living.Except(pods).Any(pod => pod.Owner is { } owner && owners.Contains(owner.Name));
     }
 
     /// <summary>
@@ -88,40 +81,31 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     /// </summary>
     public IEnumerable<string> StatefulSetsOf(Installation source)
     {
-        var places = source.Servers.Select(one => one.Location).Concat(source.Unreachable.Select(one => one.Location)).ToHashSet();
-        var sentinels = source.Servers.Where(one => one.Watches is not null).Select(one => one.Location);
-        return from pod in Living
-               where (string?)Owner(pod)?["kind"] == "StatefulSet"
-               group pod by (string)Owner(pod)!["name"]! into set
-               where set.All(pod => App(pod, "managed-by") != "redisinfra" && RunsOnlyThem(pod))
-               select set.Key;
+        var locations = source.Servers.Select(server => server.Location)
+            .Concat(source.Unreachable.Select(server => server.Location)).ToHashSet();
+        var sentinels = source.Servers.Where(server => server.Watches is not null).Select(server => server.Location);
+        return Living.Where(pod => pod.Owner?.Kind == "StatefulSet")
+            .GroupBy(pod => pod.Owner!.Name)
+            .Where(set => set.All(pod => !pod.IsManagedByUs && RunsOnlySource(pod)))
+            .Select(set => set.Key);
 
-        // A pod with only a Sentinel may watch other masters, too.
-        bool RunsOnlyThem(JsonObject pod) =>
-            places.Except(sentinels).Any(place => place.IsPod && place.Host == NameOf(pod))
-            && PortsOf(pod).All(port =>
-                port.Kind == PortKind.Other || places.Contains(new(NameOf(pod), port.Number, IsPod: true)));
+        bool RunsOnlySource(PodInfo pod)
+        {
+            // A pod with only a Sentinel may watch other masters, too.
+            var hasServer = locations.Except(sentinels).Any(location => location.IsPod && location.Host == pod.Name);
+            var clientPorts = pod.Ports.Where(port => port.Kind != PortKind.Other);
+            return hasServer && clientPorts.All(port => locations.Contains(new(pod.Name, port.Number, IsPod: true)));
+        }
     }
 
     /// <summary>The Services for clients that lead to an installation, or to the port of its twemproxy pool.</summary>
-    public IEnumerable<string> ServicesOf(Installation source) =>
-        from service in Services
-        where (string?)service["spec"]?["clusterIP"] != "None" && Behind(service).Any(place => source.Ring is { } ring
-            ? place.Port == ring.ListenPort() && IsProxy(Pod(place)!)
-            : source.Servers.Any(server => server.Location == place
-                || (DeploymentOf(server.Location) is { } own && own == DeploymentOf(place))))
-        select NameOf(service);
+    public IEnumerable<string> ServicesOf(Installation source) => Services
+        .Where(service => !service.IsHeadless && Behind(service).Any(location => IsEntryOf(source, location)))
+        .Select(service => service.Name);
 
-    /// <summary>The Secrets that the pods of these places have in variables or volumes.</summary>
-    public IEnumerable<string> SecretsOf(IEnumerable<ServerLocation> places) => places.Select(Pod).SelectMany(pod =>
-        Items(pod?["spec"]?["containers"]).SelectMany(container => Items(container?["env"]))
-            .Select(variable => (string?)variable?["valueFrom"]?["secretKeyRef"]?["name"])
-            .Concat(Items(pod?["spec"]?["volumes"]).Select(volume => (string?)volume?["secret"]?["secretName"])))
-        .OfType<string>().Distinct();
-
-    /// <summary>Whether the name or the image of a pod says that it is a proxy.</summary>
-    public static bool IsProxy(JsonObject pod) => $"{NameOf(pod)} {pod["spec"]?["containers"]?[0]?["image"]}"
-        is var words && (words.Contains("proxy") || words.Contains("nutcracker"));
+    /// <summary>The Secrets that the pods of these servers have in variables or volumes.</summary>
+    public IEnumerable<string> SecretsOf(IEnumerable<ServerLocation> locations) =>
+        PodsAt(locations).SelectMany(pod => pod.Secrets).Distinct();
 
     /// <summary>
     /// The servers and Sentinels of a deployment of RedisInfra. Those behind twemproxy have a pool and a shard, and a
@@ -129,38 +113,84 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<JsonObject> Po
     /// </summary>
     public IEnumerable<(string Pool, string Shard, ServerLocation Place)> OfDeployment(string name)
     {
-        var own = Living.Where(pod => App(pod, "managed-by") == "redisinfra").ToList();
-        var isPool = Services.Concat(own).Any(one => (App(one, "name"), App(one, "instance")) == ("twemproxy", name));
-        return from pod in own
-               let part = App(pod, "component")
-               let instance = App(pod, "instance") ?? ""
-               let pool = instance == name ? Label(pod, "redisinfra.io/pool") ?? ""
-                   : isPool && instance.StartsWith($"{name}-", StringComparison.Ordinal)
-                       && instance[(name.Length + 1)..].Split('-') is [var word, var index] && index.All(char.IsDigit)
-                   ? word : null
-               where pool is not null && part is "node" or "sentinel"
-               select (pool, pool == "" ? "" : instance == name ? NameOf(pod) : instance, new ServerLocation(
-                   NameOf(pod), part == "node" ? PodLayout.ServerPort : PodLayout.SentinelPort, IsPod: true));
+        var ourPods = Living.Where(pod => pod.IsManagedByUs).ToList();
+        var allLabels = Services.Select(service => service.Labels).Concat(ourPods.Select(pod => pod.Labels));
+        var isTwemproxy = allLabels.Any(labels => labels.GetValueOrDefault("app.kubernetes.io/name") == "twemproxy"
+            && labels.GetValueOrDefault("app.kubernetes.io/instance") == name);
+        foreach (var pod in ourPods)
+        {
+            var component = pod.AppLabel("component");
+            if (component is not ("node" or "sentinel"))
+                continue;
+
+            var port = component == "node" ? PodLayout.ServerPort : PodLayout.SentinelPort;
+            var location = new ServerLocation(pod.Name, port, IsPod: true);
+            var instance = pod.AppLabel("instance") ?? "";
+            if (instance == name)
+            {
+                var pool = pod.Labels.GetValueOrDefault("redisinfra.io/pool", "");
+                yield return (pool, pool == "" ? "" : pod.Name, location);
+            }
+            else if (isTwemproxy && PoolOfShard(name, instance) is { } pool)
+            {
+                yield return (pool, pool == "" ? "" : instance, location);
+            }
+        }
     }
 
-    private static string NameOf(JsonObject item) => (string?)item["metadata"]?["name"] ?? "";
+    /// <summary>The pool in an instance that is called "DEPLOYMENT-POOL-INDEX"; null for other names.</summary>
+    private static string? PoolOfShard(string deployment, string instance)
+    {
+        if (!instance.StartsWith($"{deployment}-", StringComparison.Ordinal))
+            return null;
+        var parts = instance[(deployment.Length + 1)..].Split('-');
+        return parts is [var pool, var index] && index.All(char.IsDigit) ? pool : null;
+    }
 
-    private static string? Label(JsonObject item, string key) => (string?)item["metadata"]?["labels"]?[key];
+    private static string WorkloadOf(PodInfo pod)
+    {
+        if (pod.Owner is not { } owner)
+            return $"pod/{pod.Name}";
 
-    private static string? App(JsonObject item, string key) => Label(item, $"app.kubernetes.io/{key}");
+        // The ReplicaSet of a Deployment is called "DEPLOYMENT-HASH".
+        if (owner.Kind == "ReplicaSet" && pod.Labels.TryGetValue("pod-template-hash", out var hash))
+            return $"deployment/{owner.Name[..^(hash.Length + 1)]}";
+        return $"{owner.Kind.ToLowerInvariant()}/{owner.Name}";
+    }
 
-    private static JsonArray Items(JsonNode? list) => list as JsonArray ?? [];
+    /// <summary>The number of the port that a Service targets; 0 if the pod has no port with that name.</summary>
+    private static int PortOf(PodInfo pod, string target)
+    {
+        if (int.TryParse(target, CultureInfo.InvariantCulture, out var number))
+            return number;
+        return pod.Ports.FirstOrDefault(port => port.Name == target)?.Number ?? 0;
+    }
 
-    private static JsonNode? Owner(JsonObject? pod) => Items(pod?["metadata"]?["ownerReferences"]).FirstOrDefault();
+    private IEnumerable<PodInfo> PodsAt(IEnumerable<ServerLocation> locations) =>
+        locations.Select(Pod).OfType<PodInfo>();
 
-    private static int PortOf(JsonObject pod, string target) =>
-        int.TryParse(target, CultureInfo.InvariantCulture, out var number) ? number
-            : PortsOf(pod).FirstOrDefault(port => port.Name == target)?.Number ?? 0;
+    /// <summary>Whether clients that connect to this location reach the installation.</summary>
+    private bool IsEntryOf(Installation source, ServerLocation location)
+    {
+        if (source.Ring is { } ring)
+            return location.Port == ring.ListenPort() && Pod(location)!.IsProxy;
+        if (source.Servers.Any(server => server.Location == location))
+            return true;
+        return DeploymentOf(location) is { } deployment
+            && source.Servers.Any(server => DeploymentOf(server.Location) == deployment);
+    }
 
-    private static IEnumerable<ServicePort> PortsOf(JsonObject pod) =>
-        from port in Items(pod["spec"]?["containers"]).SelectMany(container => Items(container?["ports"]))
-        select new ServicePort((string?)port["name"] ?? "", (int)port["containerPort"]!, "");
+    private bool IsDnsNameOf(PodInfo pod, string[] labels) =>
+        labels.Length >= 2 && (labels[0], labels[1]) == (pod.Hostname, pod.Subdomain) && IsThisNamespace(labels[2..]);
 
-    /// <summary>Whether the labels after the name of a Service mean this namespace.</summary>
-    private bool IsHere(string[] labels) => labels is [] || (labels is [_] or [_, "svc", ..] && labels[0] == Namespace);
+    private bool IsDnsNameOf(ServiceInfo service, string[] labels) =>
+        labels[0] == service.Name && IsThisNamespace(labels[1..]);
+
+    /// <summary>Whether the DNS labels after the name of a Service mean this namespace.</summary>
+    private bool IsThisNamespace(string[] labels) => labels switch
+    {
+        [] => true,
+        [_] or [_, "svc", ..] => labels[0] == Namespace,
+        _ => false,
+    };
 }

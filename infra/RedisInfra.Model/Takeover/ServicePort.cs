@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover;
@@ -13,20 +12,21 @@ public sealed record ServicePort(string Name, int Number, string Target)
     private static readonly int[] s_otherNumbers = [9121, 16379, 22222];
 
     /// <summary>What answers there, by the names and numbers that charts use.</summary>
-    public PortKind Kind => s_otherNames.Any(Name.Split('-').Contains) || s_otherNumbers.Contains(Number)
-        ? PortKind.Other
-        : Name.Contains("sentinel") || Number == PodLayout.SentinelPort ? PortKind.Sentinel : PortKind.Data;
+    public PortKind Kind
+    {
+        get
+        {
+            if (s_otherNames.Any(Name.Split('-').Contains) || s_otherNumbers.Contains(Number))
+                return PortKind.Other;
+            var isSentinel = Name.Contains("sentinel") || Number == PodLayout.SentinelPort;
+            return isSentinel ? PortKind.Sentinel : PortKind.Data;
+        }
+    }
 
     /// <summary>Whether its name says that it has TLS.</summary>
     public bool IsTls => Name.Split('-').Contains("tls");
 
     /// <summary>The ports of a Service that clients use.</summary>
-    public static IReadOnlyList<ServicePort> Read(JsonObject? service) =>
-    [
-        .. from port in service?["spec"]?["ports"]?.AsArray() ?? []
-           let read = new ServicePort(
-               (string?)port["name"] ?? "", (int)port["port"]!, $"{port["targetPort"] ?? port["port"]}")
-           where read.Kind != PortKind.Other
-           select read,
-    ];
+    public static IReadOnlyList<ServicePort> Read(ServiceInfo? service) =>
+        [.. (service?.Ports ?? []).Where(port => port.Kind != PortKind.Other)];
 }

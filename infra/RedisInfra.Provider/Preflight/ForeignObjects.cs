@@ -1,4 +1,5 @@
-using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
@@ -9,13 +10,8 @@ namespace RedisInfra.Provider.Preflight;
 /// <summary>Reads the objects of a namespace that may have <see cref="LabelConflicts"/> with a deployment.</summary>
 internal static class ForeignObjects
 {
-    private static readonly string[] s_workloadKinds = ["StatefulSet", "Deployment"];
-
     /// <summary>The reasons to refuse the deployment.</summary>
-    /// <param name="environment">Opens the Kubernetes cluster.</param>
     /// <param name="old">The inputs in the state; null for a new deployment.</param>
-    /// <param name="declared">The new inputs.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="KubeException">Pods or Services can't be listed.</exception>
     public static async Task<IReadOnlyList<Diagnostic>> FindAsync(
         ProviderEnvironment environment, DeploymentNeeds? old, DeploymentNeeds declared,
@@ -25,31 +21,57 @@ internal static class ForeignObjects
             return [];
 
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var found = new List<JsonObject>();
+        var found = new List<LabelledObject>();
         // While the labels stay the same, only pods that have appeared since can do new harm.
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
-            foreach (var kind in s_workloadKinds)
-                found.AddRange(await ListWorkloadsAsync(objects, kind, cancellationToken));
-            found.AddRange(await objects.ListAsync("v1", "Service", null, cancellationToken));
+            var sets = await ListWorkloadsAsync<V1StatefulSet>(objects, cancellationToken);
+            found.AddRange(sets.Select(set => FromWorkload(set, set.Spec?.Selector, set.Spec?.Template)));
+            var deployments = await ListWorkloadsAsync<V1Deployment>(objects, cancellationToken);
+            found.AddRange(deployments.Select(item => FromWorkload(item, item.Spec?.Selector, item.Spec?.Template)));
+            var services = await objects.ListAsync<V1Service>(null, cancellationToken);
+            found.AddRange(services.Select(FromService));
         }
 
-        found.AddRange(await objects.ListAsync("v1", "Pod", declared.Pods, cancellationToken));
+        var pods = await objects.ListAsync<V1Pod>(declared.Pods, cancellationToken);
+        found.AddRange(pods.Select(pod => From(pod) with { PodLabels = pod.Labels().OrEmpty() }));
         var conflicts = new LabelConflicts([.. declared.Selectors], declared.PodLabels);
         return [.. conflicts.Find(declared.Subject, found)];
     }
 
     /// <summary>Not every topology needs the permission for both kinds. Their pods are checked in any case.</summary>
-    private static async Task<IReadOnlyList<JsonObject>> ListWorkloadsAsync(
-        IKubernetesObjects objects, string kind, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<T>> ListWorkloadsAsync<T>(
+        IKubernetesObjects objects, CancellationToken cancellationToken)
+        where T : class, IKubernetesObject<V1ObjectMeta>
     {
         try
         {
-            return await objects.ListAsync("apps/v1", kind, null, cancellationToken);
+            return await objects.ListAsync<T>(null, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
             return [];
         }
     }
+
+    private static LabelledObject From(IKubernetesObject<V1ObjectMeta> item) =>
+        new(item.Kind, item.Name(), item.Labels().OrEmpty());
+
+    private static LabelledObject FromService(V1Service service) =>
+        From(service) with { Selector = [.. Require(service.Spec?.Selector)] };
+
+    private static LabelledObject FromWorkload(
+        IKubernetesObject<V1ObjectMeta> workload, V1LabelSelector? selector, V1PodTemplateSpec? template)
+    {
+        var expressions = (selector?.MatchExpressions ?? [])
+            .Select(term => new LabelRequirement(term.Key, term.OperatorProperty, [.. term.Values ?? []]));
+        return From(workload) with
+        {
+            PodLabels = (template?.Metadata?.Labels).OrEmpty(),
+            Selector = [.. Require(selector?.MatchLabels), .. expressions],
+        };
+    }
+
+    private static IEnumerable<LabelRequirement> Require(IDictionary<string, string>? labels) =>
+        labels.OrEmpty().Select(label => new LabelRequirement(label.Key, "In", [label.Value]));
 }

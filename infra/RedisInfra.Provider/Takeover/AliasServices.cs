@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Waiting;
@@ -25,9 +26,9 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
         {
             var service = await client.GetAsync("v1", "Service", place.Namespace, place.Name, cancellationToken);
             var isForeign = service is not null && !IsOurs(service);
-            return new Alias(
-                place.Namespace, place.Name, service, isForeign,
-                new(routes, place, service, isForeign ? isTls : null));
+            var existing = service is null ? null : SourceNamespace.ReadService(service);
+            var plan = new AliasPlan(routes, place, existing, isForeign ? isTls : null);
+            return new Alias(place.Namespace, place.Name, existing, isForeign, plan);
         });
 
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using k8s.Models;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
@@ -204,7 +203,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         var access = new ServerAccess { Directory = directory, Pods = Tunnels(directory) };
         if (directory.OfDeployment(name).Select(pod => directory.Pod(pod.Place)).FirstOrDefault() is not { } first)
             return access;
-        var files = await PodAgent.FilesAsync(client, first.As<V1Pod>(), cancellationToken);
+        var files = await PodAgent.FilesAsync(client, directory.Namespace, first.AccessSecrets, cancellationToken);
         return access with
         {
             Login = new(PodLayout.AdminUser, files.GetValueOrDefault(PodLayout.Credential, "").TrimEnd('\n')),

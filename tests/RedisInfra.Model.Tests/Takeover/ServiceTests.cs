@@ -28,8 +28,11 @@ public class ServiceTests
         var service = Service($"{Redis}, {Sentinel}");
 
         var spec = Plan(service).Spec();
-        spec["selector"]!.AsObject().Remove("app");
-        service["spec"] = spec;
+        service = Service(spec["ports"]!.ToJsonString().Trim('[', ']')) with
+        {
+            Selector = spec["selector"]!.AsObject().Where(label => label.Value is not null)
+                .ToDictionary(label => label.Key, label => $"{label.Value}"),
+        };
 
         Assert.Equal(["sentinel", "write"], ServicePort.Read(service).Select(port => port.Target));
         Assert.True(Plan(service, isTls: null).IsDone);
@@ -47,10 +50,10 @@ public class ServiceTests
         (string?)new AliasPlan(s_routes, ("far", "old"), Service(Redis), false).Spec()["externalName"]);
 
     [Theory]
-    [InlineData("""{ "port": 22121 }, { "port": 22122 }""", "", "several pools")]
-    [InlineData(Redis, """, "ownerReferences": [ { "kind": "Redis", "name": "shop" } ]""", "the Redis shop")]
-    public void Refusal_SeveralPoolsOrAnOperator_SaysSo(string ports, string metadata, string why) =>
-        Assert.Contains(why, Plan(Service(ports, metadata)).Refusal);
+    [InlineData("""{ "port": 22121 }, { "port": 22122 }""", false, "several pools")]
+    [InlineData(Redis, true, "the Redis shop")]
+    public void Refusal_SeveralPoolsOrAnOperator_SaysSo(string ports, bool hasOwner, string why) =>
+        Assert.Contains(why, Plan(Service(ports) with { Owner = hasOwner ? new("Redis", "shop") : null }).Refusal);
 
     [Theory]
     [InlineData("10.0.0.1", 6379, "old-0:6379")]
@@ -64,8 +67,7 @@ public class ServiceTests
     [Fact]
     public void MayClose_NotAHost_NorAPodWhoseProbeNeedsThePort()
     {
-        var probed = Pod("old-1", "old", "10.0.0.3");
-        probed["spec"]!["containers"]![0]!["livenessProbe"] = new JsonObject { ["tcpSocket"] = new JsonObject() };
+        var probed = Pod("old-1", "old", "10.0.0.3") with { HasTcpLivenessProbe = true };
         var directory = s_directory with { Pods = [.. s_directory.Pods, probed] };
         ServerLocation[] places = [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
 
@@ -78,9 +80,8 @@ public class ServiceTests
     [InlineData("old-0 old-1", "metrics", "")]
     public void StatefulSetsOf_OneWithOtherPortsOrOtherPods_IsLeftAlone(string names, string port, string sets)
     {
-        List<JsonObject> pods = [.. names.Split(' ').Select(name => Pod(name, "old", ""))];
-        pods[0]["spec"]!["containers"]![0]!["ports"]!.AsArray()
-            .Add(new JsonObject { ["name"] = port, ["containerPort"] = 8080 });
+        List<PodInfo> pods = [.. names.Split(' ').Select(name => Pod(name, "old", ""))];
+        pods[0] = pods[0] with { Ports = [.. pods[0].Ports, new(port, 8080, "")] };
 
         var found = new PodDirectory("shop", pods, []).StatefulSetsOf(new([TakeoverPlannerTests.Master("old-0")], []));
 
@@ -120,8 +121,7 @@ public class ServiceTests
     [Fact]
     public void Check_AServiceOfAHelmRelease_DoesNotAdviseDeletingTheReleaseSecrets()
     {
-        var service = Service(Redis);
-        service["metadata"]!["annotations"] = new JsonObject { ["meta.helm.sh/release-name"] = "app" };
+        var service = Service(Redis) with { HelmRelease = "app" };
         var rules = new ClientRules(
             new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
             [new("shop", "old", service, IsForeign: true, Plan(service))]);
@@ -132,23 +132,29 @@ public class ServiceTests
         Assert.DoesNotContain("secret", advice);
     }
 
-    private static AliasPlan Plan(JsonObject service, bool? isTls = false) =>
+    private static AliasPlan Plan(ServiceInfo service, bool? isTls = false) =>
         new(s_routes, ("shop", "old"), service, isTls);
 
     private static AliasRoute Route(string service, string name, int port, string podPort) => new(
         service, new SortedDictionary<string, string> { ["instance"] = "new", ["name"] = name },
         [new(podPort, port, $"{port}")], podPort);
 
-    private static JsonObject Service(string ports, string metadata = "", string name = "old") => JsonNode.Parse($$"""
-        { "metadata": { "name": "{{name}}"{{metadata}} },
-          "spec": { "selector": { "app": "{{name}}" }, "ports": [ {{ports}} ] } }
-        """)!.AsObject();
+    private static ServiceInfo Service(string ports, string name = "old")
+    {
+        var manifests = JsonNode.Parse($"[{ports}]")!.AsArray().OfType<JsonObject>().ToList();
+        var servicePorts = manifests.Select(
+            port => new ServicePort($"{port["name"]}", (int)port["port"]!, $"{port["targetPort"] ?? port["port"]}"));
+        return new(name, App(name), [.. servicePorts]) { PortManifests = manifests };
+    }
 
-    private static JsonObject Pod(string name, string app, string ip) => JsonNode.Parse($$"""
-        { "metadata": { "name": "{{name}}", "labels": { "app": "{{app}}" },
-            "ownerReferences": [ { "kind": "StatefulSet", "name": "{{app}}" } ] },
-          "spec": { "hostname": "{{name}}", "subdomain": "nodes",
-            "containers": [ { "ports": [ { "name": "redis", "containerPort": 6379 } ] } ] },
-          "status": { "podIP": "{{ip}}" } }
-        """)!.AsObject();
+    private static PodInfo Pod(string name, string app, string ip) => new(name, App(app))
+    {
+        Owner = new("StatefulSet", app),
+        Hostname = name,
+        Subdomain = "nodes",
+        Ports = [new("redis", 6379, "")],
+        Ips = [ip],
+    };
+
+    private static Dictionary<string, string> App(string name) => new() { ["app"] = name };
 }

@@ -1,0 +1,45 @@
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What a takeover needs to know of a pod.</summary>
+public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> Labels)
+{
+    public ObjectOwner? Owner { get; init; }
+
+    /// <summary>Whether its containers have ended and won't be started again.</summary>
+    public bool HasEnded { get; init; }
+
+    public IReadOnlyList<string> Ips { get; init; } = [];
+
+    /// <summary>The first label of its DNS name; null if it has no DNS name of its own.</summary>
+    public string? Hostname { get; init; }
+
+    /// <summary>The second label of its DNS name, which is the name of a headless Service.</summary>
+    public string? Subdomain { get; init; }
+
+    /// <summary>The image of its first container.</summary>
+    public string Image { get; init; } = "";
+
+    /// <summary>The ports of all its containers. They have no target.</summary>
+    public IReadOnlyList<ServicePort> Ports { get; init; } = [];
+
+    /// <summary>Whether Kubernetes restarts one of its containers when a port is closed.</summary>
+    public bool HasTcpLivenessProbe { get; init; }
+
+    /// <summary>The names of the Secrets in its variables and volumes.</summary>
+    public IReadOnlyList<string> Secrets { get; init; } = [];
+
+    /// <summary>The Secrets with passwords and certificates, if it is a pod of RedisInfra.</summary>
+    public IReadOnlyList<MountedSecret> AccessSecrets { get; init; } = [];
+
+    /// <summary>Whether its name or its image says that it is a proxy.</summary>
+    public bool IsProxy => SoundsLikeProxy(Name) || SoundsLikeProxy(Image);
+
+    internal bool IsManagedByUs => AppLabel("managed-by") == "redisinfra";
+
+    /// <summary>One of the recommended labels, app.kubernetes.io/NAME.</summary>
+    internal string? AppLabel(string name) => Labels.GetValueOrDefault($"app.kubernetes.io/{name}");
+
+    private static bool SoundsLikeProxy(string name) => name.Contains("proxy") || name.Contains("nutcracker");
+}
