@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Kubernetes;
 
-/// <summary>The certificate authorities that an entry of the kubeconfig trusts.</summary>
+/// <summary>The CAs that an entry of the kubeconfig trusts.</summary>
 internal static class CaCertificates
 {
     /// <summary>
@@ -13,13 +13,13 @@ internal static class CaCertificates
     /// </summary>
     public static X509ChainPolicy? ReadPolicy(JsonObject entry, string prefix = "")
     {
-        var found = new X509Certificate2Collection();
+        var certificates = new X509Certificate2Collection();
         if (entry.Text(prefix + "certificate-authority-data") is { } data)
-            found.ImportFromPem(Encoding.UTF8.GetString(Convert.FromBase64String(data)));
+            certificates.ImportFromPem(Encoding.UTF8.GetString(Convert.FromBase64String(data)));
         else if (entry.Text(prefix + "certificate-authority") is { } file)
-            found.ImportFromPemFile(file);
+            certificates.ImportFromPemFile(file);
 
-        if (found.Count == 0)
+        if (certificates.Count == 0)
             return null;
 
         var policy = new X509ChainPolicy
@@ -28,7 +28,7 @@ internal static class CaCertificates
             RevocationMode = X509RevocationMode.NoCheck,
             DisableCertificateDownloads = true,
         };
-        policy.CustomTrustStore.AddRange(found);
+        policy.CustomTrustStore.AddRange(certificates);
         return policy;
     }
 }

@@ -5,7 +5,7 @@ namespace RedisInfra.Kubernetes;
 
 /// <summary>
 /// Tells clusters apart by the uid of the ServiceAccount "default", which Kubernetes creates in each namespace. It can
-/// be read with rights in that namespace alone, and doesn't change with addresses or certificates (ADR 0021).
+/// be read with permissions for that namespace, and doesn't change with addresses or certificates (ADR 0021).
 /// </summary>
 /// <param name="Context">The cluster and the namespace that were asked.</param>
 /// <param name="Uid">The identity; null when the namespace or its account doesn't exist.</param>

@@ -7,7 +7,7 @@ namespace RedisInfra.Kubernetes;
 /// The proxy to an API server, as kubectl finds it: the cluster's <c>proxy-url</c>, else HTTPS_PROXY and NO_PROXY. For
 /// NO_PROXY .NET doesn't support networks and parent domains, and it uses the proxy even for this machine.
 /// </summary>
-internal sealed class ClusterProxy(string? exceptions) : IWebProxy
+internal sealed class ClusterProxy(string? noProxy) : IWebProxy
 {
     public ICredentials? Credentials
     {
@@ -35,13 +35,21 @@ internal sealed class ClusterProxy(string? exceptions) : IWebProxy
 
     public Uri? GetProxy(Uri destination) => HttpClient.DefaultProxy.GetProxy(destination);
 
-    public bool IsBypassed(Uri host) => host.IsLoopback || HttpClient.DefaultProxy.IsBypassed(host)
-        || (exceptions ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            .Any(exception => Covers(exception, host.IdnHost));
+    public bool IsBypassed(Uri host)
+    {
+        if (host.IsLoopback || HttpClient.DefaultProxy.IsBypassed(host))
+            return true;
+        var entries = (noProxy ?? "")
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return entries.Any(entry => Covers(entry, host.IdnHost));
+    }
 
-    private static bool Covers(string exception, string host) =>
-        exception == "*"
-        || (IPAddress.TryParse(host, out var address)
-            ? IPNetwork.TryParse(exception, out var network) && network.Contains(address)
-            : $".{host}".EndsWith($".{exception.TrimStart('.')}", StringComparison.OrdinalIgnoreCase));
+    private static bool Covers(string entry, string host)
+    {
+        if (entry == "*")
+            return true;
+        if (IPAddress.TryParse(host, out var address))
+            return IPNetwork.TryParse(entry, out var network) && network.Contains(address);
+        return $".{host}".EndsWith($".{entry.TrimStart('.')}", StringComparison.OrdinalIgnoreCase);
+    }
 }

@@ -18,7 +18,8 @@ internal static class KubeErrors
             remedy: "Set kubernetes:kubeconfig or KUBECONFIG to a file that exists."));
 
     public static UnreachableException BadKubeconfig(string? path, string error) =>
-        new(KubernetesErrors.InvalidKubeconfig.At(Place(path), $"The kubeconfig can't be read: {OneLine(error)}."));
+        new(KubernetesErrors.InvalidKubeconfig.At(
+            Subject(path), $"The kubeconfig can't be read: {OneLine(error)}."));
 
     public static UnreachableException BadLogin(string context, string error) =>
         new(KubernetesErrors.InvalidKubeconfig.At(
@@ -27,7 +28,7 @@ internal static class KubeErrors
 
     public static UnreachableException NoContext(string? path, IReadOnlyList<string> known) =>
         new(KubernetesErrors.NoContext.At(
-            Place(path), $"No context is selected, and the kubeconfig has no current context ({Known(known)})."));
+            Subject(path), $"No context is selected, and the kubeconfig has no current context ({Known(known)})."));
 
     public static UnreachableException UnknownContext(string name, IReadOnlyList<string> known)
     {
@@ -69,7 +70,7 @@ internal static class KubeErrors
     }
 
     // The text of a kubeconfig contains keys, so it isn't shown.
-    private static string Place(string? path) =>
+    private static string Subject(string? path) =>
         path is null || KubeconfigFiles.IsText(path) ? "kubeconfig" : $"kubeconfig {path}";
 
     private static string Known(IReadOnlyList<string> known) =>

@@ -23,7 +23,8 @@ internal sealed class KubeLogin : DelegatingHandler
         var (context, cluster, user) = entry;
         SocketsHttpHandler? sockets = null;
         _renewed = RenewedLogin.For(entry);
-        var (certificate, key) = (user.Text("client-certificate-data"), user.Text("client-key-data"));
+        var certificate = user.Text("client-certificate-data");
+        var key = user.Text("client-key-data");
         var client = new k8s.Kubernetes(new KubernetesClientConfiguration
         {
             Host = context.Server,
@@ -36,13 +37,17 @@ internal sealed class KubeLogin : DelegatingHandler
             AccessToken = user.Text("token"),
             Username = user.Text("username"),
             Password = user.Text("password"),
-            FirstMessageHandlerSetup = handler => SetUp(sockets = handler, cluster),
+            FirstMessageHandlerSetup = handler =>
+            {
+                sockets = handler;
+                SetUp(handler, cluster);
+            },
         });
         if (_renewed is not null)
         {
-            var own = sockets!.SslOptions.LocalCertificateSelectionCallback;
-            sockets.SslOptions.LocalCertificateSelectionCallback = (sender, host, mine, theirs, issuers) =>
-                _renewed.Certificate ?? own?.Invoke(sender, host, mine, theirs, issuers)!;
+            var selectFromKubeconfig = sockets!.SslOptions.LocalCertificateSelectionCallback;
+            sockets.SslOptions.LocalCertificateSelectionCallback = (sender, host, local, remote, issuers) =>
+                _renewed.Certificate ?? selectFromKubeconfig?.Invoke(sender, host, local, remote, issuers)!;
         }
 
         _credentials = client.Credentials;
@@ -50,17 +55,19 @@ internal sealed class KubeLogin : DelegatingHandler
         InnerHandler = sockets!;
     }
 
-    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002: a certificate or key can't be read.</exception>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">
+    /// RI4002: a certificate or a key can't be read.
+    /// </exception>
     public static KubeLogin Open(KubeconfigEntry entry)
     {
         try
         {
             return new KubeLogin(entry);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or FormatException
             or ArgumentException or CryptographicException or KubeConfigException)
         {
-            throw KubeErrors.BadLogin(entry.Context.Name, e.Message);
+            throw KubeErrors.BadLogin(entry.Context.Name, exception.Message);
         }
     }
 
@@ -93,10 +100,10 @@ internal sealed class KubeLogin : DelegatingHandler
         {
             return await base.SendAsync(request, cancellationToken);
         }
-        catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
             // .NET reports a cancellation, which callers would mistake for the user's.
-            throw new HttpRequestException($"no connection within {s_connectTimeout.TotalSeconds:0} s", e);
+            throw new HttpRequestException($"no connection within {s_connectTimeout.TotalSeconds:0} s", exception);
         }
     }
 
@@ -117,23 +124,26 @@ internal sealed class KubeLogin : DelegatingHandler
             yield return ("Host", name); // .NET checks the certificate against it
         }
 
-        if (user.Text("as") is { } other)
-            yield return ("Impersonate-User", other);
+        if (user.Text("as") is { } impersonated)
+            yield return ("Impersonate-User", impersonated);
 
         if (user.Text("as-uid") is { } uid)
             yield return ("Impersonate-Uid", uid);
 
         if (user["as-groups"] is JsonArray { Count: > 0 } groups)
-            yield return ("Impersonate-Group", One("as-groups", groups));
+            yield return ("Impersonate-Group", SingleValue("as-groups", groups));
 
         foreach (var (key, values) in user.Map("as-user-extra") ?? [])
-            yield return ($"Impersonate-Extra-{Uri.EscapeDataString(key)}", One(key, values as JsonArray ?? []));
+        {
+            var value = SingleValue(key, values as JsonArray ?? []);
+            yield return ($"Impersonate-Extra-{Uri.EscapeDataString(key)}", value);
+        }
     }
 
     /// <summary>
     /// The only value of a key. .NET would send several in one header, which the API server reads as one value.
     /// </summary>
-    private static string One(string key, JsonArray values) => values.Count == 1
+    private static string SingleValue(string key, JsonArray values) => values.Count == 1
         ? (string?)values[0] ?? ""
         : throw new FormatException($"{key} has {values.Count} values; only one can be sent");
 }

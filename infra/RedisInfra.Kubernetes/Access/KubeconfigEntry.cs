@@ -13,7 +13,8 @@ internal sealed record KubeconfigEntry(KubeContext Context, JsonObject Cluster, 
         if (files.Count == 0)
             return InPod(target);
 
-        var known = files.SelectMany(file => file.Items("contexts")).Select(c => c.Text("name") ?? "").Distinct();
+        var known = files.SelectMany(file => file.Items("contexts")).Select(item => item.Text("name") ?? "")
+            .Distinct();
         var name = target.Context.OrNull()
             ?? files.Select(file => file.Text("current-context")).FirstOrDefault(current => current is not null)
             ?? throw KubeErrors.NoContext(target.Kubeconfig, [.. known]);

@@ -24,22 +24,23 @@ internal static class KubeconfigFiles
 
     private static string Home => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
 
-    /// <param name="asked">Paths or a text; null for KUBECONFIG and then ~/.kube/config.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
+    /// <param name="kubeconfig">Paths or a text; null for KUBECONFIG and then ~/.kube/config.</param>
     /// <returns>The files that exist, in their order; none in a pod that has no kubeconfig.</returns>
     /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002.</exception>
-    public static async Task<IReadOnlyList<JsonObject>> ReadAsync(string? asked, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<JsonObject>> ReadAsync(
+        string? kubeconfig, CancellationToken cancellationToken)
     {
-        if (IsText(asked))
-            return [Parse(asked!, null)];
+        if (IsText(kubeconfig))
+            return [Parse(kubeconfig!, null)];
 
-        var paths = asked.OrNull() ?? Environment.GetEnvironmentVariable("KUBECONFIG").OrNull();
-        var all = paths?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries).Select(Expand).ToArray()
+        var paths = kubeconfig.OrNull() ?? Environment.GetEnvironmentVariable("KUBECONFIG").OrNull();
+        var candidates = paths?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+            .Select(Expand).ToArray()
             ?? [Path.Combine(Home, ".kube", "config")];
         // kubectl skips files that don't exist. When none exists, it would only report a missing context.
-        var files = all.Where(File.Exists).ToList();
+        var files = candidates.Where(File.Exists).ToList();
         if (files.Count == 0 && (paths is not null || !KubernetesClientConfiguration.IsInCluster()))
-            throw KubeErrors.NoKubeconfig(all, paths is null);
+            throw KubeErrors.NoKubeconfig(candidates, paths is null);
 
         var read = new List<JsonObject>();
         foreach (var file in files)
@@ -51,8 +52,8 @@ internal static class KubeconfigFiles
     /// <summary>
     /// Whether this is the text of a kubeconfig, which the official provider accepts in place of a path.
     /// </summary>
-    public static bool IsText(string? asked) =>
-        asked is not null && (asked.Contains('\n') || asked.TrimStart().StartsWith('{'));
+    public static bool IsText(string? kubeconfig) =>
+        kubeconfig is not null && (kubeconfig.Contains('\n') || kubeconfig.TrimStart().StartsWith('{'));
 
     public static string? OrNull(this string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 
@@ -70,9 +71,9 @@ internal static class KubeconfigFiles
         {
             return await File.ReadAllTextAsync(file, cancellationToken);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw KubeErrors.BadKubeconfig(file, e.Message);
+            throw KubeErrors.BadKubeconfig(file, exception.Message);
         }
     }
 
@@ -87,9 +88,9 @@ internal static class KubeconfigFiles
 
             return json;
         }
-        catch (YamlException e)
+        catch (YamlException exception)
         {
-            throw KubeErrors.BadKubeconfig(file, e.Message);
+            throw KubeErrors.BadKubeconfig(file, exception.Message);
         }
     }
 
@@ -102,13 +103,14 @@ internal static class KubeconfigFiles
         _ => Convert.ToString(yaml, CultureInfo.InvariantCulture),
     };
 
-    private static void MakePathsFull(JsonObject all, string file)
+    private static void MakePathsFull(JsonObject config, string file)
     {
-        var users = all.Items("users").Select(user => user.Map("user")).OfType<JsonObject>().ToList();
+        var clusters = config.Items("clusters").Select(cluster => cluster.Map("cluster")).OfType<JsonObject>();
+        var users = config.Items("users").Select(user => user.Map("user")).OfType<JsonObject>().ToList();
+        var plugins = users.Select(user => user.Map("exec")).OfType<JsonObject>();
         var providers = users.Select(user => user.Map("auth-provider")?.Map("config")).OfType<JsonObject>().ToList();
         providers.ForEach(provider => provider[FileKey] = file);
-        foreach (var part in all.Items("clusters").Select(cluster => cluster.Map("cluster")).OfType<JsonObject>()
-            .Concat(users).Concat(users.Select(user => user.Map("exec")).OfType<JsonObject>()).Concat(providers))
+        foreach (var part in clusters.Concat(users).Concat(plugins).Concat(providers))
         {
             foreach (var key in s_paths)
             {

@@ -63,7 +63,7 @@ internal sealed class LoginPlugin(string context, JsonObject exec, JsonObject cl
         {
             return Process.Start(info)!;
         }
-        catch (Exception e) when (e is Win32Exception or InvalidOperationException)
+        catch (Exception exception) when (exception is Win32Exception or InvalidOperationException)
         {
             throw KubeErrors.NoPlugin(context, command, exec.Text("installHint"));
         }
@@ -77,18 +77,19 @@ internal sealed class LoginPlugin(string context, JsonObject exec, JsonObject cl
         var spec = new JsonObject { ["interactive"] = false };
         if (exec.Text("provideClusterInfo") == "true")
         {
-            var told = new JsonObject
+            var clusterInfo = new JsonObject
             {
                 ["insecure-skip-tls-verify"] = cluster.Text("insecure-skip-tls-verify") == "true",
             };
             foreach (var key in new[] { "server", "tls-server-name", "proxy-url", "certificate-authority-data" })
-                told[key] = cluster.Text(key);
+                clusterInfo[key] = cluster.Text(key);
 
-            told["certificate-authority-data"] ??= cluster.Text("certificate-authority") is { } file
+            clusterInfo["certificate-authority-data"] ??= cluster.Text("certificate-authority") is { } file
                 ? Convert.ToBase64String(File.ReadAllBytes(file)) : null;
-            told["config"] = cluster.Items("extensions")
-                .FirstOrDefault(e => e.Text("name") == "client.authentication.k8s.io/exec")?["extension"]?.DeepClone();
-            spec["cluster"] = told;
+            clusterInfo["config"] = cluster.Items("extensions")
+                .FirstOrDefault(item => item.Text("name") == "client.authentication.k8s.io/exec")
+                ?["extension"]?.DeepClone();
+            spec["cluster"] = clusterInfo;
         }
 
         return new JsonObject

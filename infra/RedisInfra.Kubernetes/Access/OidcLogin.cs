@@ -20,7 +20,7 @@ internal sealed class OidcLogin(string context, JsonObject config)
             using var sockets = new SocketsHttpHandler();
             sockets.SslOptions.CertificateChainPolicy = CaCertificates.ReadPolicy(config, "idp-");
             using var http = new HttpClient(sockets);
-            var about = await http.GetFromJsonAsync<JsonObject>(
+            var discovery = await http.GetFromJsonAsync<JsonObject>(
                 $"{_issuer.TrimEnd('/')}/.well-known/openid-configuration", cancellationToken);
             using var form = new FormUrlEncodedContent(new Dictionary<string, string?>
             {
@@ -29,16 +29,17 @@ internal sealed class OidcLogin(string context, JsonObject config)
                 ["client_id"] = config.Text("client-id"),
                 ["client_secret"] = config.Text("client-secret"),
             });
-            using var response = await http.PostAsync(about?.Text("token_endpoint"), form, cancellationToken);
+            using var response = await http.PostAsync(discovery?.Text("token_endpoint"), form, cancellationToken);
             var answer = await response.Content.ReadFromJsonAsync<JsonObject>(cancellationToken);
             var token = answer?.Text("id_token") ?? throw KubeErrors.LoginFailed(
                 context, _issuer, answer?.Text("error_description") ?? answer?.Text("error") ?? "it gave no id_token");
-            await KeepAsync(("id-token", token), ("refresh-token", answer.Text("refresh_token")));
+            await SaveAsync(("id-token", token), ("refresh-token", answer.Text("refresh_token")));
             return new JsonObject { ["token"] = token };
         }
-        catch (Exception e) when (e is HttpRequestException or JsonException or InvalidOperationException)
+        catch (Exception exception)
+            when (exception is HttpRequestException or JsonException or InvalidOperationException)
         {
-            throw KubeErrors.LoginFailed(context, _issuer, e.Message);
+            throw KubeErrors.LoginFailed(context, _issuer, exception.Message);
         }
     }
 
@@ -46,7 +47,7 @@ internal sealed class OidcLogin(string context, JsonObject config)
     /// Saves new tokens, as kubectl does: many providers accept a refresh token only once, so the next login needs the
     /// new one.
     /// </summary>
-    private async Task KeepAsync(params (string Key, string? Value)[] renewed)
+    private async Task SaveAsync(params (string Key, string? Value)[] renewed)
     {
         var file = config.Text(KubeconfigFiles.FileKey);
         var text = file is null ? "" : await File.ReadAllTextAsync(file);
@@ -64,7 +65,7 @@ internal sealed class OidcLogin(string context, JsonObject config)
             if (file is not null)
                 await File.WriteAllTextAsync(file, text);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             // The file may be read-only. This process continues with the tokens that it has.
         }

@@ -11,12 +11,12 @@ namespace RedisInfra.Kubernetes;
 /// A login that expires. All clients of this process share it, and it is renewed when it has expired or was refused.
 /// Its data has the fields of an ExecCredential's status.
 /// </summary>
-internal abstract class RenewedLogin(JsonObject? given) : ITokenProvider
+internal abstract class RenewedLogin(JsonObject? credential) : ITokenProvider
 {
     private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(30);
     private static readonly ConcurrentDictionary<string, RenewedLogin> s_known = new();
     private readonly SemaphoreSlim _renewing = new(1, 1);
-    private JsonObject? _given = given;
+    private JsonObject? _credential = credential;
 
     /// <summary>The latest client certificate; null when there are only tokens.</summary>
     public X509Certificate2? Certificate { get; private set; }
@@ -25,11 +25,11 @@ internal abstract class RenewedLogin(JsonObject? given) : ITokenProvider
     public static RenewedLogin? For(KubeconfigEntry entry)
     {
         var key = $"{entry.Context.Name} {entry.Cluster.ToJsonString()} {entry.User.ToJsonString()}";
-        return entry.User.Map("exec") is { } exec
-            ? s_known.GetOrAdd(key, _ => new LoginPlugin(entry.Context.Name, exec, entry.Cluster))
-            : entry.User.Map("auth-provider")?.Map("config") is { } config
-                ? s_known.GetOrAdd(key, _ => new OidcLogin(entry.Context.Name, config))
-                : null;
+        if (entry.User.Map("exec") is { } exec)
+            return s_known.GetOrAdd(key, _ => new LoginPlugin(entry.Context.Name, exec, entry.Cluster));
+        if (entry.User.Map("auth-provider")?.Map("config") is { } config)
+            return s_known.GetOrAdd(key, _ => new OidcLogin(entry.Context.Name, config));
+        return null;
     }
 
     public async Task<AuthenticationHeaderValue?> GetAuthenticationHeaderAsync(CancellationToken cancellationToken)
@@ -37,14 +37,14 @@ internal abstract class RenewedLogin(JsonObject? given) : ITokenProvider
         await _renewing.WaitAsync(cancellationToken);
         try
         {
-            if (_given is null || IsOver(_given))
+            if (_credential is null || HasExpired(_credential))
             {
-                _given = await RenewAsync(cancellationToken);
-                Certificate = _given.Text("clientCertificateData") is { } certificate
-                    ? X509Certificate2.CreateFromPem(certificate, _given.Text("clientKeyData")) : null;
+                _credential = await RenewAsync(cancellationToken);
+                Certificate = _credential.Text("clientCertificateData") is { } certificate
+                    ? X509Certificate2.CreateFromPem(certificate, _credential.Text("clientKeyData")) : null;
             }
 
-            return _given.Text("token") is { } token ? new AuthenticationHeaderValue("Bearer", token) : null;
+            return _credential.Text("token") is { } token ? new AuthenticationHeaderValue("Bearer", token) : null;
         }
         finally
         {
@@ -55,12 +55,13 @@ internal abstract class RenewedLogin(JsonObject? given) : ITokenProvider
     /// <summary>Has the login renewed, unless that has happened since the refused request was sent.</summary>
     public void Forget(AuthenticationHeaderValue? refused)
     {
-        if (_given?.Text("token") == refused?.Parameter)
-            _given = null;
+        if (_credential?.Text("token") == refused?.Parameter)
+            _credential = null;
     }
 
     protected abstract Task<JsonObject> RenewAsync(CancellationToken cancellationToken);
 
-    private static bool IsOver(JsonObject given) => given.Text("expirationTimestamp") is { } end
+    private static bool HasExpired(JsonObject credential) =>
+        credential.Text("expirationTimestamp") is { } end
         && DateTimeOffset.Parse(end, CultureInfo.InvariantCulture) - s_margin < TimeProvider.System.GetUtcNow();
 }

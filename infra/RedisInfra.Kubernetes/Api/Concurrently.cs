@@ -12,22 +12,27 @@ public static class Concurrently
     /// <summary>The results, in the order of the items. After a failure, no more calls start.</summary>
     public static async Task<TResult[]> SelectAsync<T, TResult>(IEnumerable<T> items, Func<T, Task<TResult>> call)
     {
-        var all = items.ToList();
-        var results = new TResult[all.Count];
-        var taken = -1;
-        await Task.WhenAll(all.Take(Limit).Select(_ => WorkAsync()));
+        var queue = items.ToList();
+        var results = new TResult[queue.Count];
+        var lastTaken = -1;
+        await Task.WhenAll(queue.Take(Limit).Select(_ => WorkAsync()));
         return results;
 
         async Task WorkAsync()
         {
             try
             {
-                while (Interlocked.Increment(ref taken) is var index && index < all.Count)
-                    results[index] = await call(all[index]);
+                var index = Interlocked.Increment(ref lastTaken);
+                while (index < queue.Count)
+                {
+                    results[index] = await call(queue[index]);
+                    index = Interlocked.Increment(ref lastTaken);
+                }
             }
             finally
             {
-                Volatile.Write(ref taken, all.Count);
+                // After a failure, this keeps the other workers from starting more calls.
+                Volatile.Write(ref lastTaken, queue.Count);
             }
         }
     }

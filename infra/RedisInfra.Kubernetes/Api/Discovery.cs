@@ -13,14 +13,17 @@ internal sealed class Discovery(Func<string, CancellationToken, Task<JsonObject?
     {
         // Asks again after a miss: a CustomResourceDefinition may have been created since.
         var known = _versions.ContainsKey(apiVersion);
-        var found = (await KindsAsync(apiVersion, cancellationToken)).FirstOrDefault(r => r.Kind == kind);
+        var found = await FindInKindsAsync();
         if (found is null && known)
         {
             _versions.TryRemove(apiVersion, out _);
-            found = (await KindsAsync(apiVersion, cancellationToken)).FirstOrDefault(r => r.Kind == kind);
+            found = await FindInKindsAsync();
         }
 
         return found;
+
+        async Task<KubeResource?> FindInKindsAsync() =>
+            (await KindsAsync(apiVersion, cancellationToken)).FirstOrDefault(resource => resource.Kind == kind);
     }
 
     /// <summary>Every version of the group that serves the kind, the server's preferred one first.</summary>
@@ -32,7 +35,7 @@ internal sealed class Discovery(Func<string, CancellationToken, Task<JsonObject?
 
         var groups = await get("apis", cancellationToken);
         var entry = (groups?["groups"] as JsonArray ?? []).OfType<JsonObject>()
-            .FirstOrDefault(g => (string?)g["name"] == group);
+            .FirstOrDefault(item => (string?)item["name"] == group);
         var served = new List<string>();
         foreach (var version in (entry?["versions"] as JsonArray ?? []).OfType<JsonObject>())
         {
@@ -46,15 +49,15 @@ internal sealed class Discovery(Func<string, CancellationToken, Task<JsonObject?
 
     private async Task<IReadOnlyList<KubeResource>> KindsAsync(string apiVersion, CancellationToken cancellationToken)
     {
-        var asked = _versions.GetOrAdd(apiVersion, version => LoadAsync(version, cancellationToken));
+        var loading = _versions.GetOrAdd(apiVersion, version => LoadAsync(version, cancellationToken));
         try
         {
-            return await asked.WaitAsync(cancellationToken);
+            return await loading.WaitAsync(cancellationToken);
         }
-        catch when (asked.IsFaulted || asked.IsCanceled)
+        catch when (loading.IsFaulted || loading.IsCanceled)
         {
-            _versions.TryRemove(KeyValuePair.Create(apiVersion, asked));
-            if (asked.IsCanceled && !cancellationToken.IsCancellationRequested)
+            _versions.TryRemove(KeyValuePair.Create(apiVersion, loading));
+            if (loading.IsCanceled && !cancellationToken.IsCancellationRequested)
             {
                 return await LoadAsync(apiVersion, cancellationToken); // another caller cancelled the shared request
             }
@@ -67,8 +70,9 @@ internal sealed class Discovery(Func<string, CancellationToken, Task<JsonObject?
     {
         var list = await get((apiVersion.Contains('/') ? "apis/" : "api/") + apiVersion, cancellationToken);
         return [.. (list?["resources"] as JsonArray ?? []).OfType<JsonObject>()
-            .Where(r => !((string)r["name"]!).Contains('/')) // subresources
-            .Select(r => new KubeResource(
-                apiVersion, (string)r["kind"]!, (string)r["name"]!, (bool?)r["namespaced"] ?? false))];
+            .Where(resource => !((string)resource["name"]!).Contains('/')) // subresources
+            .Select(resource => new KubeResource(
+                apiVersion, (string)resource["kind"]!, (string)resource["name"]!,
+                (bool?)resource["namespaced"] ?? false))];
     }
 }

@@ -8,12 +8,10 @@ namespace RedisInfra.Kubernetes;
 public sealed partial class KubeClient
 {
     /// <summary>A container's log.</summary>
-    /// <param name="pod">The pod.</param>
     /// <param name="container">The container; null: the pod's only one.</param>
     /// <param name="tailLines">The number of lines from the end; null: all.</param>
     /// <param name="previous">Whether to read the log of the container's previous run.</param>
     /// <param name="namespace">The pod's namespace; null: the client's own.</param>
-    /// <param name="cancellationToken">Ends the request.</param>
     /// <exception cref="KubeException">The server refused, or there is no log yet.</exception>
     public async Task<string> LogsAsync(
         string pod, string? container = null, int? tailLines = null, bool previous = false, string? @namespace = null,
@@ -60,9 +58,9 @@ public sealed partial class KubeClient
     public async Task<IReadOnlyList<Diagnostic>> CheckPermissionsAsync(
         IReadOnlyList<AccessQuestion> questions, CancellationToken cancellationToken)
     {
-        var answers = await Task.WhenAll(questions.Select(q => CanIAsync(q, cancellationToken)));
+        var answers = await Task.WhenAll(questions.Select(question => CanIAsync(question, cancellationToken)));
         return [.. questions.Zip(answers)
-            .Where(x => !x.Second.IsAllowed).Select(x => Missing(x.First))];
+            .Where(pair => !pair.Second.IsAllowed).Select(pair => Missing(pair.First))];
     }
 
     private Diagnostic Missing(AccessQuestion question)

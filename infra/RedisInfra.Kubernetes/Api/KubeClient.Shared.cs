@@ -4,17 +4,17 @@ namespace RedisInfra.Kubernetes;
 
 public sealed partial class KubeClient
 {
-    /// <summary>Then the files that the kubeconfig names are read again: a certificate may have been renewed.</summary>
+    /// <summary>After this time, the kubeconfig's files are read again: a certificate may have been renewed.</summary>
     private static readonly TimeSpan s_sharedFor = TimeSpan.FromMinutes(1);
     private static readonly ConcurrentDictionary<string, KubeClient> s_shared = new();
 
-    /// <summary>Less than many operations go on after their check.</summary>
-    private static readonly TimeSpan s_identityLasts = TimeSpan.FromSeconds(5);
+    /// <summary>Shorter than the time that many operations continue after their own check of the identity.</summary>
+    private static readonly TimeSpan s_identityLifetime = TimeSpan.FromSeconds(5);
     private long? _sharedSince;
     private SeenIdentity? _seen;
 
     private ClusterIdentity? RecentIdentity =>
-        _sharedSince is not null && _seen is { } seen && _time.GetElapsedTime(seen.At) < s_identityLasts
+        _sharedSince is not null && _seen is { } seen && _time.GetElapsedTime(seen.At) < s_identityLifetime
             ? seen.Identity : null;
 
     /// <summary>
@@ -30,10 +30,11 @@ public sealed partial class KubeClient
         var time = TimeProvider.System;
         if (!s_shared.TryGetValue(key, out var client) || time.GetElapsedTime(client._sharedSince ?? 0) > s_sharedFor)
         {
-            s_shared[key] = client = new KubeClient(KubeLogin.Open(new(context, cluster, user)), context, time)
+            client = new KubeClient(KubeLogin.Open(new(context, cluster, user)), context, time)
             {
                 _sharedSince = time.GetTimestamp(),
             };
+            s_shared[key] = client;
         }
 
         if (client.RecentIdentity is null)

@@ -8,26 +8,23 @@ namespace RedisInfra.Kubernetes;
 public sealed partial class KubeClient
 {
     private const int WatchSeconds = 290; // the server ends the watch then, and it is resumed
-    private const int WatchFailures = 8;
+    private const int MaxWatchFailures = 8;
 
     /// <summary>
     /// Reports the existing objects, then Synced, then every change, until cancelled. After a lost connection the watch
     /// resumes where it ended. When the server doesn't know that point any more, the list is read again and the
     /// differences are reported.
     /// </summary>
-    /// <param name="apiVersion">Group and version.</param>
-    /// <param name="kind">The kind.</param>
     /// <param name="namespace">Their namespace; null: the client's own; "": all.</param>
     /// <param name="selector">Selects the objects; null: all.</param>
     /// <param name="resourceVersion">The version at which to begin; null: with the existing objects.</param>
-    /// <param name="cancellationToken">Ends the watch.</param>
     /// <exception cref="KubeException">The server refused, or doesn't answer any more.</exception>
     public async IAsyncEnumerable<WatchEvent> WatchAsync(
         string apiVersion, string kind, string? @namespace, KubeSelector? selector = null,
         string? resourceVersion = null, [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
-        var place = ResolveNamespace(@namespace);
+        var scope = ResolveNamespace(@namespace);
         var known = new Dictionary<string, JsonObject>();
         var version = resourceVersion;
         var failures = 0;
@@ -35,7 +32,7 @@ public sealed partial class KubeClient
         {
             if (version is null)
             {
-                var list = await ListAsync(resource, place, selector, PageSize, cancellationToken);
+                var list = await ListAsync(resource, scope, selector, PageSize, cancellationToken);
                 foreach (var change in Relist(known, list.Items))
                     yield return change;
 
@@ -43,36 +40,42 @@ public sealed partial class KubeClient
                 version = list.ResourceVersion;
             }
 
-            var lost = false;
-            await foreach (var (type, o) in ReadWatchAsync(resource, place, selector, version, cancellationToken))
+            var isLost = false;
+            await foreach (var (type, json) in ReadWatchAsync(resource, scope, selector, version, cancellationToken))
             {
                 if (type == "ERROR")
                 {
-                    version = (int?)o["code"] == (int)HttpStatusCode.Gone ? null : version;
-                    lost = version is not null;
+                    // "Gone" means that the server has forgotten this version, so the list is read again.
+                    if ((int?)json["code"] == (int)HttpStatusCode.Gone)
+                        version = null;
+                    else
+                        isLost = true;
                     break;
                 }
 
                 if (type == "LOST")
                 {
-                    lost = true;
+                    isLost = true;
                     break;
                 }
 
                 failures = 0;
-                version = o.ResourceVersion();
-                if (Change(known, type, o) is { } change)
+                version = json.ResourceVersion();
+                if (Change(known, type, json) is { } change)
                     yield return change;
             }
 
-            if (lost && ++failures > WatchFailures)
+            if (!isLost)
+                continue;
+
+            failures++;
+            if (failures > MaxWatchFailures)
             {
-                throw new KubeException(0, "NoAnswer",
-                    $"the watch of {resource.Plural} was lost {failures} times in a row");
+                throw new KubeException(
+                    0, "NoAnswer", $"the watch of {resource.Plural} was lost {failures} times in a row");
             }
 
-            if (lost)
-                await Task.Delay(TimeSpan.FromMilliseconds(100 * Math.Pow(2, failures - 1)), _time, cancellationToken);
+            await Task.Delay(TimeSpan.FromMilliseconds(100 * Math.Pow(2, failures - 1)), _time, cancellationToken);
         }
     }
 
@@ -80,9 +83,9 @@ public sealed partial class KubeClient
     internal static IReadOnlyList<WatchEvent> Relist(
         Dictionary<string, JsonObject> known, IReadOnlyList<JsonObject> items)
     {
-        var now = items.ToDictionary(i => i.Uid());
+        var now = items.ToDictionary(item => item.Uid());
         var changes = new List<WatchEvent>();
-        foreach (var (uid, gone) in known.Where(x => !now.ContainsKey(x.Key)).ToList())
+        foreach (var (uid, gone) in known.Where(entry => !now.ContainsKey(entry.Key)).ToList())
         {
             known.Remove(uid);
             changes.Add(new WatchEvent(WatchEventKind.Deleted, gone));
@@ -101,16 +104,16 @@ public sealed partial class KubeClient
         return changes;
     }
 
-    private static WatchEvent? Change(Dictionary<string, JsonObject> known, string type, JsonObject o)
+    private static WatchEvent? Change(Dictionary<string, JsonObject> known, string type, JsonObject json)
     {
         switch (type)
         {
             case "ADDED" or "MODIFIED":
-                known[o.Uid()] = o;
-                return new WatchEvent(type == "ADDED" ? WatchEventKind.Added : WatchEventKind.Modified, o);
+                known[json.Uid()] = json;
+                return new WatchEvent(type == "ADDED" ? WatchEventKind.Added : WatchEventKind.Modified, json);
             case "DELETED":
-                known.Remove(o.Uid());
-                return new WatchEvent(WatchEventKind.Deleted, o);
+                known.Remove(json.Uid());
+                return new WatchEvent(WatchEventKind.Deleted, json);
             default: // BOOKMARK: only its version counts
                 return null;
         }
@@ -120,23 +123,23 @@ public sealed partial class KubeClient
     /// One watch request's events; "LOST" when the connection broke, nothing when the server ended it.
     /// </summary>
     private async IAsyncEnumerable<(string Type, JsonObject Object)> ReadWatchAsync(
-        KubeResource resource, string? place, KubeSelector? selector, string version,
+        KubeResource resource, string? scope, KubeSelector? selector, string version,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var query = Query([
             .. (selector ?? new KubeSelector()).Query, ("watch", "true"), ("allowWatchBookmarks", "true"),
             ("resourceVersion", version), ("timeoutSeconds", $"{WatchSeconds}")]);
-        using var silent = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         HttpResponseMessage? response = null;
         var status = HttpStatusCode.OK;
         try
         {
             response = await OpenAsync(
-                HttpMethod.Get, resource.Path(place) + query, null, isIdempotent: true, cancellationToken);
+                HttpMethod.Get, resource.Path(scope) + query, null, isIdempotent: true, cancellationToken);
         }
-        catch (KubeException e) when (e.Status is HttpStatusCode.Gone)
+        catch (KubeException exception) when (exception.Status is HttpStatusCode.Gone)
         {
-            status = e.Status;
+            status = exception.Status;
         }
 
         if (response is null)
@@ -149,10 +152,10 @@ public sealed partial class KubeClient
         using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(cancellationToken));
         // The server ends each watch after a while; one that lasts longer is a dead connection.
         using var timer = _time.CreateTimer(
-            _ => silent.Cancel(), null, TimeSpan.FromSeconds(WatchSeconds + 30), Timeout.InfiniteTimeSpan);
+            _ => deadline.Cancel(), null, TimeSpan.FromSeconds(WatchSeconds + 30), Timeout.InfiniteTimeSpan);
         while (true)
         {
-            var (change, isLost) = await ReadChangeAsync(reader, silent.Token, cancellationToken);
+            var (change, isLost) = await ReadChangeAsync(reader, deadline.Token, cancellationToken);
             if (isLost)
             {
                 yield return ("LOST", []);
@@ -162,22 +165,25 @@ public sealed partial class KubeClient
             if (change is null)
                 yield break;
 
-            var o = change["object"]!.AsObject();
+            var json = change["object"]!.AsObject();
             change.Remove("object");
-            yield return ((string)change["type"]!, o);
+            yield return ((string)change["type"]!, json);
         }
     }
 
     private static async Task<(JsonObject? Change, bool IsLost)> ReadChangeAsync(
-        StreamReader reader, CancellationToken silent, CancellationToken cancellationToken)
+        StreamReader reader, CancellationToken deadline, CancellationToken cancellationToken)
     {
         try
         {
-            var line = await reader.ReadLineAsync(silent);
+            var line = await reader.ReadLineAsync(deadline);
             return (line is null ? null : JsonNode.Parse(line)!.AsObject(), false);
         }
-        catch (Exception e) when (e is IOException or HttpRequestException or JsonException
-            || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception exception) when (exception is IOException or HttpRequestException or JsonException)
+        {
+            return (null, true);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return (null, true);
         }

@@ -5,16 +5,17 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s.Models;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
-/// A client of the Kubernetes API, with objects as plain JSON. Requests that may be repeated are, after a lost
-/// connection or a temporary error of the server. Safe for concurrent use.
+/// A client of the Kubernetes API. It sends JSON, and reads JSON or typed models. Idempotent requests are repeated
+/// after a lost connection or a temporary error of the server. Safe for concurrent use.
 /// </summary>
 public sealed partial class KubeClient : IAsyncDisposable
 {
-    private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// The time for the headers of a response, with all retries, and again for its body. The API server ends requests
@@ -46,7 +47,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     public TimeProvider Time => _time;
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.UnreachableException">
+    /// <exception cref="UnreachableException">
     /// RI4002 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
     /// RI4011: it isn't known to have the identity of the target.
     /// </exception>
@@ -87,7 +88,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         ?? throw new KubeException(HttpStatusCode.NotFound, "NotFound", $"{Context.Server} has no version");
 
     /// <summary>The DNS domain that a kubelet gives to its pods; "" when it has none, or there is no kubelet.</summary>
-    /// <exception cref="KubeException">The server refused: this needs the right to get nodes/proxy.</exception>
+    /// <exception cref="KubeException">The server refused: this needs the permission to get nodes/proxy.</exception>
     public async Task<string> ClusterDomainAsync(CancellationToken cancellationToken)
     {
         var nodes = await ListAsync("v1", "Node", "", null, cancellationToken);
@@ -102,7 +103,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         _discovery.FindAsync(apiVersion, kind, cancellationToken);
 
     /// <summary>The resource for a kind.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4008, with the versions that are served.</exception>
+    /// <exception cref="DiagnosticException">RI4008, with the versions that are served.</exception>
     public async Task<KubeResource> ResolveAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         await FindResourceAsync(apiVersion, kind, cancellationToken) ?? throw KubeErrors.NotServed(
             apiVersion, kind, await ServedVersionsAsync(apiVersion, kind, cancellationToken));
@@ -128,11 +129,11 @@ public sealed partial class KubeClient : IAsyncDisposable
             // The context leads elsewhere, so the wanted cluster can't be reached. It may have been replaced.
             var found = RecentIdentity ?? await IdentityAsync(cancellationToken);
             if (found.Uid != identity)
-                throw new RedisInfra.Redis.Diagnostics.UnreachableException(found.Mismatch(identity));
+                throw new UnreachableException(found.Mismatch(identity));
         }
         catch (KubeException exception)
         {
-            throw new RedisInfra.Redis.Diagnostics.UnreachableException(
+            throw new UnreachableException(
                 ClusterIdentity.Unread(Context.Namespace, exception.Message, identity));
         }
     }
@@ -140,29 +141,29 @@ public sealed partial class KubeClient : IAsyncDisposable
     /// <summary>Checks that the API server answers and accepts the credentials.</summary>
     private async Task CheckAsync(CancellationToken cancellationToken)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(s_answerLimit);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        deadline.CancelAfter(s_checkTimeout);
         try
         {
             using var response = await _http.SendAsync(
-                Request(HttpMethod.Get, "version", null, MediaTypeNames.Application.Json), limit.Token);
+                Request(HttpMethod.Get, "version", null, MediaTypeNames.Application.Json), deadline.Token);
             if (response.StatusCode == HttpStatusCode.Unauthorized)
                 throw KubeErrors.Unauthorized(Context.Name, Context.Server, "401 Unauthorized");
 
             if (response.StatusCode >= HttpStatusCode.InternalServerError)
             {
-                var text = await response.Content.ReadAsStringAsync(limit.Token);
-                throw KubeErrors.NoAnswer(Context.Name, Context.Server, Output(response, text));
+                var text = await response.Content.ReadAsStringAsync(deadline.Token);
+                throw KubeErrors.NoAnswer(Context.Name, Context.Server, Describe(response, text));
             }
         }
-        catch (HttpRequestException e)
+        catch (HttpRequestException exception)
         {
-            throw KubeErrors.NoAnswer(Context.Name, Context.Server, Reason(e));
+            throw KubeErrors.NoAnswer(Context.Name, Context.Server, Reason(exception));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw KubeErrors.NoAnswer(
-                Context.Name, Context.Server, $"no response within {s_answerLimit.TotalSeconds:0} s");
+                Context.Name, Context.Server, $"no response within {s_checkTimeout.TotalSeconds:0} s");
         }
     }
 
@@ -175,7 +176,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         {
             return await SendAsync(HttpMethod.Get, path, null, isIdempotent: true, cancellationToken);
         }
-        catch (KubeException e) when (e.IsNotFound)
+        catch (KubeException exception) when (exception.IsNotFound)
         {
             return null;
         }
@@ -231,9 +232,10 @@ public sealed partial class KubeClient : IAsyncDisposable
                     isIdempotent, deadline),
                 cancellationToken);
         }
-        catch (HttpRequestException e)
+        catch (HttpRequestException exception)
         {
-            throw new KubeException(0, "NoAnswer", $"{Context.Server} doesn't answer: {Reason(e)}", null, e);
+            throw new KubeException(
+                0, "NoAnswer", $"{Context.Server} doesn't answer: {Reason(exception)}", null, exception);
         }
 
         if (response.IsSuccessStatusCode)
@@ -247,7 +249,7 @@ public sealed partial class KubeClient : IAsyncDisposable
             {
                 // A load balancer or proxy in between answered: it couldn't reach the server.
                 throw new KubeException(
-                    response.StatusCode, "NoAnswer", $"{Context.Server} doesn't answer: {Output(response, text)}");
+                    response.StatusCode, "NoAnswer", $"{Context.Server} doesn't answer: {Describe(response, text)}");
             }
 
             throw KubeException.From(
@@ -257,7 +259,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    private static string Output(HttpResponseMessage response, string text) =>
+    private static string Describe(HttpResponseMessage response, string text) =>
         text.Length > 0 ? KubeErrors.OneLine(text) : $"{(int)response.StatusCode} {response.ReasonPhrase}";
 
     /// <summary>
@@ -287,8 +289,8 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     private static string Query(params IEnumerable<(string Name, string? Value)> parts)
     {
-        var text = string.Join('&', parts.Where(p => p.Value is not null)
-            .Select(p => $"{p.Name}={Uri.EscapeDataString(p.Value!)}"));
+        var text = string.Join('&', parts.Where(part => part.Value is not null)
+            .Select(part => $"{part.Name}={Uri.EscapeDataString(part.Value!)}"));
         return text.Length == 0 ? "" : "?" + text;
     }
 }

@@ -68,8 +68,10 @@ public sealed class KubeException : Exception
     internal static KubeException From(
         JsonObject answer, HttpStatusCode status, string fallback, Func<string, string> redact)
     {
-        var causes = (answer["details"]?["causes"] as JsonArray ?? []).OfType<JsonObject>().Select(c => new KubeCause(
-            (string?)c["field"], (string?)c["reason"] ?? "", redact((string?)c["message"] ?? ""))).ToList();
+        var causes = (answer["details"]?["causes"] as JsonArray ?? []).OfType<JsonObject>()
+            .Select(cause => new KubeCause(
+                (string?)cause["field"], (string?)cause["reason"] ?? "", redact((string?)cause["message"] ?? "")))
+            .ToList();
         var message = (string?)answer["message"];
         return new KubeException(
             status, (string?)answer["reason"] ?? status.ToString(),

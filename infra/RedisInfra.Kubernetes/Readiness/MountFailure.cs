@@ -28,10 +28,18 @@ internal static class MountFailure
     ];
 
     /// <summary>The meaning; null when it isn't known.</summary>
-    public static string? MeaningOf(string output) => IsNfs(output)
-        ? s_meanings.FirstOrDefault(m =>
-            m.Output.Any(s => output.Contains(s, StringComparison.OrdinalIgnoreCase))).Means
-        : null;
+    public static string? MeaningOf(string output)
+    {
+        if (!IsNfs(output))
+            return null;
+        foreach (var (fragments, meaning) in s_meanings)
+        {
+            if (fragments.Any(fragment => output.Contains(fragment, StringComparison.OrdinalIgnoreCase)))
+                return meaning;
+        }
+
+        return null;
+    }
 
     /// <summary>"SERVER:/PATH" of the mount; null when the message doesn't have it.</summary>
     public static string? SourceOf(string output) => IsNfs(output)

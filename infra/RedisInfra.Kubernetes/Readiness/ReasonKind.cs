@@ -24,7 +24,7 @@ public enum ReasonKind
     /// <summary>A port of the node is in use.</summary>
     PortClash,
 
-    /// <summary>A claim gets no volume: no such storage class, or no volume that fits.</summary>
+    /// <summary>A PVC gets no volume: no such storage class, or no volume that fits.</summary>
     Claim,
 
     /// <summary>Pods are refused: quota, limit ranges, pod security, a webhook.</summary>

@@ -13,7 +13,7 @@ internal sealed class ChannelSocket : IAsyncDisposable
 {
     private const string Protocol = "v4.channel.k8s.io";
     private const int ChunkBytes = 64 * 1024;
-    private static readonly TimeSpan s_closeLimit = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_closeTimeout = TimeSpan.FromMilliseconds(250);
     private readonly ClientWebSocket _socket;
     private readonly SemaphoreSlim _sending = new(1, 1);
     private readonly byte[] _received = new byte[ChunkBytes];
@@ -37,11 +37,11 @@ internal sealed class ChannelSocket : IAsyncDisposable
             await socket.ConnectAsync(uri, http, cancellationToken);
             return (new ChannelSocket(socket), HttpStatusCode.SwitchingProtocols, "");
         }
-        catch (WebSocketException e)
+        catch (WebSocketException exception)
         {
             var status = socket.HttpStatusCode;
             socket.Dispose();
-            return (null, status, e.Message);
+            return (null, status, exception.Message);
         }
         catch
         {
@@ -69,9 +69,9 @@ internal sealed class ChannelSocket : IAsyncDisposable
             }
             while (data.Length > 0);
         }
-        catch (WebSocketException e)
+        catch (WebSocketException exception)
         {
-            throw new IOException($"The tunnel was closed: {e.Message}", e);
+            throw new IOException($"The tunnel was closed: {exception.Message}", exception);
         }
         finally
         {
@@ -123,11 +123,11 @@ internal sealed class ChannelSocket : IAsyncDisposable
 
         try
         {
-            using var limit = new CancellationTokenSource(s_closeLimit);
+            using var deadline = new CancellationTokenSource(s_closeTimeout);
             if (_socket.State is WebSocketState.Open or WebSocketState.CloseReceived)
-                await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, limit.Token);
+                await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, deadline.Token);
         }
-        catch (Exception e) when (e is WebSocketException or OperationCanceledException or IOException
+        catch (Exception exception) when (exception is WebSocketException or OperationCanceledException or IOException
             or InvalidOperationException)
         {
             // It was closing already.

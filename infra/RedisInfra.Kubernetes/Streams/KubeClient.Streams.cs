@@ -6,27 +6,25 @@ namespace RedisInfra.Kubernetes;
 public sealed partial class KubeClient
 {
     /// <summary>A connection to a port of a pod. Any number may be open at once. It has no half-close.</summary>
-    /// <param name="pod">The pod.</param>
-    /// <param name="port">A port of the pod.</param>
     /// <param name="namespace">The pod's namespace; null: the client's own.</param>
     /// <param name="cancellationToken">Ends the attempt to connect.</param>
-    /// <exception cref="KubeException">The server refused: no such pod, not running, no right.</exception>
+    /// <exception cref="KubeException">The server refused: no such pod, not running, no permission.</exception>
     /// <exception cref="IOException">On reads: nothing listens on the port, or the connection was lost.</exception>
     public async Task<Stream> PortForwardAsync(
         string pod, int port, string? @namespace = null, CancellationToken cancellationToken = default)
     {
-        var place = @namespace ?? Context.Namespace;
-        var path = new KubeResource("v1", "Pod", "pods", true).Path(place, pod, "portforward")
+        var podNamespace = @namespace ?? Context.Namespace;
+        var path = new KubeResource("v1", "Pod", "pods", true).Path(podNamespace, pod, "portforward")
             + Query(("ports", port.ToString(CultureInfo.InvariantCulture)));
         var (socket, status, error) = await ChannelSocket.TryOpenAsync(
             _http, new Uri(_server, path), cancellationToken);
         if (socket is null)
         {
             await ThrowRefusalAsync(path, status, error, cancellationToken);
-            throw new KubeException(status, "NoUpgrade", $"pod {place}/{pod} port {port}: {error}");
+            throw new KubeException(status, "NoUpgrade", $"pod {podNamespace}/{pod} port {port}: {error}");
         }
 
-        return new PortForwardStream(socket, $"pod {place}/{pod} port {port}");
+        return new PortForwardStream(socket, $"pod {podNamespace}/{pod} port {port}");
     }
 
     // A refused handshake gives no body. The same request without an upgrade runs nothing and is refused with the
@@ -38,7 +36,8 @@ public sealed partial class KubeClient
         {
             using var response = await OpenAsync(HttpMethod.Get, path, null, isIdempotent: false, cancellationToken);
         }
-        catch (KubeException e) when (e.Status == HttpStatusCode.BadRequest && IsAboutUpgrade(e.Message))
+        catch (KubeException exception)
+            when (exception.Status == HttpStatusCode.BadRequest && IsAboutUpgrade(exception.Message))
         {
             return;
         }

@@ -3,7 +3,7 @@ using System.Text;
 namespace RedisInfra.Kubernetes;
 
 /// <summary>One connection to a port of a pod, tunnelled by the API server and the kubelet.</summary>
-internal sealed class PortForwardStream(ChannelSocket socket, string place) : Stream
+internal sealed class PortForwardStream(ChannelSocket socket, string description) : Stream
 {
     private const byte Data = 0;
     private const byte Error = 1;
@@ -37,7 +37,7 @@ internal sealed class PortForwardStream(ChannelSocket socket, string place) : St
             _toSkip[channel] -= skipped;
             data = data[skipped..];
             if (channel == Error && data.Length > 0)
-                throw new IOException($"{place}: {Encoding.UTF8.GetString(data.Span).Trim()}");
+                throw new IOException($"{description}: {Encoding.UTF8.GetString(data.Span).Trim()}");
 
             _rest = data;
         }
