@@ -38,12 +38,12 @@ internal sealed class IdentityGuard(
     public async Task<DiffResponse> DiffAsync(
         DiffRequest request, Func<Task<DiffResponse>> diff, CancellationToken cancellationToken)
     {
-        if (Recorded(request.OldOutputs) is not var (old, recorded)
-            || KubernetesSettings.In(request.NewInputs) is not { } declared)
-        {
+        if (Recorded(request.OldOutputs) is not { } state)
             return await diff();
-        }
+        if (KubernetesSettings.In(request.NewInputs) is not { } declared)
+            return await diff();
 
+        var (old, recorded) = state;
         var expected = ClusterFate.Successor(recorded);
         var isPreflight = request.Type == ObjectSchema.For<Components.Preflight>().Token;
         var settings = declared with { Namespace = old.Namespace };
@@ -87,8 +87,9 @@ internal sealed class IdentityGuard(
         }
 
         string? identity = null;
-        if (Recorded(oldOutputs) is var (old, recorded))
+        if (Recorded(oldOutputs) is { } state)
         {
+            var (old, recorded) = state;
             var expected = ClusterFate.Successor(recorded);
             var before = settings with { Namespace = old.Namespace };
             (await ObserveAsync(before, expected, s_answerTimeout, cancellationToken)).Answer.Require(expected);
@@ -106,8 +107,9 @@ internal sealed class IdentityGuard(
     public async Task<ReadResponse> ReadAsync(
         ReadRequest request, Func<Task<ReadResponse>> read, CancellationToken cancellationToken)
     {
-        if (Recorded(request.Outputs) is not var (settings, recorded))
+        if (Recorded(request.Outputs) is not { } state)
             return await read();
+        var (settings, recorded) = state;
         if (!await IsThereAsync(settings, recorded, forgetsUnreachable: false, cancellationToken))
             return new ReadResponse { Id = "" };
         var response = await read();
@@ -124,8 +126,8 @@ internal sealed class IdentityGuard(
 
     public async Task DeleteAsync(DeleteRequest request, Func<Task> delete, CancellationToken cancellationToken)
     {
-        if (Recorded(request.OldOutputs) is not var (settings, recorded)
-            || await IsThereAsync(settings, recorded, ClusterFate.ForgetsUnreachable, cancellationToken))
+        if (Recorded(request.OldOutputs) is not { } state
+            || await IsThereAsync(state.Settings, state.Identity, ClusterFate.ForgetsUnreachable, cancellationToken))
         {
             await delete();
         }
@@ -194,7 +196,10 @@ internal sealed class IdentityGuard(
         pins.Set(settings, identity);
     }
 
-    private static (KubernetesSettings Settings, string Identity)? Recorded(PropertyBag outputs) =>
-        outputs.Find(Output) is { } value && value.TryGetString(out var identity)
-        && KubernetesSettings.In(outputs) is { } settings ? (settings, identity) : null;
+    private static (KubernetesSettings Settings, string Identity)? Recorded(PropertyBag outputs)
+    {
+        if (outputs.Text(Output) is not { } identity)
+            return null;
+        return KubernetesSettings.In(outputs) is { } settings ? (settings, identity) : null;
+    }
 }

@@ -33,17 +33,17 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             facts = await AskAsync(urn, subject, settings, needs, isKnown, cancellationToken);
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
-        List<Diagnostic> all = [.. changed, .. found];
+        List<Diagnostic> findings = [.. changed, .. found];
         // A cluster that can't be asked was reported above, or will be with the pods that aren't ready.
         var conflicts = await environment.AskAsync(
             Timeouts.Preview,
             token => ForeignObjects.FindAsync(environment, recorded, allNeeds, token),
             _ => Task.CompletedTask, cancellationToken);
-        all.AddRange(conflicts ?? []);
+        findings.AddRange(conflicts ?? []);
         if (KubernetesSettings.In(inputs) is not { } declared
             || !LostState.IsPossible(KubernetesSettings.In(old), declared))
         {
-            return all;
+            return findings;
         }
 
         // A cluster that can't be asked was reported above. The update insists on an answer.
@@ -51,7 +51,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             Timeouts.Preview, token => LostState.FindAsync(environment, allNeeds, token),
             _ => Task.CompletedTask, cancellationToken) is { } lost)
         {
-            all.Add(lost);
+            findings.Add(lost);
         }
         else if (LostState.IsAdopted(declared))
         {
@@ -61,7 +61,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             });
         }
 
-        return all;
+        return findings;
     }
 
     /// <summary>

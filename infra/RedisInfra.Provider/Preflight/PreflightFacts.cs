@@ -49,7 +49,7 @@ internal sealed record PreflightFacts
         Answer<IReadOnlyList<VolumeClass>>.NotAsked;
 
     /// <summary>
-    /// The classes that existing volumes name, "" for none. Claims bind them even without a StorageClass of that name;
+    /// The classes that existing volumes name, "" for none. PVCs bind them even without a StorageClass of that name;
     /// only asked when there is none.
     /// </summary>
     public Answer<IReadOnlyList<string>> VolumeClasses { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;

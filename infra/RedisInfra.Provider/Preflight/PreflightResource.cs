@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Preflight;
 /// <summary>
 /// redisinfra:index:Preflight: comes before all other objects of a component. Its check makes sure that the cluster has
 /// what they need; its state has what was checked already. It creates the namespace when that is asked for, but never
-/// deletes it, because that would delete claims and everything else in it. Pods that aren't ready could block an
+/// deletes it, because that would delete PVCs and everything else in it. Pods that aren't ready could block an
 /// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
@@ -29,9 +29,13 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     /// the findings of all new deployments are reported together.
     /// </summary>
     public override async Task<CreateResponse> CreateAsync(
-        CreateRequest request, CancellationToken cancellationToken) =>
-        await _check.RunAsync(request.Urn, PropertyBag.Empty, request.Inputs, cancellationToken) is [_, ..] findings
-            ? throw new DiagnosticException([.. findings]) : await base.CreateAsync(request, cancellationToken);
+        CreateRequest request, CancellationToken cancellationToken)
+    {
+        var findings = await _check.RunAsync(request.Urn, PropertyBag.Empty, request.Inputs, cancellationToken);
+        if (findings.Count > 0)
+            throw new DiagnosticException([.. findings]);
+        return await base.CreateAsync(request, cancellationToken);
+    }
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<PreflightSpec>? inputs, List<CheckFailure> failures,
@@ -73,7 +77,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         if (needs.Kubernetes is not { } settings)
             return;
         if (needs.CreatesNamespace)
-            await MakeNamespaceAsync(needs.Subject, settings, cancellationToken);
+            await EnsureNamespaceAsync(needs.Subject, settings, cancellationToken);
         if (LostState.IsPossible(old?.Kubernetes, settings)
             && await LostState.FindAsync(environment, needs, cancellationToken) is { } lost)
         {
@@ -91,10 +95,10 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
         new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
 
-    private async Task MakeNamespaceAsync(
+    private async Task EnsureNamespaceAsync(
         string subject, KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        var made = new JsonObject
+        var manifest = new JsonObject
         {
             ["apiVersion"] = "v1",
             ["kind"] = "Namespace",
@@ -105,11 +109,11 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             },
         };
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var place = new ObjectText("v1", "Namespace", "", settings.Namespace, made.ToJsonString());
+        var address = new ObjectText("v1", "Namespace", "", settings.Namespace, manifest.ToJsonString());
         try
         {
-            if (await objects.GetAsync(place, cancellationToken) is null)
-                await objects.ApplyAsync(made, cancellationToken);
+            if (await objects.GetAsync(address, cancellationToken) is null)
+                await objects.ApplyAsync(manifest, cancellationToken);
         }
         catch (KubeException exception)
         {

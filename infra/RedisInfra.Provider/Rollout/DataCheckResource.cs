@@ -40,7 +40,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             async token =>
             {
                 await using var review = await RestartReview.OpenAsync(environment, declared, token);
-                hasFolderWork = review.Folders is { } folders && await CheckFoldersAsync(urn, folders, failures, token);
+                if (review.Folders is { } folders)
+                    hasFolderWork = await CheckFoldersAsync(urn, folders, failures, token);
                 return await review.ObserveAsync(old, token);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
@@ -149,7 +150,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         foreach (var risk in restart.Risks)
         {
             // While the change isn't known, neither is its code: the update asks for it.
-            if ((risk.Kind == RiskKind.Outage ? risk.Finding : restart.Inputs.Consent?.Refusal(risk)) is { } refusal)
+            var refusal = risk.Kind == RiskKind.Outage ? risk.Finding : restart.Inputs.Consent?.Refusal(risk);
+            if (refusal is not null)
             {
                 failures.Add(new CheckFailure("", $"{refusal}"));
                 continue;

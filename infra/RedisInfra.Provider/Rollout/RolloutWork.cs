@@ -41,7 +41,8 @@ internal sealed class RolloutWork(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
-        // The change may correct these. A pod that fails later stops the restart: the change may be the cause.
+        // The change may repair the pods that are broken now. A pod that fails later stops the restart, because
+        // the change may be the cause.
         var broken = await pods.UnreadyAsync(cancellationToken);
         var nextDeletion = new Wait(
             "a pod that can be deleted safely", s_copyTimeout, s_pollInterval, environment.Time);

@@ -18,8 +18,8 @@ internal sealed record Change<TInputs>(
 {
     public bool IsNew => OldOutputs.IsEmpty;
 
-    /// <summary>The time limit, or <paramref name="usual"/> when none is set.</summary>
-    public TimeSpan TimeoutOr(TimeSpan usual) => Timeout > TimeSpan.Zero ? Timeout : usual;
+    /// <summary>The time limit, or <paramref name="defaultTimeout"/> when none is set.</summary>
+    public TimeSpan TimeoutOr(TimeSpan defaultTimeout) => Timeout > TimeSpan.Zero ? Timeout : defaultTimeout;
 
     /// <summary>
     /// Fails a preview whose move is refused for lack of memory, unless the servers restart before the move: they may
@@ -27,12 +27,10 @@ internal sealed record Change<TInputs>(
     /// </summary>
     public void RefuseWhatDoesNotFit(IEnumerable<Diagnostic> refusals)
     {
-        var found = refusals.Where(refusal =>
+        var lackOfMemory = refusals.Where(refusal =>
             refusal.Is(ServerErrors.KeyTooLargeForMemory) || refusal.Is(ServerErrors.NotEnoughMemory)).ToList();
-        if (found.Count > 0
-            && PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads")))
-        {
-            throw new DiagnosticException(found);
-        }
+        var restartsFirst = !PropertyValues.Same(OldOutputs.Find("workloads"), Outputs.GetValueOrDefault("workloads"));
+        if (lackOfMemory.Count > 0 && !restartsFirst)
+            throw new DiagnosticException(lackOfMemory);
     }
 }

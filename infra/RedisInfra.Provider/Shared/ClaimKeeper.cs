@@ -3,28 +3,24 @@ using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Keeps or deletes claims, as declared, when a cluster or a set is deleted or members leave it.</summary>
+/// <summary>Keeps or deletes PVCs, as declared, when a cluster or a set is deleted or members leave it.</summary>
 internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
-    /// Deletes the claims of members that left, when that is declared. Claims that are kept belong to emptied members.
+    /// Deletes the PVCs of members that left, when that is declared. PVCs that are kept belong to emptied members.
     /// </summary>
-    /// <param name="urn">The resource at which messages are shown.</param>
-    /// <param name="kubernetes">The cluster and the namespace of the claims.</param>
     /// <param name="before">The members before the change; null when there were none.</param>
-    /// <param name="members">The members now.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task RemoveLeftAsync(
         Urn urn, KubernetesSettings? kubernetes, IEnumerable<string>? before, IEnumerable<string> members,
         CancellationToken cancellationToken)
     {
         var left = (before ?? []).Except(members).ToList();
-        if (left.Count > 0 && kubernetes?.FilesAt is { } place)
+        if (left.Count > 0 && kubernetes?.FilesAt is { } folder)
         {
             await log.InfoAsync(
                 urn,
                 $"keeps the files of {left.Count} member(s) that left; a new member with the same name finds them: "
-                + Places(place, left));
+                + FoldersOf(folder, left));
         }
 
         if (left.Count == 0 || kubernetes is not { ClaimSelector: { } selector, KeepsClaims: false } settings)
@@ -40,25 +36,25 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             + $"removes them when their pods are gone: {string.Join(", ", claims)}");
     }
 
-    private static string Places(string place, IEnumerable<string> members) =>
-        string.Join(", ", members.Select(member => $"{place.TrimEnd('/')}/{member}"));
+    private static string FoldersOf(string folder, IEnumerable<string> members) =>
+        string.Join(", ", members.Select(member => $"{folder.TrimEnd('/')}/{member}"));
 
     /// <summary>
-    /// Keeps or deletes the claims of all members when <paramref name="whose"/> is deleted. The resource that calls
+    /// Keeps or deletes the PVCs of all members when <paramref name="whose"/> is deleted. The resource that calls
     /// this comes before the StatefulSets and so is deleted after them: when a StatefulSet still exists, only that
-    /// resource is replaced or deleted, and the claims stay. Kubernetes deletes nothing on an NFS server, so the
+    /// resource is replaced or deleted, and the PVCs stay. Kubernetes deletes nothing on an NFS server, so the
     /// message says where the files are.
     /// </summary>
     public async Task EndAsync(
         Urn urn, string whose, KubernetesSettings? settings, IEnumerable<string> members,
         CancellationToken cancellationToken)
     {
-        if (settings?.FilesAt is { } place)
+        if (settings?.FilesAt is { } folder)
         {
             await log.InfoAsync(
                 urn,
                 $"keeps the files of {whose}; a new deployment with the same name finds them. They are on the NFS "
-                + $"server in {Places(place, members)}. {DestructiveAdvice.DeleteKeptData()}");
+                + $"server in {FoldersOf(folder, members)}. {DestructiveAdvice.DeleteKeptData()}");
         }
 
         if (settings?.ClaimSelector is not { } selector)

@@ -17,7 +17,7 @@ internal sealed record Drift(bool? HasWork, ImmutableArray<Diagnostic> Warnings)
 
     /// <summary>A difference that stays until somebody removes its cause.</summary>
     public static Drift Stuck(params IEnumerable<Diagnostic> why) =>
-        new(false, [.. why.Select(one => one with { Severity = Severity.Warning })]);
+        new(false, [.. why.Select(finding => finding with { Severity = Severity.Warning })]);
 
     /// <summary>Nobody knows whether there is a difference, so <c>up</c> has to look again.</summary>
     public static Drift Unknown(params IEnumerable<Unchecked> parts) => Work with { Unchecked = [.. parts] };

@@ -11,26 +11,27 @@ namespace RedisInfra.Provider.Shared;
 internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>Right after a failover some servers don't know of it yet.</summary>
-    private static readonly TimeSpan s_settleWithin = TimeSpan.FromSeconds(6);
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     public async Task<bool> RunAsync(
         Urn urn, Func<CancellationToken, IAsyncEnumerable<Drift>> watch, CancellationToken cancellationToken) =>
         await environment.AskAsync<bool?>(
-            Timeouts.Plan, async token => await LookAsync(urn, watch(token), token),
+            Timeouts.Plan, async token => await ObserveAsync(urn, watch(token), token),
             why => log.UncheckedAsync(urn, new Unchecked("its state", why)), cancellationToken) ?? true;
 
-    private async Task<bool> LookAsync(Urn urn, IAsyncEnumerable<Drift> looks, CancellationToken cancellationToken)
+    private async Task<bool> ObserveAsync(
+        Urn urn, IAsyncEnumerable<Drift> observations, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the servers to agree", s_settleWithin, s_lookAgain, environment.Time);
-        await foreach (var found in looks)
+        var wait = new Wait("the servers to agree", s_settleTimeout, s_pollInterval, environment.Time);
+        await foreach (var drift in observations)
         {
-            if (found.HasWork is null && await wait.TryPauseAsync(cancellationToken))
+            if (drift.HasWork is null && await wait.TryPauseAsync(cancellationToken))
                 continue;
-            foreach (var warning in found.Warnings)
+            foreach (var warning in drift.Warnings)
                 await log.WarnAsync(urn, EffectKind.Drift, warning.ToString());
-            await log.UncheckedAsync(urn, found.Unchecked);
-            return found.HasWork ?? true;
+            await log.UncheckedAsync(urn, drift.Unchecked);
+            return drift.HasWork ?? true;
         }
         return false;
     }

@@ -4,7 +4,7 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// The parts of Kubernetes that the provider needs: tunnels to pods, their agents, their IPs, and claims.
+/// The parts of Kubernetes that the provider needs: tunnels to pods, their agents, their IPs, and PVCs.
 /// </summary>
 internal interface IKubernetesPods : IAsyncDisposable
 {
@@ -24,10 +24,8 @@ internal interface IKubernetesPods : IAsyncDisposable
     /// <summary>
     /// Makes the kubelet write the current content of Secrets into a pod now. Otherwise it takes up to two minutes.
     /// </summary>
-    /// <param name="pod">The pod.</param>
     /// <param name="mark">A text that is different each time, for an annotation: any change of the pod has this
     /// effect.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken);
 
     /// <summary>The texts in a Secret; none when it doesn't exist.</summary>
@@ -36,9 +34,9 @@ internal interface IKubernetesPods : IAsyncDisposable
     /// <summary>The names of the StatefulSets that the selector matches.</summary>
     Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken);
 
-    /// <summary>The names of the claims that the selector matches.</summary>
+    /// <summary>The names of the PVCs that the selector matches.</summary>
     Task<IReadOnlyList<string>> ClaimsAsync(string selector, CancellationToken cancellationToken);
 
-    /// <summary>Deletes a claim, if it exists. Kubernetes removes it when no pod uses it any more.</summary>
+    /// <summary>Deletes a PVC, if it exists. Kubernetes removes it when no pod uses it any more.</summary>
     Task DeleteClaimAsync(string name, CancellationToken cancellationToken);
 }

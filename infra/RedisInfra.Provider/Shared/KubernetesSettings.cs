@@ -2,12 +2,12 @@ using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>The input <c>kubernetes</c>: the cluster and the namespace of the members' pods and claims.</summary>
+/// <summary>The input <c>kubernetes</c>: the cluster and the namespace of the members' pods and PVCs.</summary>
 /// <param name="Namespace">Their namespace.</param>
 /// <param name="Context">The context of the kubeconfig; null for its current one.</param>
 /// <param name="Kubeconfig">The kubeconfig's path or text; null for kubectl's default.</param>
-/// <param name="ClaimSelector">The label selector of the members' claims; null when they have none.</param>
-/// <param name="KeepsClaims">Whether claims outlive the cluster.</param>
+/// <param name="ClaimSelector">The label selector of the members' PVCs; null when they have none.</param>
+/// <param name="KeepsClaims">Whether PVCs outlive the cluster.</param>
 /// <param name="FilesAt">The folder of an NFS server that has the members' folders, "server:/path"; null without one.
 /// </param>
 internal sealed record KubernetesSettings(
@@ -17,7 +17,7 @@ internal sealed record KubernetesSettings(
     /// <summary>The name of the deployment; null for a resource that a program declares by itself.</summary>
     public string? Deployment { get; init; }
 
-    /// <summary>The Secret with the members' certificate authority; null without TLS.</summary>
+    /// <summary>The Secret with the members' CA; null without TLS.</summary>
     public string? CaSecret { get; init; }
 
     /// <summary>The identity that the cluster must have; null for any. It isn't an input, but set for each connection.
@@ -27,7 +27,7 @@ internal sealed record KubernetesSettings(
     /// <summary>The cluster and the namespace.</summary>
     public KubeTarget Target => new(Kubeconfig, Context, Namespace) { Identity = Identity };
 
-    /// <summary>The place of the deployment's object with this role, which is the last part of its name.</summary>
+    /// <summary>The address of the deployment's object with this role, which is the last part of its name.</summary>
     public ObjectText Own(string kind, string role) => new("v1", kind, Namespace, $"{Deployment}-{role}", "");
 
     /// <summary>The settings in the inputs or outputs of a resource; null if it has none, or they aren't known yet.

@@ -37,14 +37,7 @@ internal sealed class ObjectSchema
     ];
 
     /// <summary>The official SDK doesn't make the values of an [Input] public.</summary>
-    private (string Name, bool IsRequired, MemberInfo Member)[] Members => field ??=
-    [
-        .. from member in (_type.BaseType!.GenericTypeArguments is [_, var args] ? args : _type)
-            .GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance)
-        from input in member.CustomAttributes
-        where input.AttributeType == typeof(InputAttribute)
-        select ((string)input.ConstructorArguments[0].Value!, (bool)input.ConstructorArguments[1].Value!, member),
-    ];
+    private (string Name, bool IsRequired, MemberInfo Member)[] Members => field ??= [.. ReadMembers()];
 
     /// <typeparam name="T">A <see cref="RedisInfraResource{TSelf,TArgs}"/>, or arguments.</typeparam>
     public static ObjectSchema For<T>() => For(typeof(T));
@@ -61,6 +54,20 @@ internal sealed class ObjectSchema
     }
 
     private static ObjectSchema For(Type type) => s_known.GetOrAdd(type, type => new(type));
+
+    private IEnumerable<(string Name, bool IsRequired, MemberInfo Member)> ReadMembers()
+    {
+        var argsType = _type.BaseType!.GenericTypeArguments is [_, var args] ? args : _type;
+        var members = argsType.GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance);
+        foreach (var member in members)
+        {
+            foreach (var input in member.CustomAttributes.Where(data => data.AttributeType == typeof(InputAttribute)))
+            {
+                var arguments = input.ConstructorArguments;
+                yield return ((string)arguments[0].Value!, (bool)arguments[1].Value!, member);
+            }
+        }
+    }
 
     private IEnumerable<string> With<TAttribute>() =>
         Members.Where(member => member.Member.IsDefined(typeof(TAttribute))).Select(member => member.Name);

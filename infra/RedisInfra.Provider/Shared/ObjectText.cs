@@ -4,11 +4,7 @@ using RedisInfra.Kubernetes;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>An object as it is declared.</summary>
-/// <param name="ApiVersion">Its group and version.</param>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Namespace">Its namespace.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Text">All of it, as JSON.</param>
+/// <param name="Text">The manifest as JSON; "" if the record is only the address of an object.</param>
 internal sealed record ObjectText(string ApiVersion, string Kind, string Namespace, string Name, string Text)
 {
     /// <summary>Its kind as the property <c>served</c> has it.</summary>
@@ -39,9 +35,9 @@ internal sealed record ObjectText(string ApiVersion, string Kind, string Namespa
     {
         var value = JsonNode.Parse(Text)!.AsObject();
         var metadata = value["metadata"]!.AsObject();
-        if (metadata["annotations"] is not JsonObject annotations)
-            metadata["annotations"] = annotations = new JsonObject();
-        annotations[OwnerMark] = owner;
+        if (metadata["annotations"] is not JsonObject)
+            metadata["annotations"] = new JsonObject();
+        metadata["annotations"]![OwnerMark] = owner;
         return value;
     }
 

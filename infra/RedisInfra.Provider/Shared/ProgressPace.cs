@@ -6,11 +6,11 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal sealed class ProgressPace(TimeProvider time)
 {
-    private static readonly TimeSpan s_shortest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_minPause = TimeSpan.FromSeconds(1);
     private const double PartOfTime = 0.02;
 
-    private readonly long _began = time.GetTimestamp();
-    private long? _output;
+    private readonly long _startedAt = time.GetTimestamp();
+    private long? _reportedAt;
 
     /// <summary>Reports progress at this pace.</summary>
     public static Action<T> Throttle<T>(Action<T> report)
@@ -27,10 +27,12 @@ internal sealed class ProgressPace(TimeProvider time)
     public bool IsDue()
     {
         var now = time.GetTimestamp();
-        var pause = time.GetElapsedTime(_began, now) * PartOfTime;
-        if (_output is { } output && time.GetElapsedTime(output, now) < (pause > s_shortest ? pause : s_shortest))
+        var pause = time.GetElapsedTime(_startedAt, now) * PartOfTime;
+        if (pause < s_minPause)
+            pause = s_minPause;
+        if (_reportedAt is { } reportedAt && time.GetElapsedTime(reportedAt, now) < pause)
             return false;
-        _output = now;
+        _reportedAt = now;
         return true;
     }
 }

@@ -85,9 +85,12 @@ internal static class PropertyValues
     public static PropertyValue Map(params IEnumerable<(string Name, PropertyValue Value)> entries) =>
         new(entries.ToImmutableDictionary(entry => entry.Name, entry => entry.Value));
 
-    private static PropertyValue? Namespace(PropertyBag bag) =>
-        bag.Find("kubernetes") is { } kubernetes && kubernetes.TryGetMap(out var map) ? map.Find("namespace")
-            : bag.Find("kubernetes");
+    private static PropertyValue? Namespace(PropertyBag bag)
+    {
+        // While the whole input is unknown, its namespace is unknown, too.
+        var kubernetes = bag.Find("kubernetes");
+        return kubernetes is not null && kubernetes.TryGetMap(out var map) ? map.Find("namespace") : kubernetes;
+    }
 
     private static PropertyValue Plain(PropertyValue value) =>
         value.WithSecret(false).WithDependencies([]);

@@ -28,37 +28,31 @@ internal sealed record ProviderEnvironment(
     /// <summary>The folder to which previews write their plans; null for none.</summary>
     public string? PlanFolder { get; init; }
 
-    /// <summary>Asks a question that a check can do without.</summary>
-    /// <param name="timeout">The time limit.</param>
-    /// <param name="ask">Asks.</param>
-    /// <param name="unasked">Receives the reason when there is no answer.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <returns>The answer; null when there is none.</returns>
+    /// <summary>Runs a query that a check can do without. A refusal is still thrown.</summary>
+    /// <param name="onUnreachable">Receives the reason if there is no answer.</param>
+    /// <returns>The answer; the default value if there is none.</returns>
     public async Task<T?> AskAsync<T>(
-        TimeSpan timeout, Func<CancellationToken, Task<T>> ask, Func<string, Task> unasked,
+        TimeSpan timeout, Func<CancellationToken, Task<T>> query, Func<string, Task> onUnreachable,
         CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
         try
         {
-            return await ask(either.Token);
+            return await query(either.Token);
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
-            await unasked(deadline.IsCancellationRequested
+            await onUnreachable(deadline.IsCancellationRequested
                 ? $"it gave no answer within {timeout.TotalSeconds} s" : exception.Describe());
             return default;
         }
     }
 
     /// <summary>Does something that a preview or a check can do without.</summary>
-    /// <param name="timeout">The time limit.</param>
-    /// <param name="act">Does it.</param>
-    /// <param name="undone">Receives the reason when it wasn't possible.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="onUnreachable">Receives the reason if that wasn't possible.</param>
     public Task TryAsync(
-        TimeSpan timeout, Func<CancellationToken, Task> act, Func<string, Task> undone,
+        TimeSpan timeout, Func<CancellationToken, Task> act, Func<string, Task> onUnreachable,
         CancellationToken cancellationToken) =>
         AskAsync(
             timeout,
@@ -67,7 +61,7 @@ internal sealed record ProviderEnvironment(
                 await act(token);
                 return true;
             },
-            undone, cancellationToken);
+            onUnreachable, cancellationToken);
 
     /// <summary>
     /// Whether a question got no answer: the other side is unreachable, the API server has failed the request, or a

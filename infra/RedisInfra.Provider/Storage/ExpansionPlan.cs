@@ -5,10 +5,10 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>The steps that bring claims in line with their declaration. Pure.</summary>
-/// <param name="Grows">The claims that request too little, and the sizes that they should request.</param>
-/// <param name="Waits">The claims whose volumes must have a size before the StatefulSet is deleted.</param>
-/// <param name="Pending">Claims that request too little but have no volume yet, and so can't be changed.</param>
+/// <summary>The steps that bring PVCs in line with their declaration. Pure.</summary>
+/// <param name="Grows">The PVCs that request too little, and the sizes that they should request.</param>
+/// <param name="Waits">The PVCs whose volumes must have a size before the StatefulSet is deleted.</param>
+/// <param name="Pending">PVCs that request too little but have no volume yet, and so can't be changed.</param>
 /// <param name="LetsGo">Whether the StatefulSet is replaced while its pods keep running.</param>
 /// <param name="Refusals">The reasons why the plan can't be carried out.</param>
 internal sealed record ExpansionPlan(
@@ -18,7 +18,6 @@ internal sealed record ExpansionPlan(
     /// <summary>Whether there is nothing to do.</summary>
     public bool IsEmpty => Grows.IsEmpty && !LetsGo;
 
-    /// <param name="inputs">The declared inputs.</param>
     /// <param name="old">The inputs that were declared before; null when there were none. Then an existing StatefulSet
     /// may be somebody else's, and isn't replaced.</param>
     /// <param name="facts">The cluster's objects; none when it couldn't be asked.</param>
@@ -76,7 +75,7 @@ internal sealed record ExpansionPlan(
         }
     }
 
-    /// <summary>An existing claim that has another class than the declared one.</summary>
+    /// <summary>An existing PVC that has another class than the declared one.</summary>
     private static VolumeClaim? OtherClass(VolumesSpec inputs, DeclaredClaim claim, VolumeFacts facts)
     {
         var declared = claim.StorageClass ?? facts.Classes?.FirstOrDefault(item => item.IsDefault)?.Name;
@@ -100,7 +99,7 @@ internal sealed record ExpansionPlan(
     private static string FormatClass(string? storageClass) =>
         storageClass is null ? "the default one" : $"\"{storageClass}\"";
 
-    /// <summary>The names of claims, as a list for messages.</summary>
+    /// <summary>The names of PVCs, as a list for messages.</summary>
     public static string Names(IEnumerable<VolumeClaim> claims) =>
         string.Join(", ", claims.Select(claim => claim.Name));
 }

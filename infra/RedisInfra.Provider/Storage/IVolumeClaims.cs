@@ -2,23 +2,23 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>Opens the Kubernetes API for claims.</summary>
+/// <summary>Opens the Kubernetes API for PVCs.</summary>
 internal delegate Task<IVolumeClaims> OpenVolumes(
     KubernetesSettings settings, CancellationToken cancellationToken);
 
-/// <summary>Claims of one namespace, and the StatefulSets that they were made for.</summary>
+/// <summary>PVCs of one namespace, and the StatefulSets that they were made for.</summary>
 internal interface IVolumeClaims : IAsyncDisposable
 {
-    /// <summary>The claims that exist.</summary>
+    /// <summary>The PVCs that exist.</summary>
     Task<IReadOnlyList<VolumeClaim>> FindAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken);
 
     /// <summary>The storage classes; null when we may not see them.</summary>
     Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken);
 
-    /// <summary>The rights that are missing to grow claims and to replace a StatefulSet, each as a sentence.</summary>
+    /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>
     Task<IReadOnlyList<string>> MissingRightsAsync(bool letsGo, CancellationToken cancellationToken);
 
-    /// <summary>Requests a larger size for a claim.</summary>
+    /// <summary>Requests a larger size for a PVC.</summary>
     /// <exception cref="Kubernetes.KubeException">It is refused.</exception>
     Task GrowAsync(string claim, string size, CancellationToken cancellationToken);
 

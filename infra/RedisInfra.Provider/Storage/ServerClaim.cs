@@ -8,14 +8,14 @@ namespace RedisInfra.Provider.Storage;
 
 /// <summary>The PVC of a single server.</summary>
 /// <param name="Claim">Its name, size and class.</param>
-/// <param name="Kubernetes">The cluster, the namespace, and whether the claim is kept.</param>
+/// <param name="Kubernetes">The cluster, the namespace, and whether the PVC is kept.</param>
 /// <param name="Labels">Its labels.</param>
 internal sealed record ServerClaim(
     DeclaredClaim Claim, KubernetesSettings Kubernetes, IReadOnlyDictionary<string, string> Labels)
 {
     public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
 
-    /// <summary>The claim in messages.</summary>
+    /// <summary>The PVC in messages.</summary>
     public string Where => $"claim \"{Id}\"";
 
     public ObjectText Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");

@@ -57,24 +57,28 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
             }
         });
 
-    public Task RemoveAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken) =>
-        inputs.Kubernetes.KeepsClaims
-            ? log.InfoAsync(
-                urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
-                + DestructiveAdvice.DeleteKeptData())
-            : ActAsync(inputs, "deleted", async () =>
-            {
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-                if (inputs.Kubernetes.Deployment is not null
-                    && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
-                {
-                    await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
-                    return;
-                }
+    public Task RemoveAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    {
+        if (!inputs.Kubernetes.KeepsClaims)
+            return ActAsync(inputs, "deleted", () => DeleteAsync(urn, inputs, cancellationToken));
+        return log.InfoAsync(
+            urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
+            + DestructiveAdvice.DeleteKeptData());
+    }
 
-                await objects.DeleteAsync(inputs.Place, cancellationToken);
-                await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
-            });
+    private async Task DeleteAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        if (inputs.Kubernetes.Deployment is not null
+            && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
+        {
+            await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
+            return;
+        }
+
+        await objects.DeleteAsync(inputs.Place, cancellationToken);
+        await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
+    }
 
     private Task WarnOfEmptyClaimAsync(Urn urn, ServerClaim inputs) => log.WarnAsync(
         urn, EffectKind.DataLoss,

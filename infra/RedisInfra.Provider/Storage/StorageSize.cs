@@ -11,8 +11,7 @@ internal static class StorageSize
     /// <summary>The bytes; null when the text isn't a quantity.</summary>
     public static decimal? Bytes(string? text) => Amount(text) is { } amount ? Math.Ceiling(amount) : null;
 
-    /// <summary>The same without rounding, for CPU.</summary>
-    public static decimal? Amount(string? text)
+    private static decimal? Amount(string? text)
     {
         if (string.IsNullOrEmpty(text))
             return null;

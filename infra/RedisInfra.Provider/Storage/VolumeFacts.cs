@@ -6,7 +6,7 @@ namespace RedisInfra.Provider.Storage;
 /// <summary>The cluster's objects that matter to a VolumeExpansion.</summary>
 internal sealed record VolumeFacts
 {
-    /// <summary>The claims of the declared pods that are there.</summary>
+    /// <summary>The PVCs of the declared pods that are there.</summary>
     public ImmutableArray<VolumeClaim> Claims { get; init; } = [];
 
     /// <summary>The storage classes; null when we may not see them.</summary>

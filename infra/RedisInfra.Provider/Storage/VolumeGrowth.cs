@@ -10,7 +10,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>
-/// Plans, reports and carries out the growth of claims. When a run is killed, the next one sees at the claims what was
+/// Plans, reports and carries out the growth of PVCs. When a run is killed, the next one sees at the PVCs what was
 /// done.
 /// </summary>
 internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog log)
@@ -58,7 +58,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         }
     }
 
-    /// <summary>Reports that the claims couldn't be read.</summary>
+    /// <summary>Reports that the PVCs couldn't be read.</summary>
     public Task ReportUncheckedAsync(Urn urn, VolumesSpec inputs, string why)
     {
         var finding = KubernetesErrors.NotCheckedYet.At(

@@ -69,7 +69,8 @@ public class ServiceTests
     {
         var probed = Pod("old-1", "old", "10.0.0.3") with { HasTcpLivenessProbe = true };
         var directory = s_directory with { Pods = [.. s_directory.Pods, probed] };
-        ServerLocation[] places = [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
+        ServerLocation[] places =
+            [new("old-0", 6379, IsPod: true), new("old-1", 6379, IsPod: true), new("old-0", 6379)];
 
         Assert.Equal([true, false, false], places.Select(directory.MayClose));
     }
