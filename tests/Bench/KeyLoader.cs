@@ -22,7 +22,8 @@ internal sealed class KeyLoader(INodes nodes, int keys, int valueBytes)
     public Task LoadAsync(IReadOnlyList<(Member Master, SlotSet Slots)> owners, CancellationToken cancellationToken) =>
         Task.WhenAll(owners.Select(owner => EachAsync(owner, 1,
             async (master, numbers) => await nodes.ExecuteAsync(master,
-                [.. numbers.Select(number => RespCommand.Create("SET", Key(number), Value(number)))], cancellationToken))));
+                [.. numbers.Select(number => RespCommand.Create("SET", Key(number), Value(number)))],
+                cancellationToken))));
 
     /// <summary>How many of some ten thousand keys aren't at the owner of their slot with their value.</summary>
     public async Task<int> CountWrongAsync(

@@ -25,7 +25,9 @@ internal static partial class ErrorPage
         ["RI8"] = "takeovers",
     };
 
-    /// <summary>All declared errors, in the order of their codes. A name is like <c>LabErrors.StartFailed</c>.</summary>
+    /// <summary>
+    /// All declared errors, in the order of their codes. A name is like <c>LabErrors.StartFailed</c>.
+    /// </summary>
     public static IReadOnlyList<(string Name, DiagnosticDescriptor Descriptor)> Errors { get; } =
     [
         .. typeof(LabErrors).Assembly.GetTypes()

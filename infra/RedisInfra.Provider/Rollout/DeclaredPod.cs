@@ -3,7 +3,6 @@ using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 

@@ -70,7 +70,8 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
 
     private static List<(Member Master, SlotSet Slots)> OwnersOf(LoopbackServers servers) =>
     [
-        .. SlotLayout.Even(servers.Desired.Shards.Length).Select((own, i) => (servers.Members[i], SlotSet.FromRanges(own))),
+        .. SlotLayout.Even(servers.Desired.Shards.Length).Select(
+            (own, i) => (servers.Members[i], SlotSet.FromRanges(own))),
     ];
 
     private static async Task<double> TimeAsync(Func<Task> act)

@@ -16,7 +16,8 @@ internal static class IdleBenchCommand
 
     public static Command Create(IAnsiConsole console)
     {
-        var seconds = NumberOption.Create("--seconds", $"How long each is measured. Default: {DefaultSeconds}.", 1, 3600);
+        var seconds = NumberOption.Create(
+            "--seconds", $"How long each is measured. Default: {DefaultSeconds}.", 1, 3600);
         var only = new Option<string[]>("--only") { Description = "Only these, by their names in the table." };
         only.AcceptOnlyFromAmong([.. IdleKind.All.Select(kind => kind.Name)]);
         var command = new Command("idle", "What pods that do nothing cost their node, for each topology, beside plain "

@@ -17,7 +17,8 @@ internal sealed class BenchCluster(INodes nodes, IReadOnlyList<Member> members, 
     /// <summary>Forms a cluster of the first masters. If there is one, new ones join without slots.</summary>
     public async Task FormAsync(int masters, CancellationToken cancellationToken)
     {
-        await new ClusterFormer(nodes, DesiredCluster.Create("bench", members.Take(masters))).FormAsync(cancellationToken);
+        await new ClusterFormer(nodes, DesiredCluster.Create("bench", members.Take(masters))).FormAsync(
+            cancellationToken);
         await SettleAsync(masters, cancellationToken);
     }
 

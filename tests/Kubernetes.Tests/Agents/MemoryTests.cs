@@ -157,7 +157,8 @@ public sealed class MemoryTests
             for (var first = 0; first < MaxMemory * 3 / 2 / bytes; first += batch)
             {
                 last = (await _client.SendAsync(
-                    [.. Enumerable.Range(first, batch).Select(key => RespCommand.Create("SET", $"{bytes}:{key}", value))]))
+                    [.. Enumerable.Range(first, batch).Select(
+                        key => RespCommand.Create("SET", $"{bytes}:{key}", value))]))
                     [^1].Text;
             }
 

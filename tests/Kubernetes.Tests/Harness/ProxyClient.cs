@@ -55,7 +55,8 @@ internal sealed class ProxyClient(string address, int port, string password, str
     public Task<string?> AskAsync(params string[] words) => TryAsync(words);
 
     /// <summary>The reply to any command, or the error's words.</summary>
-    public async Task<string> SaysAsync(params string[] words) => (await SendAsync([RespCommand.Create(words)]))[0].Text;
+    public async Task<string> SaysAsync(params string[] words) =>
+        (await SendAsync([RespCommand.Create(words)]))[0].Text;
 
     private async Task<string?> TryAsync(params string[] words)
     {

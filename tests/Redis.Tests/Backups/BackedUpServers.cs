@@ -71,7 +71,8 @@ internal sealed class BackedUpServers(
         _connections.SendAsync(servers.Started[server], commands, new(TimeSpan.FromMinutes(1)), token);
 
     /// <summary>Words are separated by spaces.</summary>
-    public Task<RespValue> SendAsync(int server, string words) => SendAsync(server, RespCommand.Create(words.Split(' ')));
+    public Task<RespValue> SendAsync(int server, string words) =>
+        SendAsync(server, RespCommand.Create(words.Split(' ')));
 
     /// <summary>Replaces the data of the first server by that of a snapshot.</summary>
     public Task LoadAsync(string snapshot)

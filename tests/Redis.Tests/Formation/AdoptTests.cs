@@ -34,7 +34,8 @@ public sealed class AdoptTests
         await using var connections = servers.Connect();
         await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
         var replica = servers.Members.Single(member => member is { Shard: 1, Index: 1 });
-        await connections.ExecuteAsync(replica, [RespCommand.Create("CLUSTER", "FAILOVER", "TAKEOVER")], deadline.Token);
+        await connections.ExecuteAsync(
+            replica, [RespCommand.Create("CLUSTER", "FAILOVER", "TAKEOVER")], deadline.Token);
 
         var outcome = await new ClusterFormer(connections, servers.Desired).FormAsync(deadline.Token);
 

@@ -277,7 +277,8 @@ public sealed class AtomicTests(ITestOutputHelper output)
 
         Task HangAsync() => cluster.Nodes.SendAsync(
             cluster.Master(3),
-            [RespCommand.Create("DEBUG", "SLEEP", "2"), RespCommand.Create("DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
+            [RespCommand.Create("DEBUG", "SLEEP", "2"), RespCommand.Create(
+                "DEBUG", "SLOTMIGRATION", "PREVENT-FAILOVER", "0")],
             new() { Timeout = TimeSpan.FromSeconds(30) }, cluster.Token);
     }
 

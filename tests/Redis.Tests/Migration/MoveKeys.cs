@@ -95,7 +95,8 @@ public sealed class MoveKeys(INodes nodes, Func<Task<ObservedCluster>> observe, 
             foreach (var slot in view.Self.Slots)
                 owners[slot] = view.Member;
         }
-        var asked = commands.Select((pair, i) => (At: i, Owner: owners[KeySlot.Compute(pair.Key)], pair.Command)).ToList();
+        var asked =
+            commands.Select((pair, i) => (At: i, Owner: owners[KeySlot.Compute(pair.Key)], pair.Command)).ToList();
         var replies = new RespValue[asked.Count];
         foreach (var group in asked.GroupBy(one => one.Owner))
         {

@@ -62,7 +62,8 @@ public sealed class WatchedNodes(INodes inner) : INodes
         var replies = answered.All(reply => reply is not null)
             ? [.. answered.Select(reply => reply!.Value)]
             : await inner.SendAsync(member,
-                [.. commands.Select((command, i) => answered[i] is null ? command : RespCommand.Create("PING"))], options,
+                [.. commands.Select((command, i) => answered[i] is null ? command : RespCommand.Create("PING"))],
+                options,
                 cancellationToken);
         for (var i = 0; i < replies.Length; i++)
             replies[i] = answered[i] ?? replies[i];

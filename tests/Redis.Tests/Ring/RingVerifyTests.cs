@@ -42,8 +42,10 @@ public sealed class RingVerifyTests : IAsyncLifetime
     public async Task Run_AKeyOnAWrongServer_IsFoundAndSoIsOneThatIsTwice()
     {
         var ring = new KeyRing(_old);
-        var lost = Enumerable.Range(0, 100).Select(i => $"lost:{i}").First(key => ring.ServerFor(key).Name == "cache-0");
-        var twice = Enumerable.Range(0, Keys).Select(i => $"user:{i}").First(key => ring.ServerFor(key).Name == "cache-0");
+        var lost = Enumerable.Range(0, 100).Select(i => $"lost:{i}").First(
+            key => ring.ServerFor(key).Name == "cache-0");
+        var twice = Enumerable.Range(0, Keys).Select(i => $"user:{i}").First(
+            key => ring.ServerFor(key).Name == "cache-0");
         await _servers.SendAsync(1, _deadline.Token, "SET", lost, "x");
         await _servers.SendAsync(1, _deadline.Token, "SET", twice, "stale");
 
@@ -79,7 +81,8 @@ public sealed class RingVerifyTests : IAsyncLifetime
         Assert.All(load.MisplacedKeys, strays => Assert.Equal(0, strays));
         for (var from = 0; from < 2; from++)
         {
-            var moving = keys.Count(key => old.ServerFor(key).Name == $"cache-{from}" && desired.ServerFor(key).Name == "cache-2");
+            var moving = keys.Count(
+                key => old.ServerFor(key).Name == $"cache-{from}" && desired.ServerFor(key).Name == "cache-2");
             Assert.Equal(moving, load.Moves.GetValueOrDefault((from, 2)));
             Assert.Equal(moving, reports[from].Wrong);
         }

@@ -41,7 +41,8 @@ public sealed class SentinelUserTests : SetTest
         var desired = (s_app.Name, Password: "a-new-password-of-the-app");
         var (old, lines) =
             (UserLines.Format("app", "~*", s_app.Password), UserLines.Format("app", "~* +get", desired.Password));
-        var (oldAsk, ask) = (UserLines.Format("app", Ask, s_app.Password), UserLines.Format("app", Ask, desired.Password));
+        var (oldAsk, ask) = (
+            UserLines.Format("app", Ask, s_app.Password), UserLines.Format("app", Ask, desired.Password));
         await Set.FormAsync();
 
         await TakeUsersAsync(AclLines.Both(old, lines), AclLines.Both(oldAsk, ask));

@@ -53,7 +53,8 @@ internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
             [
                 RespCommand.Create("CONFIG", "SET", "cluster-announce-hostname", member.Host),
                 RespCommand.Create("CONFIG", "SET", setting, $"{port}"),
-                RespCommand.Create("CONFIG", "SET", "cluster-node-timeout", "1000"), // the others hear of it twice as often
+                RespCommand.Create("CONFIG", "SET", "cluster-node-timeout", "1000"),
+                // the others hear of it twice as often
             ], cancellationToken)));
     }
 

@@ -39,7 +39,8 @@ public sealed class FunctionsDigestTests
         await using var connections = servers.Connect();
         var member = servers.Members[0];
         await connections.ExecuteAsync(member,
-            [.. libraries.Select(code => RespCommand.Create("FUNCTION", "LOAD", "REPLACE", code)), RespCommand.Create("PING")],
+            [.. libraries.Select(code => RespCommand.Create("FUNCTION", "LOAD", "REPLACE", code)), RespCommand.Create(
+                "PING")],
             cancellationToken);
         return Assert.IsType<NodeView.Live>(await connections.ObserveAsync(member, cancellationToken)).FunctionsDigest;
     }

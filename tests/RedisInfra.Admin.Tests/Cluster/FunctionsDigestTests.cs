@@ -18,16 +18,19 @@ public sealed class FunctionsDigestTests
 
     [Fact]
     public void Of_LibrariesInAnotherOrder_IsTheSame() => Assert.Equal(
-        FunctionsDigest.Compute(RespValue.Create([s_one, s_two])), FunctionsDigest.Compute(RespValue.Create([s_two, s_one])));
+        FunctionsDigest.Compute(RespValue.Create([s_one, s_two])),
+        FunctionsDigest.Compute(RespValue.Create([s_two, s_one])));
 
     /// <summary>A later server may tell more of a library, in another order.</summary>
     [Fact]
     public void Of_ALibraryWithMoreFields_IsTheSame()
     {
         var more = RespValue.Create([
-            RespValue.Bulk("functions"), RespValue.Create([]), RespValue.Bulk("size"), RespValue.Create(7), .. s_one.Items]);
+            RespValue.Bulk("functions"), RespValue.Create([]), RespValue.Bulk("size"), RespValue.Create(7),
+            .. s_one.Items]);
 
-        Assert.Equal(FunctionsDigest.Compute(RespValue.Create([s_one])), FunctionsDigest.Compute(RespValue.Create([more])));
+        Assert.Equal(
+            FunctionsDigest.Compute(RespValue.Create([s_one])), FunctionsDigest.Compute(RespValue.Create([more])));
     }
 
     [Fact]
@@ -47,7 +50,8 @@ public sealed class FunctionsDigestTests
 
     [Fact]
     public void Of_ALibraryWithoutCode_IsNoAnswer() => Assert.Throws<FormatException>(() =>
-        FunctionsDigest.Compute(RespValue.Create([RespValue.Create([RespValue.Bulk("library_name"), RespValue.Bulk("one")])])));
+        FunctionsDigest.Compute(
+            RespValue.Create([RespValue.Create([RespValue.Bulk("library_name"), RespValue.Bulk("one")])])));
 
     private static RespValue Library(string name, string code, string engine = "LUA") => RespValue.Create([
         RespValue.Bulk("library_name"), RespValue.Bulk(name), RespValue.Bulk("engine"), RespValue.Bulk(engine),

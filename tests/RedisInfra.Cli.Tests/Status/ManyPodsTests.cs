@@ -35,7 +35,8 @@ public sealed class ManyPodsTests
 
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
-        var records = StackRecords.From([]) with { Groups = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
+        var records =
+            StackRecords.From([]) with { Groups = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
 
         var findings = areReady
             ? await ServerFindings.FindAsync(records, default)

@@ -13,7 +13,8 @@ public sealed class TwemproxyAlertsTests
 
     [Fact]
     public void Of_Proxies_UsesFiguresThatTheExporterTells() => Assert.All(
-        TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true), rule => PromQl.Check(rule.Expression, s_told));
+        TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true),
+        rule => PromQl.Check(rule.Expression, s_told));
 
     [Fact]
     public void Panels_Proxies_UseFiguresThatTheExporterTells() => Assert.All(

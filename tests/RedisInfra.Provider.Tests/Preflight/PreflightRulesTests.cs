@@ -28,9 +28,11 @@ public sealed class PreflightRulesTests
         };
         var facts = s_active with
         {
-            Rights = Of(new MissingPermission("create", "configmaps", false), new MissingPermission("patch", "configmaps", false),
+            Rights = Of(new MissingPermission("create", "configmaps", false), new MissingPermission(
+                "patch", "configmaps", false),
                 new MissingPermission("create", "secrets", false), new MissingPermission("patch", "secrets", false),
-                new MissingPermission("list", "pods", false), new MissingPermission("create", "persistentvolumes", true)),
+                new MissingPermission("list", "pods", false),
+                new MissingPermission("create", "persistentvolumes", true)),
             Nodes = Of(Node("a"), Node("b"), Node("c") with { IsSchedulable = false }),
             StorageClasses = Of(new VolumeClass("lab", Expands: false, true)),
             NodePorts = Of(new NodePortFact(30079, "web", "shop")),

@@ -11,7 +11,8 @@ internal sealed class SendsUnknown(SimulatedProcess process, string[] words) : B
     public override async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
-        var replies = await base.SendAsync(member, [.. commands, RespCommand.Create(words)], options, cancellationToken);
+        var replies = await base.SendAsync(
+            member, [.. commands, RespCommand.Create(words)], options, cancellationToken);
         return replies[..^1];
     }
 }

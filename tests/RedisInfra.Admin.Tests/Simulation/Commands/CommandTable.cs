@@ -109,7 +109,8 @@ internal static class CommandTable
             return RespValue.Create([RespValue.Bulk("master"), RespValue.Create(node.LogEnd), RespValue.Create([])]);
         var master = node.View.Myself.Master!.Node;
         var link = node.Following is { IsOnline: true } ? "connected" : "connect";
-        return RespValue.Create([RespValue.Bulk("slave"), RespValue.Bulk(master.Ip), RespValue.Create(master.Member.Port),
+        return RespValue.Create(
+            [RespValue.Bulk("slave"), RespValue.Bulk(master.Ip), RespValue.Create(master.Member.Port),
             RespValue.Bulk(link), RespValue.Create(node.LogEnd)]);
     }
 }
