@@ -42,8 +42,10 @@ internal static class TlsRules
             violations.AddConflict("Tls.Secret", "`Tls.Issuer` is set", "There can only be one certificate.");
 
         if (tls.Issuer is null && (tls.IssuerKind ?? tls.IssuerGroup) is not null)
+        {
             violations.AddMissing(
                 "Tls.Issuer", "The issuer has a kind or a group, but cert-manager also needs its name.");
+        }
     }
 
     private static bool IsHost(string name) =>

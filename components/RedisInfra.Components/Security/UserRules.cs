@@ -141,8 +141,10 @@ internal static class UserRules
         }
 
         if (isInSelector)
+        {
             violations.Add(
                 ArgumentErrors.InvalidAclRules, argument, "A selector isn't closed.", remedy: "Add the \")\".");
+        }
     }
 
     private static void AddMisspelled(

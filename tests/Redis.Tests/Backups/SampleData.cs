@@ -96,8 +96,11 @@ internal static class SampleData
             "set" => (await AskAsync("SMEMBERS")).Items.Select(Text).Order(),
             "zset" => (await AskAsync("ZRANGE", "0 -1 WITHSCORES")).Items.Chunk(2).Select(
                 pair => $"{Text(pair[0])} {(double.TryParse(pair[1].Text, out var score) ? score : pair[1].Text)}"),
-            "hash" => [.. (await AskAsync("HGETALL")).Items.Chunk(2).Select(pair => Text(RespValue.Create(pair))).Order(),
-                (await AskAsync("HPEXPIRETIME", "FIELDS 1 f2")).Items is [{ Integer: > 0 } at] ? at.Text : ""],
+            "hash" =>
+            [
+                .. (await AskAsync("HGETALL")).Items.Chunk(2).Select(pair => Text(RespValue.Create(pair))).Order(),
+                (await AskAsync("HPEXPIRETIME", "FIELDS 1 f2")).Items is [{ Integer: > 0 } at] ? at.Text : "",
+            ],
             "stream" => Stream(await AskAsync("XINFO STREAM", "FULL COUNT 0")),
             _ => [Text(await AskAsync("VEMB", "one"))],
         };

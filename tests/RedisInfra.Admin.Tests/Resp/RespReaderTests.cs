@@ -83,9 +83,11 @@ public sealed class RespReaderTests
     }
 
     [Fact]
-    public void RespCommand_NameShowsNoArgument() =>
-        Assert.Equal(("AUTH", "CONFIG SET"),
-            (RespCommand.Create("AUTH", "secret").ToString(), RespCommand.Create("config", "set", "requirepass", "x").Name));
+    public void RespCommand_NameShowsNoArgument()
+    {
+        Assert.Equal("AUTH", RespCommand.Create("AUTH", "secret").ToString());
+        Assert.Equal("CONFIG SET", RespCommand.Create("config", "set", "requirepass", "x").Name);
+    }
 
     private sealed class Chunks(string text, int chunkBytes) : MemoryStream(Encoding.ASCII.GetBytes(text))
     {

@@ -49,7 +49,11 @@ internal static class ClusterCommands
             return error is null ? Replies.Ok : Replies.Error(error);
         }
         if (words.Is(1, "COUNT-FAILURE-REPORTS"))
-            return Known(node, words, 2) is { } peer ? RespValue.Create(peer.Reports?.Count ?? 0) : NoSuchNode(words, 2);
+        {
+            var peer = Known(node, words, 2);
+            return peer is null ? NoSuchNode(words, 2) : RespValue.Create(peer.Reports?.Count ?? 0);
+        }
+
         return SlotJobCommands.Execute(node, words)
             ?? CommandTable.Forbidden(node, words)
             ?? (IsOfOthers(words) ? Replies.Error($"ERR unknown subcommand '{words.Text(1)}'. Try CLUSTER HELP.")
