@@ -6,7 +6,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Sentinel;
 
 /// <summary>Observes a set from any of its Sentinels, which know the others and the servers. Changes nothing.</summary>
-public static class SentinelReader
+internal static class SentinelReader
 {
     private const int MaxSentinels = 64;
 

@@ -5,5 +5,5 @@ namespace RedisInfra.Admin.Sentinel;
 /// <summary>
 /// A switchover or another change stopped before its end; the message describes the state and how to continue.
 /// </summary>
-public sealed class SentinelStoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner = null)
+internal sealed class SentinelStoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner = null)
     : StoppedException(findings, inner);

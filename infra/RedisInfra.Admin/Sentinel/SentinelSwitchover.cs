@@ -15,7 +15,7 @@ namespace RedisInfra.Admin.Sentinel;
 /// paused first, every replica that Sentinel may choose receives all of them, and the old master becomes a replica as
 /// soon as another is promoted.
 /// </summary>
-public sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? options = null)
+internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? options = null)
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(50);
     private readonly SwitchoverOptions _options = options ?? new SwitchoverOptions();

@@ -4,4 +4,4 @@ namespace RedisInfra.Admin.Sentinel;
 /// <param name="From">The old master: "host:port".</param>
 /// <param name="To">The new master: "host:port".</param>
 /// <param name="Paused">The duration of the writers' pause.</param>
-public sealed record SwitchoverOutcome(string From, string To, TimeSpan Paused);
+internal sealed record SwitchoverOutcome(string From, string To, TimeSpan Paused);

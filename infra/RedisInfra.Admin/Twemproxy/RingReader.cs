@@ -13,7 +13,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Twemproxy;
 
 /// <summary>Checks a ring's servers and counts their keys. Changes nothing.</summary>
-public static class RingReader
+internal static class RingReader
 {
     /// <summary>Counts the keys of all servers of a change.</summary>
     /// <param name="exists">Whether the server with this name exists. By default, all exist.</param>

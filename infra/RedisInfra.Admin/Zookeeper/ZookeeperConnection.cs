@@ -5,7 +5,7 @@ namespace RedisInfra.Admin.Zookeeper;
 /// <see cref="DisposeAsync"/> closes it; its session continues until it expires or <see cref="EndSessionAsync"/> ends
 /// it.
 /// </summary>
-public sealed class ZookeeperConnection : IAsyncDisposable
+internal sealed class ZookeeperConnection : IAsyncDisposable
 {
     private const int KeyBytes = 16;
     private const int AuthXid = -4;

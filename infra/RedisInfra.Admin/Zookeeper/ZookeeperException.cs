@@ -1,7 +1,7 @@
 namespace RedisInfra.Admin.Zookeeper;
 
 /// <summary>A server refused a request.</summary>
-public sealed class ZookeeperException(string request, ZookeeperError error)
+internal sealed class ZookeeperException(string request, ZookeeperError error)
     : Exception($"ZooKeeper refused {request}: {error}")
 {
     /// <summary>The server's error.</summary>

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Sentinel;
 /// <param name="Endpoint">Its last address: "host:port".</param>
 /// <param name="IsSentinel">Whether it is a Sentinel; otherwise a replica.</param>
 /// <param name="KnownBy">The Sentinels that know it.</param>
-public sealed record StaleInstance(string Endpoint, bool IsSentinel, ImmutableArray<string> KnownBy)
+internal sealed record StaleInstance(string Endpoint, bool IsSentinel, ImmutableArray<string> KnownBy)
 {
     /// <summary>"sentinel 10.0.0.7:26379".</summary>
     public override string ToString() => $"{(IsSentinel ? "sentinel" : "replica")} {Endpoint}";

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Sentinel;
 /// Finds the replicas and Sentinels that are gone. Sentinels never forget either by themselves, and count the majority
 /// over all known Sentinels, dead ones included.
 /// </summary>
-public static class StaleInstances
+internal static class StaleInstances
 {
     /// <summary>
     /// Finds instances that don't answer and that every Sentinel considers down. If one Sentinel still reaches an

@@ -6,7 +6,7 @@ namespace RedisInfra.Redis.Info;
 /// <param name="Expected">The replicas that must have them.</param>
 /// <param name="Connected">The replicas that the master lists, including those in a full synchronization.</param>
 /// <param name="CaughtUp">The connected replicas that have acknowledged these writes.</param>
-public sealed record ReplicaProgress(int Expected, int Connected, int CaughtUp)
+internal sealed record ReplicaProgress(int Expected, int Connected, int CaughtUp)
 {
     /// <summary>Whether all expected replicas have the writes.</summary>
     public bool IsComplete => CaughtUp >= Expected;

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Cluster.Formation;
 
 /// <summary>Forming didn't finish in time. Finished steps stay, and the next run continues.</summary>
-public sealed class FormationFailedException(string cluster, string reason, IReadOnlyList<FormationStep> done)
+internal sealed class FormationFailedException(string cluster, string reason, IReadOnlyList<FormationStep> done)
     : StoppedException([Describe(cluster, reason, done)], inner: null)
 {
     /// <summary>The finished steps.</summary>

@@ -8,7 +8,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>Measures the data of slots and the memory of masters. Only reads.</summary>
-public static class LoadReader
+internal static class LoadReader
 {
     /// <summary>The load of all members that are masters and answer.</summary>
     /// <exception cref="RedisConnectionException">One of them doesn't answer any more.</exception>

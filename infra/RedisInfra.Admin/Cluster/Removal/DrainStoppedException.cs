@@ -11,7 +11,7 @@ namespace RedisInfra.Admin.Cluster.Removal;
 /// <param name="reason">A sentence of <see cref="StoppedException.Explain(string)"/>.</param>
 /// <param name="done">The finished steps.</param>
 /// <param name="inner">The refusal of a later step, if that was the reason.</param>
-public sealed class DrainStoppedException(
+internal sealed class DrainStoppedException(
     string cluster, string reason, IReadOnlyList<RemovalStep> done, Exception? inner = null)
     : StoppedException([Describe(cluster, reason, done)], inner)
 {

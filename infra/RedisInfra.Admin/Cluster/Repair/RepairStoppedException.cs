@@ -7,7 +7,7 @@ namespace RedisInfra.Admin.Cluster.Repair;
 /// <summary>
 /// A repair stopped before its end. Finished steps stay and are complete, and the next run continues.
 /// </summary>
-public sealed class RepairStoppedException(string where, IReadOnlyList<RepairStep> done, Exception inner)
+internal sealed class RepairStoppedException(string where, IReadOnlyList<RepairStep> done, Exception inner)
     : StoppedException([Describe(where, done, inner)], inner)
 {
     /// <summary>The finished steps.</summary>

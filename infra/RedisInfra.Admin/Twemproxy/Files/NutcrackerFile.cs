@@ -7,7 +7,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Twemproxy.Files;
 
 /// <summary>Reads nutcracker's configuration files like nutcracker 0.5, and reports all errors at once.</summary>
-public static class NutcrackerFile
+internal static class NutcrackerFile
 {
     /// <summary>Reads the pools of a configuration.</summary>
     /// <param name="text">The content of the file.</param>

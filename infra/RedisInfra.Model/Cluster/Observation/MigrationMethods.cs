@@ -3,7 +3,7 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>Chooses the method for a version.</summary>
-public static class MigrationMethods
+internal static class MigrationMethods
 {
     /// <summary>
     /// The best method that a version supports; written as <see cref="NodeView.Live.Version"/>: "8.6.3", "valkey

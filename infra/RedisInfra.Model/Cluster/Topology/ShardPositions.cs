@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Topology;
 /// no rule based on the number keeps every pod in its shard when the number of shards or of replicas changes. So
 /// existing members keep their shards, and new ones fill the free places. Pure.
 /// </summary>
-public static class ShardPositions
+internal static class ShardPositions
 {
     /// <summary>
     /// Assigns the declared members: as many shards of the same sizes as declared. A member changes its shard only if

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Sentinel.Declared;
 
 /// <summary>Checks a declaration for settings that can't work in any state.</summary>
-public static class DeclaredRules
+internal static class DeclaredRules
 {
     /// <summary>The least number of Sentinels that tolerates a failure.</summary>
     public const int FewestSentinels = 3;

@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// Decides whether a member promotes itself while no master answers. A member that is loading, unreachable or away may
 /// have data, and a member that is unreachable or away may even be the master.
 /// </summary>
-public static class MasterElection
+internal static class MasterElection
 {
     private static readonly string s_missing = "no master answers, and not all members do. One that loads or is away "
         + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";

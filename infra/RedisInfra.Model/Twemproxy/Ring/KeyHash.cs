@@ -8,7 +8,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// Computes the hash of a key like nutcracker 0.5, including its deviations from the hashes' definitions, because
 /// existing data depends on them. Some hashes treat bytes above 127 as negative, like its builds for x86-64.
 /// </summary>
-public static class KeyHash
+internal static class KeyHash
 {
     private static readonly uint[] s_crc32 = BuildCrc32();
 

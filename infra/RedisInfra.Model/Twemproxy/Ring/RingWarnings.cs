@@ -6,7 +6,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>Warns about risks of a changed ring.</summary>
-public static class RingWarnings
+internal static class RingWarnings
 {
     /// <summary>Lists all warnings.</summary>
     public static ImmutableArray<Diagnostic> Find(

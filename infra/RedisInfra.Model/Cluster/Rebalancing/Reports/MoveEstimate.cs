@@ -1,7 +1,7 @@
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
 /// <summary>Estimates how long moves take.</summary>
-public static class MoveEstimate
+internal static class MoveEstimate
 {
     /// <summary>
     /// The longer of two times: that of the busiest master, which takes part in one move at a time, and that of all
