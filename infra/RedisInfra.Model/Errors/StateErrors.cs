@@ -25,6 +25,13 @@ public static class StateErrors
         Cause: "",
         Remedy: "Wait until that run has ended. If it no longer exists, run `redisinfra cancel`.");
 
+    public static readonly DiagnosticDescriptor Unreadable = new(
+        "RI5003",
+        Text: "The state of the stack doesn't say how this deployment was declared. Nothing was changed.",
+        Cause: "Without the old declaration, a change that would lose data can't be recognized.",
+        Remedy: "Use the version of RedisInfra that has written the state, or adopt the deployment with a new state: "
+            + "see docs/how-to/lost-state.md.");
+
     public static readonly DiagnosticDescriptor WrongPassphrase = new(
         "RI5005",
         Text: "The passphrase that encrypts the secrets of the stack is missing or wrong.",

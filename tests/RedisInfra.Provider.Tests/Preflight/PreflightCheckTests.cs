@@ -39,6 +39,14 @@ public sealed class PreflightCheckTests
     }
 
     [Fact]
+    public async Task Check_TheStateLacksTheOldDeclaration_IsRefused()
+    {
+        var failures = await CheckAsync(Needs(), old: Needs().Remove("spec"));
+
+        Assert.StartsWith("RI5003 RedisCluster \"cache\"", Assert.Single(failures).Reason);
+    }
+
+    [Fact]
     public async Task Check_OfAnotherComponent_FindingsNameIt()
     {
         _answer = () => new PreflightFacts { Namespace = new("", null) };
