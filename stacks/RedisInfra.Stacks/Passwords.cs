@@ -24,7 +24,8 @@ internal static class Passwords
     }
 
     /// <summary>
-    /// Reads the password. One that is in use already may be short; the component checks its characters.
+    /// Reads the password. A password from a Secret is already in use, so it may be short. The component checks its
+    /// characters.
     /// </summary>
     private static Task<string> ReadAsync(
         Secret secret, string path, string secretId, string key, ImmutableDictionary<string, string>? data)

@@ -45,8 +45,8 @@ internal static class RedisProgram
     }
 
     /// <summary>
-    /// The namespace that kubectl uses when none is named: that of the context. Null when it can't be read: the reason
-    /// is reported where the cluster is needed, and a preview works without it.
+    /// The namespace of the kubeconfig's context, which kubectl uses by default. Null if the kubeconfig can't be read:
+    /// that error is reported where the Kubernetes cluster is needed, and a preview works without this namespace.
     /// </summary>
     private static async Task<string?> NamespaceOfContextAsync()
     {
@@ -62,8 +62,9 @@ internal static class RedisProgram
     }
 
     /// <summary>
-    /// The value as JSON. Text that isn't JSON stays text, so that the reader reports the expected type. An object with
-    /// a secret in it arrives complete and in clear: only the password is marked as a secret again.
+    /// The value as JSON; null if the key isn't set. A value that isn't JSON becomes a JSON string, so that the reader
+    /// reports the expected type. An object that contains a secret arrives complete and as plain text, and only the
+    /// password is marked as a secret again.
     /// </summary>
     private static JsonElement? Json(Config config, string key)
     {

@@ -3,18 +3,20 @@ using Pulumi;
 namespace RedisInfra.Stacks;
 
 /// <summary>An entry of <c>redis-infra:redis</c>.</summary>
-/// <param name="Name">Its key.</param>
-/// <param name="Topology">Its component.</param>
+/// <param name="Name">The key of the entry, which is the name of the deployment.</param>
+/// <param name="Topology">The topology, which decides which component is declared.</param>
 /// <param name="Args">The component's arguments.</param>
-/// <param name="PasswordSecret">The Secret and its key that have the password, when others manage it.</param>
-/// <param name="Namespace">The namespace of that Secret; null: "default".</param>
+/// <param name="PasswordSecret">
+/// The name and key of an existing Secret with the password; null if the deployment names no such Secret.
+/// </param>
+/// <param name="Namespace">The namespace of that Secret; null means "default".</param>
 internal sealed record StackDeployment(
     string Name, Topology Topology, ResourceArgs Args, (string Name, string Key)? PasswordSecret, string? Namespace)
 {
     /// <summary>The option Protect of the component.</summary>
     public bool? Protect { get; init; }
 
-    /// <summary>An argument that all components have.</summary>
+    /// <summary>Returns an argument that all components have.</summary>
     public static object? Get(ResourceArgs args, string argument) =>
         args.GetType().GetProperty(argument)!.GetValue(args);
 

@@ -9,10 +9,10 @@ using RedisInfra.Stacks.Reading;
 
 namespace RedisInfra.Stacks;
 
-/// <summary>The values of Pulumi's configuration for this program, not yet read. Null: not set.</summary>
+/// <summary>The values of Pulumi's configuration for this program, not yet read. A null value isn't set.</summary>
 /// <param name="Redis">redis-infra:redis.</param>
 /// <param name="Images">redis-infra:images.</param>
-/// <param name="Namespace">kubernetes:namespace, or that of the context.</param>
+/// <param name="Namespace">kubernetes:namespace, or the namespace of the kubeconfig's context.</param>
 internal sealed record RawConfig(JsonElement? Redis, JsonElement? Images = null, string? Namespace = null);
 
 /// <summary>Reads a stack file; refuses an invalid one with all its errors at once.</summary>
@@ -80,7 +80,8 @@ internal sealed class StackFile
     }
 
     /// <summary>
-    /// The version of the usual image. The deployment's own image, or else the site's, takes precedence.
+    /// Reads the version for the default image; null if it isn't set. An image of the deployment, or else an image in
+    /// <c>redis-infra:images</c>, takes precedence.
     /// </summary>
     private static string? Version(ObjectReader reader)
     {
@@ -117,7 +118,10 @@ internal sealed class StackFile
         return group.Text("name") is { } name && group.Text("key") is { } key ? (name, key) : null;
     }
 
-    /// <summary>Refuses keys that have no effect because of another key, which the arguments don't show.</summary>
+    /// <summary>
+    /// Refuses keys that have no effect because of another key. The component can't check this, because its arguments
+    /// don't show which keys were written.
+    /// </summary>
     public static void CheckIdleKeys(ResourceArgs args, ObjectReader reader)
     {
         static void Refuse(ObjectReader group, string key, string cause)
@@ -152,7 +156,7 @@ internal sealed class StackFile
 
     /// <summary>
     /// Refuses a node port that is used twice. The API server would only notice it when the second Service is created,
-    /// after much else.
+    /// after many other objects.
     /// </summary>
     private static void CheckNodePorts(ObjectReader reader, JsonElement redis)
     {

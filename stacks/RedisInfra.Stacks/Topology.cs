@@ -4,9 +4,9 @@ using RedisInfra.Components;
 namespace RedisInfra.Stacks;
 
 /// <summary>A value of the key <c>topology</c>, and its component.</summary>
-/// <param name="Word">The word.</param>
+/// <param name="Word">The value of the key, such as "cluster".</param>
 /// <param name="Args">Creates the component's arguments, which the stack file's keys fill.</param>
-/// <param name="Check">Checks them.</param>
+/// <param name="Check">Checks the arguments.</param>
 /// <param name="Declare">Declares the component; returns its endpoints.</param>
 internal sealed record Topology(
     string Word, Func<ResourceArgs> Args, Func<string, ResourceArgs, Violations> Check,
@@ -90,9 +90,13 @@ internal sealed record Topology(
 }
 
 /// <summary>An endpoint of a deployment, for the stack's outputs.</summary>
-/// <param name="Name">The deployment's name, with an addition when there are several endpoints.</param>
+/// <param name="Name">The deployment's name, with a suffix such as "/read" when there are several endpoints.</param>
 /// <param name="Endpoint">"host:port".</param>
-/// <param name="ConnectionString">The connection string for clients; null: the endpoint has none of its own.</param>
-/// <param name="CaCertificate">The deployment's own CA; null if it has none.</param>
+/// <param name="ConnectionString">
+/// The connection string for clients; null if the endpoint has no connection string of its own.
+/// </param>
+/// <param name="CaCertificate">
+/// The CA that clients must trust; null without TLS, or if the certificate is in the user's Secret.
+/// </param>
 internal sealed record StackEndpoint(
     string Name, Output<string> Endpoint, Output<string>? ConnectionString, Output<string>? CaCertificate = null);

@@ -5,7 +5,8 @@ using RedisInfra.Model.Backups;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Comes before all restarts and moves. It tries a new target, and takes a backup before a risky change.
+/// Runs before all restarts and key migrations. It tests a new backup storage, and takes a backup before a risky
+/// change.
 /// </summary>
 internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomResourceOptions options)
     : RedisInfraResource<BackupCheck, BackupCheck.Args>(name, args, options)

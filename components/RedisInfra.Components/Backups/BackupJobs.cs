@@ -7,8 +7,8 @@ using RedisInfra.Model.Backups;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Declares the backups of a component in two parts. The checks come before the servers. The CronJobs come after them,
-/// so they always describe the last update that has succeeded.
+/// Declares the backups of a component in two parts. The checks come before the servers. The CronJobs come after the
+/// servers, so the CronJobs always describe the last update that has succeeded.
 /// </summary>
 internal sealed class BackupJobs
 {
@@ -79,7 +79,7 @@ internal sealed class BackupJobs
     /// <summary>A check also waits for the checks of the pools before it.</summary>
     private BackupCheck DeclareCheck(BackupSource source)
     {
-        // The PVC of an export comes with this update, so a preview must not miss it.
+        // This update creates the PVC of an NFS export, so a preview must not report that PVC as missing.
         var needs = Output.All(_args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs);
         var identity = Inputs.Text(_args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength));
         var spec = Output.Tuple(SettingsOf(source), needs, identity)

@@ -10,7 +10,7 @@ namespace RedisInfra.Components;
 /// <summary>The pods of backups and restores: the agent, with rclone and a temporary server as sidecars.</summary>
 internal sealed class BackupPod
 {
-    /// <summary>The entry of the encryption Secret, and the name of its volume.</summary>
+    /// <summary>The key of the entry in the encryption Secret, and the name of that Secret's volume.</summary>
     private const string KeyEntry = "key";
 
     private const string RunVolume = "run";
@@ -22,7 +22,7 @@ internal sealed class BackupPod
     private readonly RedisScope _scope;
     private readonly RedisJobArgs _args;
 
-    /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the PVC of an export.</summary>
+    /// <summary>Declares what the pods need: a ServiceAccount, a NetworkPolicy, and the PVC of an NFS export.</summary>
     public BackupPod(RedisScope scope, RedisJobArgs args, RedisBackupTarget target, string role)
     {
         _scope = scope;
@@ -58,7 +58,7 @@ internal sealed class BackupPod
 
     private RcloneRemote Remote { get; }
 
-    /// <summary>The settings that all commands have, for a folder of the target.</summary>
+    /// <summary>The settings that all commands have, for a folder of the backup storage.</summary>
     public Output<BackupSettings> SettingsOf(BackupSource source, Input<string> folder)
     {
         var remoteFolder = Output.Format($"{Remote.Root}/{folder}");
@@ -96,13 +96,13 @@ internal sealed class BackupPod
         return new JobSpecArgs
         {
             ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
-            // For a pod that is evicted. The agent retries everything else by itself.
+            // This retry is for a pod that is evicted. The agent retries all other failures by itself.
             BackoffLimit = 1,
             Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
         };
     }
 
-    /// <summary>The user with which a command logs in at the servers; null if it connects to none.</summary>
+    /// <summary>The user with which a command logs in at the servers; null if it connects to no server.</summary>
     private static SystemUser? UserOf(string command) => command switch
     {
         BackupLayout.RunCommand => SystemUser.Backup,
@@ -116,7 +116,9 @@ internal sealed class BackupPod
         new VolumeMountArgs { Name = ScratchVolume, MountPath = BackupLayout.Scratch },
     ];
 
-    /// <summary>A volume can't get another server or path, so each export has a volume with its own name.</summary>
+    /// <summary>
+    /// The NFS server and path of a PersistentVolume can't change, so each export gets a volume with its own name.
+    /// </summary>
     private string DeclareExport(string prefix, RedisBackupTarget.Nfs nfs)
     {
         var role = $"{prefix}-{Naming.Digest($"{nfs.Server}:{nfs.Path}", DigestLength)}";
@@ -143,7 +145,9 @@ internal sealed class BackupPod
         return agent;
     }
 
-    /// <summary>Only this container gets the target's credentials, and it gets no password of the servers.</summary>
+    /// <summary>
+    /// Only this container gets the credentials of the backup storage, and it gets no password of the servers.
+    /// </summary>
     private ContainerArgs Rclone()
     {
         var rclone = Sidecar("rclone", "rclone", _args.Image, _args.Resources);
@@ -154,7 +158,9 @@ internal sealed class BackupPod
         return rclone;
     }
 
-    /// <summary>The server that loads the files. A plan loads none, so its server needs little memory.</summary>
+    /// <summary>
+    /// The server that loads the files. The plan command loads no files, so its server needs little memory.
+    /// </summary>
     private ContainerArgs TemporaryServer(BackupSource source, string command)
     {
         var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Server.Resources;
@@ -198,7 +204,7 @@ internal sealed class BackupPod
 
     private VolumeArgs Scratch(string command)
     {
-        // A plan downloads no snapshots.
+        // The plan command downloads no snapshots.
         if (_args.ScratchSize is null || command == BackupLayout.PlanCommand)
             return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral());
 

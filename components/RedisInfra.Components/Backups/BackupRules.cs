@@ -8,7 +8,9 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisBackupArgs"/>, and what they need of the Kubernetes cluster.</summary>
 internal static partial class BackupRules
 {
-    /// <summary>Snapshots must begin at once, while writes are paused.</summary>
+    /// <summary>
+    /// This directive must be 0: the snapshots of a backup must begin at once, while writes are paused.
+    /// </summary>
     public const string SyncDelay = "repl-diskless-sync-delay";
 
     private const int MaxCronJobNameLength = 52;
@@ -17,7 +19,9 @@ internal static partial class BackupRules
     /// <param name="args">The arguments; null if no backups are declared.</param>
     /// <param name="name">The name of the component.</param>
     /// <param name="violations">Receives the findings.</param>
-    /// <param name="sources">The declared directives of its servers, or of those of each pool.</param>
+    /// <param name="sources">
+    /// The declared redis.conf directives of the component's servers, or of the servers of each pool.
+    /// </param>
     public static void Check(
         RedisBackupArgs? args, string name, Violations violations,
         params IEnumerable<(string? Pool, InputMap<string> Config)> sources)
@@ -101,7 +105,7 @@ internal static partial class BackupRules
         }
     }
 
-    /// <summary>Checks the target in the argument <paramref name="argument"/>.</summary>
+    /// <summary>Checks the backup storage in the argument <paramref name="argument"/>.</summary>
     public static void Target(string argument, RedisBackupTarget target, Violations violations)
     {
         Check(

@@ -26,7 +26,7 @@ internal sealed record BackupSource(
     /// <summary>The settings that decide which shard of the pool has a key; empty for other topologies.</summary>
     public string Ring { get; init; } = "";
 
-    /// <summary>What follows the name of the deployment in paths: "/pool", or nothing.</summary>
+    /// <summary>What follows the name of the deployment in paths: "/pool", or an empty string without a pool.</summary>
     public string Suffix => Pool is null ? "" : $"/{Pool}";
 
     /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
@@ -50,8 +50,8 @@ internal sealed record BackupSource(
     }
 
     /// <summary>
-    /// The digest includes the configuration: a code allows only one change, but with "always", every other
-    /// configuration may lose data.
+    /// A digest of AllowDataLoss; empty if AllowDataLoss isn't set. The digest includes the configuration: a code
+    /// allows only one change, but with "always", each new configuration may lose data.
     /// </summary>
     private static Output<string> ConsentOf(RedisScope scope, IRedisServer server)
     {

@@ -6,13 +6,14 @@ namespace RedisInfra.Components;
 /// <summary>Schedules of CronJobs.</summary>
 internal static partial class CronSchedule
 {
-    /// <summary>Two years, the first of which is a leap year.</summary>
+    /// <summary>The period in which schedules are evaluated: two years, the first of which is a leap year.</summary>
     private static readonly DateTime s_from = new(2028, 1, 1, 0, 0, 0, DateTimeKind.Utc), s_to = s_from.AddYears(2);
 
-    /// <summary>Whether Kubernetes accepts it, and it comes at least once a year.</summary>
+    /// <summary>Whether Kubernetes accepts the schedule, and the schedule runs at least once a year.</summary>
     public static bool IsValid(string schedule) => Times(schedule).Skip(1).Any();
 
-    /// <summary>The time without a success after which something is wrong: twice the longest between two runs.
+    /// <summary>
+    /// The time without a success after which a CronJob is overdue: twice the longest gap between two runs.
     /// </summary>
     public static long OverdueSeconds(string schedule)
     {
@@ -24,7 +25,9 @@ internal static partial class CronSchedule
         KubernetesSyntax().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
             ? parsed.GetOccurrences(s_from, s_to) : [];
 
-    /// <summary>Cronos knows more: L, W, #, and 7 for Sunday.</summary>
+    /// <summary>
+    /// The syntax that Kubernetes accepts. The Cronos library also accepts L, W, #, and 7 for Sunday.
+    /// </summary>
     [GeneratedRegex(
         @"^(@(hourly|daily|weekly|monthly)|([\d*,/-]+ +){3}([\d*,/-]|[a-zA-Z]{3})+ +([0-6*,/-]|[a-zA-Z]{3})+)$")]
     private static partial Regex KubernetesSyntax();

@@ -4,7 +4,7 @@ using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Components;
 
-/// <summary>A target as rclone gets it (rclone.org, "Environment Variables").</summary>
+/// <summary>A backup storage as a remote of rclone (rclone.org, "Environment Variables").</summary>
 /// <param name="Root">The bucket or the volume, as rclone names it.</param>
 /// <param name="Location">The bucket or the volume, as messages name it.</param>
 internal sealed record RcloneRemote(Output<string> Root, Output<string> Location)
@@ -14,13 +14,13 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
 
     private const string Option = "RCLONE_CONFIG_TARGET_";
 
-    /// <summary>The options of the remote. Those without a value are left out.</summary>
+    /// <summary>The options of the remote. Options without a value are left out.</summary>
     private (string Name, Input<string>? Value)[] Options { get; init; } = [];
 
     /// <summary>The Secret with credentials; null if there is none.</summary>
     private Input<string>? Secret { get; init; }
 
-    /// <summary>Its entries, and the variables that get them.</summary>
+    /// <summary>The keys of that Secret, and the environment variables that get their values.</summary>
     private (string Key, string Variable)[] Entries { get; init; } = [];
 
     /// <summary>The PVC that is mounted; null for a bucket.</summary>
@@ -47,9 +47,9 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
         }),
     ];
 
-    /// <summary>No bucket is ever created, so a misspelled one is an error.</summary>
-    /// <param name="target">The declared target.</param>
-    /// <param name="nfsClaim">Declares the PVC of an export, and returns its name.</param>
+    /// <summary>No bucket is ever created, so a misspelled bucket name is an error.</summary>
+    /// <param name="target">The declared backup storage.</param>
+    /// <param name="nfsClaim">Declares the PVC of an NFS export, and returns its name.</param>
     public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
         target switch
         {

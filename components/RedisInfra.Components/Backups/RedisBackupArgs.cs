@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 public sealed class RedisBackupArgs : RedisJobArgs
 {
     /// <summary>Where the backups are stored. They stay there when the deployment is destroyed.</summary>
-    /// <value>A bucket, a claim or an NFS export.</value>
+    /// <value>A bucket, a PVC or an NFS export.</value>
     [OnChange(ChangeKind.Live)]
     public required RedisBackupTarget To { get; set; }
 
@@ -20,31 +20,31 @@ public sealed class RedisBackupArgs : RedisJobArgs
     public string TestSchedule { get; set; } = "30 4 * * *";
 
     /// <summary>
-    /// The number of the newest backups that are kept. One rule is enough to keep a backup, and the newest one that has
-    /// passed a test always stays.
+    /// The number of the newest backups that are kept. A backup is kept if any of the rules keeps it. The newest backup
+    /// that has passed a test restore is always kept.
     /// </summary>
     /// <value>1 or more; 24 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int KeepLast { get; set; } = 24;
 
-    /// <summary>The number of days of which the last backup is kept. Only days with a backup count.</summary>
+    /// <summary>The number of days for which the last backup is kept. Only days with a backup count.</summary>
     /// <value>14 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int KeepDaily { get; set; } = 14;
 
-    /// <summary>The number of weeks of which the last backup is kept. Only weeks with a backup count.</summary>
+    /// <summary>The number of weeks for which the last backup is kept. Only weeks with a backup count.</summary>
     /// <value>0 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int KeepWeekly { get; set; }
 
-    /// <summary>The number of months of which the last backup is kept. Only months with a backup count.</summary>
+    /// <summary>The number of months for which the last backup is kept. Only months with a backup count.</summary>
     /// <value>0 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public int KeepMonthly { get; set; }
 
     /// <summary>
-    /// Whether an update first takes a backup if it changes the image or a ring, removes shards, or may lose data. If
-    /// that backup fails, the update stops.
+    /// Whether an update first takes a backup if it changes the image or the ring of a twemproxy pool, removes shards,
+    /// or may lose data. If that backup fails, the update stops.
     /// </summary>
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Nothing)]

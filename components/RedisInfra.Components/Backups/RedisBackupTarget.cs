@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The place of backups: <see cref="S3"/>, <see cref="Gcs"/>, <see cref="Azure"/>, <see cref="Claim"/> or
+/// The storage of backups: <see cref="S3"/>, <see cref="Gcs"/>, <see cref="Azure"/>, <see cref="Claim"/> or
 /// <see cref="Nfs"/>. It must exist, and RedisInfra never deletes it.
 /// </summary>
 public abstract record RedisBackupTarget
@@ -12,7 +12,10 @@ public abstract record RedisBackupTarget
     {
     }
 
-    /// <summary>The folder in it. Give each deployment of each stack its own. Pools have theirs below it.</summary>
+    /// <summary>
+    /// The folder in the backup storage. Give each deployment of each stack its own folder. Each twemproxy pool has a
+    /// subfolder.
+    /// </summary>
     /// <value>A relative path; the name of the deployment unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? Folder { get; init; }
@@ -26,7 +29,7 @@ public abstract record RedisBackupTarget
         public required Input<string> Bucket { get; init; }
 
         /// <summary>The server.</summary>
-        /// <value>A URL; that of Amazon unless set.</value>
+        /// <value>A URL; Amazon's endpoint unless set.</value>
         [OnChange(ChangeKind.Live)]
         public Input<string>? Endpoint { get; init; }
 
@@ -77,7 +80,7 @@ public abstract record RedisBackupTarget
     /// <summary>A PersistentVolumeClaim of your own. It is lost together with the Kubernetes cluster.</summary>
     public sealed record Claim : RedisBackupTarget
     {
-        /// <summary>The claim, in the namespace of the deployment.</summary>
+        /// <summary>The PVC, in the namespace of the deployment.</summary>
         /// <value>Its name.</value>
         [OnChange(ChangeKind.Live)]
         public required Input<string> Name { get; init; }

@@ -10,10 +10,10 @@ public abstract class RedisJobArgs : ResourceArgs
     }
 
     /// <summary>
-    /// The name of a Secret whose entry <c>key</c> encrypts and signs the backups. Backups that it hasn't signed are
-    /// refused. Keep a copy of the key somewhere else: nobody can read the backups without it.
+    /// The name of a Secret whose entry <c>key</c> encrypts and signs the backups. Backups that aren't signed with this
+    /// key are refused. Keep a copy of the key somewhere else: nobody can read the backups without it.
     /// </summary>
-    /// <value>None unless set: RedisInfra doesn't encrypt them.</value>
+    /// <value>None unless set: RedisInfra doesn't encrypt the backups.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? EncryptionSecret { get; set; }
 
@@ -22,17 +22,17 @@ public abstract class RedisJobArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public InputMap<string> ServiceAccountAnnotations { get; set; } = new();
 
-    /// <summary>The time after which a Job is ended, and has failed.</summary>
+    /// <summary>The time after which a Job is stopped and counts as failed.</summary>
     /// <value>1 min to 12 h; 2 h unless set.</value>
     [OnChange(ChangeKind.Live)]
     public TimeSpan Timeout { get; set; } = TimeSpan.FromHours(2);
 
-    /// <summary>The size of a claim for each Job. It must hold the snapshots of all shards.</summary>
+    /// <summary>The size of a PVC for each Job. It must hold the snapshots of all shards.</summary>
     /// <value>Bytes; none unless set: Jobs use the disk of their node.</value>
     [OnChange(ChangeKind.Live)]
     public Input<Quantity>? ScratchSize { get; set; }
 
-    /// <summary>The storage class of that claim.</summary>
+    /// <summary>The storage class of that PVC.</summary>
     /// <value>The Kubernetes cluster's default class unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? ScratchStorageClass { get; set; }
@@ -42,7 +42,9 @@ public abstract class RedisJobArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public Input<string> Image { get; set; } = Images.Rclone;
 
-    /// <summary>Memory and CPU of rclone, and the same again for the agent. They don't depend on the data.</summary>
+    /// <summary>
+    /// Memory and CPU of rclone. The agent gets the same amounts. Neither needs more for a larger data set.
+    /// </summary>
     /// <value>256Mi and 100m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } =
         new() { Memory = Quantity.Mebibytes(256), Cpu = Quantity.Millicores(100) };

@@ -3,13 +3,16 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A restore into servers without keys, whatever the topology and the version that the files are from. It runs once:
-/// only another folder, backup or list of files makes it run again.
+/// A restore into empty servers, from files of any topology and version. It runs once: only another folder, backup or
+/// list of files makes it run again.
 /// </summary>
 public sealed class RedisRestoreArgs : RedisJobArgs
 {
-    /// <summary>Where the backups or the files are. A folder that is set is the exact one, also for a pool.</summary>
-    /// <value>A bucket, a claim or an NFS export.</value>
+    /// <summary>
+    /// Where the backups or the files are. If a folder is set, exactly that folder is used: no subfolder is added for a
+    /// pool.
+    /// </summary>
+    /// <value>A bucket, a PVC or an NFS export.</value>
     [OnChange(ChangeKind.Live)]
     public required RedisBackupTarget From { get; set; }
 
@@ -18,13 +21,15 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     [OnChange(ChangeKind.Live)]
     public string? Backup { get; set; }
 
-    /// <summary>Plain RDB files to restore, such as those of another tool. They can't be combined with a key.</summary>
+    /// <summary>
+    /// Plain RDB files to restore, such as the files of another tool. They can't be combined with an encryption key.
+    /// </summary>
     /// <value>Their paths in the folder; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<string> Files { get; set; } = [];
 
     /// <summary>
-    /// The image of the temporary server that loads the files. Set it if they are from a newer version or from the
+    /// The image of the temporary server that loads the files. Set it if the files are from a newer version or from the
     /// other engine.
     /// </summary>
     /// <value>repository:tag, never latest; the image of the deployment unless set.</value>

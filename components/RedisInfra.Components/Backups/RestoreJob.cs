@@ -7,7 +7,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Declares the restore of a component or a pool in two parts. The check comes before the servers, and before a backup
-/// of them could become the latest one. The Job comes after the servers, and before everything that lets clients in.
+/// of the new servers could become the latest backup. The Job comes after the servers, and before everything that lets
+/// clients in.
 /// </summary>
 internal sealed class RestoreJob
 {
@@ -67,7 +68,9 @@ internal sealed class RestoreJob
 
     /// <summary>Declares the Job that fills the servers.</summary>
     /// <param name="servers">The resource after which the servers accept keys.</param>
-    /// <param name="alias">The address for a server's name that doesn't exist yet.</param>
+    /// <param name="alias">
+    /// A host alias for a server whose DNS name doesn't exist yet; null if no alias is needed.
+    /// </param>
     public Resource DeclareImport(Resource servers, HostAliasArgs? alias = null)
     {
         // The check doesn't need the temporary server, so a preview can check while its settings are unknown.

@@ -5,7 +5,10 @@ namespace RedisInfra.Components;
 /// <summary>The rules for <see cref="RedisRestoreArgs"/>, and what they need of the Kubernetes cluster.</summary>
 internal static class RestoreRules
 {
-    /// <summary>A label has 63 characters, and the name of a plan's Job has 9 more than this one.</summary>
+    /// <summary>
+    /// A label has at most 63 characters, and the name of the plan Job is 9 characters longer than the name of the
+    /// restore Job.
+    /// </summary>
     private const int MaxJobNameLength = 54;
     private const int MinMebibytes = 64;
 

@@ -5,7 +5,9 @@ using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the resources that manage Redis itself, one before the pods and one after them.</summary>
+/// <summary>
+/// Declares the resources that manage Redis itself: the drain before the pods, and the topology after them.
+/// </summary>
 internal static class ClusterActions
 {
     public static Drain DeclareDrain(ClusterScope scope, params Resource[] dependsOn) => new(
@@ -23,7 +25,7 @@ internal static class ClusterActions
         return new Topology(scope.ChildName("topology"), args, options);
     }
 
-    /// <summary>The record with the shards that the members really have.</summary>
+    /// <summary>The cluster's spec, with each member in the shard that it really belongs to.</summary>
     public static Output<ClusterSpec> PlacedSpec(ClusterScope scope, Drain drain)
     {
         var declared = DeclaredSpec(scope);

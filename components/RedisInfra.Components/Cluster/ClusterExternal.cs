@@ -7,8 +7,8 @@ using RedisInfra.Model.Cluster.Members;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The Services for clients outside of the Kubernetes cluster, one for each member, and what members report of them.
-/// They exist before the pods, so that a new member has its address before it owns slots.
+/// The Services for clients outside of the Kubernetes cluster, one for each member, and the addresses that the members
+/// announce. The Services exist before the pods, so that a new member has its address before it owns slots.
 /// </summary>
 /// <param name="File">The file for the pods, with an <see cref="ExternalAddress"/> for each member.</param>
 /// <param name="Hosts">The names and addresses of the members for these clients.</param>
@@ -19,7 +19,10 @@ internal sealed record ClusterExternal(
     /// <summary>The number of node ports of a member: without TLS and with TLS.</summary>
     private const int PortsPerMember = 2;
 
-    /// <summary>The maximum number of members of a shard, so that more replicas don't change other ports.</summary>
+    /// <summary>
+    /// The maximum number of members of a shard. Node ports are reserved for all of them, so adding replicas doesn't
+    /// change the ports of other shards.
+    /// </summary>
     private const int MaxMembersPerShard = 1 + RedisClusterDefaults.MaxReplicasPerShard;
 
     /// <summary>A cluster without external clients.</summary>
@@ -33,7 +36,7 @@ internal sealed record ClusterExternal(
         return args.Type == RedisServiceType.NodePort ? WithNodePorts(scope, args) : WithLoadBalancers(scope, args);
     }
 
-    /// <summary>The node port of a member without TLS. The port with TLS is the next one.</summary>
+    /// <summary>The node port of a member without TLS. Its TLS port is one higher.</summary>
     public static int NodePortOf(RedisClusterSpec spec, int firstPort, ClusterMember member)
     {
         var membersPerShard = spec.Workload == RedisWorkload.Single ? spec.MembersPerShard : MaxMembersPerShard;
@@ -89,8 +92,8 @@ internal sealed record ClusterExternal(
         Declare(scope, "external", member, member.Pod, args.ServiceWith(scope.Args.Service.IpFamilyPolicy), ports);
 
     /// <summary>
-    /// A Service for the other members. Replicas connect to the port that their master reports, which is its node port
-    /// here. The cluster bus isn't reachable from outside.
+    /// A Service for the other members. Replicas connect to the port that their master announces, which is its node
+    /// port here. The cluster bus isn't reachable from outside.
     /// </summary>
     private static Service Inner(ClusterScope scope, ClusterMember member, IEnumerable<ServicePortArgs> ports)
     {

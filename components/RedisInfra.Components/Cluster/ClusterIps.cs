@@ -5,15 +5,18 @@ using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
-/// <summary>The IPs that members report, which stay the same when their pods are replaced (docs/adr/0020).</summary>
+/// <summary>The IPs that members announce, which stay the same when their pods are replaced (docs/adr/0020).</summary>
 internal static class ClusterIps
 {
     private const string Role = "ips";
 
-    /// <summary>Both ports lead to the cluster bus. A member reports the other one after each start.</summary>
+    /// <summary>
+    /// Both ports lead to the cluster bus. A member alternates between them: after each start, it announces the port
+    /// that it didn't use before.
+    /// </summary>
     public static readonly int[] BusPorts = [RedisClusterDefaults.BusPort, RedisClusterDefaults.BusPort + 1];
 
-    /// <summary>Declares the IPs, unless members report those of their pods.</summary>
+    /// <summary>Declares the stable IPs, unless members announce the IPs of their pods.</summary>
     public static Resource[] Create(ClusterScope scope)
     {
         if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
@@ -23,11 +26,13 @@ internal static class ClusterIps
         var pods = scope.Layout.Members.Select(member => member.Pod);
         var spec = new StableIpsSpec(NameOf(scope), [.. pods], [.. ports], Labels.Create(scope.Name, Role));
         var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };
-        // The Secret refuses a deployment with the same name that belongs to another state.
+        // Waits for the credentials' Secret, which refuses a deployment with the same name from another Pulumi state.
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];
     }
 
-    /// <summary>The Secret with the IPs, for the agent.</summary>
+    /// <summary>
+    /// The Secret with the stable IPs, for the agent; empty if members announce the IPs of their pods.
+    /// </summary>
     public static IReadOnlyList<(string Volume, SecretVolumeSourceArgs Source, string Path)> Folders(
         ClusterScope scope)
     {

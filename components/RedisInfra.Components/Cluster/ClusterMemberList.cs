@@ -5,7 +5,7 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The Secret with the list of members. A member that has lost its disk asks the others for its identity.
+/// The Secret with the list of members. A member that has lost its disk asks the other members for its identity.
 /// </summary>
 internal static class ClusterMemberList
 {

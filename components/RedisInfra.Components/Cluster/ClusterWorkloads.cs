@@ -7,7 +7,7 @@ namespace RedisInfra.Components;
 /// <param name="Drain">The resource that removes members before their pods are deleted.</param>
 /// <param name="Headless">The Service for the members' DNS names.</param>
 /// <param name="StatefulSets">The StatefulSets.</param>
-/// <param name="Rollout">The resource that restarts their pods.</param>
+/// <param name="Rollout">The resource that restarts the pods of the StatefulSets.</param>
 internal sealed record ClusterWorkloads(
     IReadOnlyList<ServerSet> Sets, Drain Drain, Resource Headless, Resource[] StatefulSets, Rollout Rollout)
 {

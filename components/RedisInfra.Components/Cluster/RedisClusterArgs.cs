@@ -33,7 +33,7 @@ public sealed class RedisClusterArgs : RedisServerArgs
     [OnChange(ChangeKind.Restart)]
     public RedisEndpointType EndpointType { get; set; } = RedisEndpointType.Ip;
 
-    /// <summary>The time without an answer after which a node counts as failed (cluster-node-timeout).</summary>
+    /// <summary>The time without an answer after which a member counts as failed (cluster-node-timeout).</summary>
     /// <value>1 s to 60 s; 15 s unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<TimeSpan> NodeTimeout { get; set; } = RedisClusterDefaults.NodeTimeout;

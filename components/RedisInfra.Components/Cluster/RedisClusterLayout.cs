@@ -51,8 +51,8 @@ internal sealed record RedisClusterLayout(
 
     /// <summary>
     /// The name of a pod. In a new single StatefulSet, the members of a shard have consecutive numbers, so an
-    /// additional shard doesn't change the others. Later the drain knows the shards of the pods
-    /// (<see cref="Model.Cluster.Topology.ClusterSpec.KeepsShards"/>).
+    /// additional shard doesn't rename other pods. In an existing cluster, the drain finds out which shard each pod
+    /// belongs to (<see cref="Model.Cluster.Topology.ClusterSpec.KeepsShards"/>).
     /// </summary>
     private static string PodName(RedisClusterSpec spec, int shard, int index) => spec.Workload == RedisWorkload.Single
         ? $"{spec.Name}-{shard * spec.MembersPerShard + index}"

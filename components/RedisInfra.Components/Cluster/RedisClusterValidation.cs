@@ -8,7 +8,6 @@ internal static class RedisClusterValidation
 {
     public static string Where(string name) => $"RedisCluster \"{name}\"";
 
-    /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisClusterArgs args)
     {
         var violations = new Violations(Where(name));

@@ -10,7 +10,8 @@ public enum RedisEndpointType
     Hostname,
 
     /// <summary>
-    /// The IPs of pods, without these Services. StackExchange.Redis 3.4 doesn't find a pod again that was replaced.
+    /// The IPs of the pods, without a Service for each member. StackExchange.Redis 3.4 doesn't find a pod again after
+    /// it was replaced.
     /// </summary>
     PodIp,
 }

@@ -27,16 +27,19 @@ internal sealed record Exporter(
     private const int DigestLength = 12;
     private const string Volume = "files";
 
-    /// <summary>Its certificates in <see cref="PodCredentials.Folder"/>; null if it needs none.</summary>
+    /// <summary>
+    /// The volume with the exporter's certificates, mounted at <see cref="PodCredentials.Folder"/>; null if the
+    /// exporter needs no certificates.
+    /// </summary>
     public VolumeArgs? Certificates { get; init; }
 
-    /// <summary>Declares its Deployment, Secret, Service and NetworkPolicy.</summary>
+    /// <summary>Declares the exporter's Deployment, Secret, Service and NetworkPolicy.</summary>
     public void Declare(RedisScope scope)
     {
         var name = scope.ChildName(Role);
         var labels = Labels.ForExporter(name);
         var selector = Labels.ExporterSelector(name);
-        // The exporter changes after the StatefulSets, so it knows a leaving server while that server's keys move.
+        // The exporter is updated after the StatefulSets, so it can still scrape a leaving server while its keys move.
         Resource[] before =
             [scope.Credentials.Secret, .. scope.Children.Where(child => child is StatefulSet or ServiceAccount)];
         var files = PodFiles.DeclareMutable(scope, Role, new(name, labels), Output.CreateSecret(Files), before);
@@ -65,7 +68,9 @@ internal sealed record Exporter(
         network.Declare($"{Role}-policy", name, labels, selector, network.Metrics(MonitoringDefaults.Port));
     }
 
-    /// <summary>The digest of the files. Passwords in them are long and random, so it reveals nothing.</summary>
+    /// <summary>
+    /// The digest of the files. Passwords in them are long and random, so the digest reveals nothing.
+    /// </summary>
     private Output<string> Digest =>
         Output.Unsecret(Inputs.Text((InputMap<string>)Files).Apply(text => Naming.Digest(text, DigestLength)));
 

@@ -2,8 +2,8 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>How Prometheus asks an exporter for the metrics of one pod: a rule of relabeling.</summary>
-/// <param name="Value">The address of a pod, with <see cref="Pod"/> for its name.</param>
+/// <summary>How Prometheus asks an exporter for the metrics of one pod: a relabeling rule.</summary>
+/// <param name="Value">The address of a pod, with <see cref="Pod"/> as a placeholder for the pod's name.</param>
 internal sealed record ExporterRoute(Output<string> Value)
 {
     public const string Pod = "${1}";

@@ -5,7 +5,9 @@ namespace RedisInfra.Components;
 /// servers.</param>
 /// <param name="Labels">The labels of their Service.</param>
 /// <param name="Selector">The selector of the pods.</param>
-/// <param name="Port">The port with the metrics: their own, or that of their exporter.</param>
+/// <param name="Port">
+/// The port with the metrics: the port of the pods themselves, or the port of their exporter.
+/// </param>
 internal sealed record MetricsSource(
     string Role, Dictionary<string, string> Labels, Dictionary<string, string> Selector, int Port)
 {
@@ -17,7 +19,7 @@ internal sealed record MetricsSource(
         "", Components.Labels.Create(component, MetricsComponent), Components.Labels.Selector(component),
         MonitoringDefaults.Port);
 
-    /// <summary>The way to their exporter; null if they publish their metrics themselves.</summary>
+    /// <summary>How Prometheus reaches the pods' exporter; null if the pods publish their metrics themselves.</summary>
     public ExporterRoute? Route { get; init; }
 
     /// <summary>The name of the ServiceMonitor.</summary>

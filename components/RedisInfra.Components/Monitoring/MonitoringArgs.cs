@@ -22,7 +22,7 @@ public sealed class MonitoringArgs : ResourceArgs
     };
 
     /// <summary>The namespace of the ServiceMonitor and the PrometheusRule. It must exist.</summary>
-    /// <value>A DNS label; the component's own unless set.</value>
+    /// <value>A DNS label; the component's namespace unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? Namespace { get; set; }
 
@@ -49,7 +49,7 @@ public sealed class MonitoringArgs : ResourceArgs
     public bool Dashboard { get; set; } = true;
 
     /// <summary>The namespace of the dashboard's ConfigMap. It must exist.</summary>
-    /// <value>A DNS label; the component's own unless set.</value>
+    /// <value>A DNS label; the component's namespace unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? DashboardNamespace { get; set; }
 

@@ -11,7 +11,9 @@ internal static class MonitoringManifests
     /// <param name="owner">The component and the namespace of the object.</param>
     /// <param name="source">The pods with the metrics.</param>
     /// <param name="interval">The interval at which Prometheus reads them.</param>
-    /// <param name="target">The value of the source's route, if it has one.</param>
+    /// <param name="target">
+    /// The address that the exporter is asked to scrape; empty if the source has no exporter.
+    /// </param>
     public static JsonObject ServiceMonitor(
         MonitoringOwner owner, MetricsSource source, TimeSpan interval, string target)
     {
@@ -22,7 +24,7 @@ internal static class MonitoringManifests
         };
         if (source.Route is not null)
         {
-            // Prometheus discovers the pods, so each series has the labels of its pod, but it asks the exporter.
+            // Prometheus discovers the pods, so each series has the labels of its pod, but it scrapes the exporter.
             var exporter = $"{owner.Name}-{Exporter.Role}.{owner.Namespace}.svc:{source.Port}";
             endpoint["path"] = ExporterRoute.Path;
             endpoint["relabelings"] = new JsonArray(
@@ -78,7 +80,7 @@ internal static class MonitoringManifests
 
     private static JsonObject Object(string kind, string name, MonitoringOwner owner, JsonObject spec)
     {
-        // Our labels override the caller's, because the objects of a component are found by them.
+        // Our labels override the caller's labels, because the objects of a component are found by them.
         var labels = new Dictionary<string, string>(owner.Labels, StringComparer.Ordinal);
         foreach (var (key, value) in owner.OwnLabels)
             labels[key] = value;

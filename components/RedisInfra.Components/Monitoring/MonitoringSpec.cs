@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Components;
 
-/// <summary>The metrics, alerts and dashboard panels of a component. Some depend on its namespace.</summary>
+/// <summary>
+/// The metrics, alerts and dashboard panels of a component. Alerts and panels depend on its namespace.
+/// </summary>
 /// <param name="Product">The name of the product, for the title of the dashboard.</param>
 /// <param name="LabelsOf">The labels of the component's objects, by their role.</param>
 /// <param name="Sources">The pods with metrics.</param>
@@ -18,7 +20,7 @@ internal sealed record MonitoringSpec(
         ns => RedisAlerts.Create(name, ns, monitored),
         ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored));
 
-    /// <summary>Adds other pods of the same component.</summary>
+    /// <summary>Adds the metrics, alerts and panels of other pods of the same component.</summary>
     public MonitoringSpec And(MonitoringSpec other) => this with
     {
         Sources = Sources.AddRange(other.Sources),

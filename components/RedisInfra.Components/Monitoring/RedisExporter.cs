@@ -3,21 +3,23 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>redis_exporter: one for all Redis servers and Sentinels of a component.</summary>
+/// <summary>Declares redis_exporter. A single exporter serves all Redis servers and Sentinels of a component.</summary>
 internal static class RedisExporter
 {
     private const string Passwords = "passwords.json";
 
-    /// <summary>The route to pods with names in a domain.</summary>
+    /// <summary>
+    /// The route by which the exporter reaches pods that have DNS names in the domain of a headless Service.
+    /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="pods">The names of the pods.</param>
-    /// <param name="domain">The domain of their headless Service.</param>
-    /// <param name="port">Their port without TLS.</param>
+    /// <param name="domain">The domain of the pods' headless Service.</param>
+    /// <param name="port">The pods' port without TLS.</param>
     public static ExporterRoute Route(
         RedisScope scope, IEnumerable<string> pods, Output<string> domain, int port = ServerDefaults.Port) =>
         Route(scope, domain.Apply(name => $"{ExporterRoute.Pod}.{name}"), port) with { Pods = pods };
 
-    /// <summary>The route to the only server of a component, at this host.</summary>
+    /// <summary>The route by which the exporter reaches the single server of a component at the given host.</summary>
     public static ExporterRoute Route(RedisScope scope, Output<string> host, int port = ServerDefaults.Port)
     {
         var ports = scope.Credentials.Ports;
@@ -44,7 +46,8 @@ internal static class RedisExporter
     }
 
     /// <summary>
-    /// The password by address. Whoever reaches the exporter can name any target, and only these get the password.
+    /// The exporter's password file, which maps each server's address to the password. Anyone who reaches the exporter
+    /// can make it scrape any address, so the password is sent only to the listed addresses.
     /// </summary>
     private static string PasswordsOf(IEnumerable<string> addresses, string password) =>
         MonitoringJson.Compact(MonitoringJson.Texts(addresses.Select(address => KeyValuePair.Create(
@@ -56,7 +59,7 @@ internal static class RedisExporter
         yield return ("REDIS_PASSWORD_FILE", $"{ContainerBuilder.Folder}/{Passwords}");
         // The exporter's user has no permission for CONFIG GET, which reveals passwords.
         yield return ("REDIS_EXPORTER_CONFIG_COMMAND", "-");
-        // Shorter than any scrape timeout, so that an unreachable server isn't taken for a broken exporter.
+        // Shorter than any scrape timeout, so that an unreachable server isn't mistaken for a broken exporter.
         yield return ("REDIS_EXPORTER_CONNECTION_TIMEOUT", "3s");
         // The exporter reads these files for each scrape, so renewed certificates need no restart.
         if (ports.HasTls)

@@ -19,7 +19,9 @@ internal static class ClientRules
         Check(nameof(args.MetricsClients), args.MetricsClients, violations);
     }
 
-    /// <summary>Warns if a Service is there for clients that aren't declared.</summary>
+    /// <summary>
+    /// Warns if a Service is reachable from outside of the Kubernetes cluster, but only pods are declared as clients.
+    /// </summary>
     public static Violations Warn(string where, RedisServiceType service, IReadOnlyList<RedisClientArgs> clients)
     {
         var violations = new Violations(where);
@@ -33,7 +35,7 @@ internal static class ClientRules
         return violations;
     }
 
-    /// <summary>Warns if nobody may read the metrics of a component that has some.</summary>
+    /// <summary>Warns if the NetworkPolicy lets nobody read the metrics of a component that has metrics.</summary>
     public static Violations WarnOfClosedMetrics(string where, INetworkArgs args)
     {
         var violations = new Violations(where);

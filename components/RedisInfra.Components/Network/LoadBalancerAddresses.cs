@@ -6,15 +6,15 @@ using RedisInfra.Model.Network;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Waits until load balancers have given an address to each of these Services, whether or not their pods exist.
+/// Waits until load balancers have given an address to each of the given Services, whether or not their pods exist.
 /// </summary>
 internal sealed class LoadBalancerAddresses(
     string name, SpecArgs<LoadBalancerAddressesSpec> args, CustomResourceOptions options)
     : RedisInfraResource<LoadBalancerAddresses, SpecArgs<LoadBalancerAddressesSpec>>(name, args, options)
 {
     /// <summary>
-    /// The addresses of all Services. Those of Services that aren't declared any more are included until they are
-    /// deleted, because their pods still use them.
+    /// The addresses of all Services. A Service that is no longer declared is included until it is deleted, because its
+    /// pods still use its address.
     /// </summary>
     [Output("addresses")]
     public Output<ImmutableArray<ServiceAddress>> Addresses { get; private set; } = null!;

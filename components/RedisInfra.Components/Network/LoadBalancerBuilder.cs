@@ -8,8 +8,8 @@ internal static class LoadBalancerBuilder
     private const string Aws = "service.beta.kubernetes.io/aws-load-balancer-";
 
     /// <summary>
-    /// The annotations of the Service; null if there are none. Those for an internal load balancer override the
-    /// caller's, so that it can't become public.
+    /// The annotations of the Service; null if there are none. The annotations for an internal load balancer override
+    /// the caller's annotations, so that the load balancer can't become public.
     /// </summary>
     public static InputMap<string>? Annotations(RedisServiceArgs args)
     {

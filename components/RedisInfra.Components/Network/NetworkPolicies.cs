@@ -18,7 +18,7 @@ internal sealed class NetworkPolicies(ComponentScope scope)
     private const string NamespaceNameLabel = "kubernetes.io/metadata.name";
     private bool _hasWarned;
 
-    /// <summary>Whether the pods need a server whose address isn't known, such as that of a bucket.</summary>
+    /// <summary>Whether the pods need a server whose address isn't known, such as the endpoint of a bucket.</summary>
     public bool MayConnectAnywhere { get; init; }
 
     /// <summary>Declares the policy of some pods; nothing if policies are switched off.</summary>
@@ -48,14 +48,17 @@ internal sealed class NetworkPolicies(ComponentScope scope)
             scope.Child());
     }
 
-    /// <summary>Connections from pods in the component's namespace.</summary>
+    /// <summary>
+    /// Allows connections from the selected pods in the component's namespace; null if no ports are given.
+    /// </summary>
     public static NetworkPolicyIngressRuleArgs? Pods(
         IEnumerable<Dictionary<string, string>> selectors, params IEnumerable<int> ports) =>
         Rule(ports, selectors.Select(selector => new NetworkPolicyPeerArgs { PodSelector = Select(selector) }));
 
     /// <summary>
-    /// Connections from clients. If one of the Services is reachable from outside and no clients are declared, from
-    /// everyone: Kubernetes replaces the addresses of these clients by those of nodes, so no selector could find them.
+    /// Allows connections from clients. If one of the Services is reachable from outside and no clients are declared,
+    /// everyone is allowed: Kubernetes replaces the addresses of outside clients with the addresses of nodes, so no
+    /// selector could match them.
     /// </summary>
     /// <param name="services">The types of the Services that lead to these ports.</param>
     /// <param name="ports">The ports of the pods.</param>
@@ -77,11 +80,13 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         return Rule(ports, sources: []);
     }
 
-    /// <summary>Connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
+    /// <summary>Allows connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
         scope.Args.MetricsClients.Count == 0 ? null : Rule(ports, scope.Args.MetricsClients.Select(Peer));
 
-    /// <summary>Warns if nobody may read the declared metrics. A nested component leaves that to its pool.</summary>
+    /// <summary>
+    /// Warns if nobody may read the declared metrics. A shard of a twemproxy pool doesn't warn, because the pool does.
+    /// </summary>
     public void WarnOfClosedMetrics()
     {
         if (!scope.IsNested)
@@ -105,11 +110,13 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         return rule;
     }
 
-    /// <summary>A rule for these ports. Without sources, it accepts everyone.</summary>
+    /// <summary>
+    /// A rule for these ports; null if there are no ports. Without sources, the rule accepts everyone.
+    /// </summary>
     private static NetworkPolicyIngressRuleArgs? Rule(
         IEnumerable<int> ports, IEnumerable<NetworkPolicyPeerArgs> sources)
     {
-        // A rule without ports would open all of them.
+        // A rule without ports would open all ports.
         if (!ports.Any())
             return null;
         var rule = new NetworkPolicyIngressRuleArgs();

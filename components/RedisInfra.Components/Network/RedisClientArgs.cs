@@ -12,7 +12,7 @@ public sealed class RedisClientArgs : ResourceArgs
     /// The namespace of the pods. It is found by the label kubernetes.io/metadata.name, which every namespace has since
     /// Kubernetes 1.21.
     /// </summary>
-    /// <value>A name, or "*" for all namespaces; the component's own unless set.</value>
+    /// <value>A name, or "*" for all namespaces; the component's namespace unless set.</value>
     public Input<string>? Namespace { get; set; }
 
     /// <summary>Labels of the pods' namespaces.</summary>
@@ -24,8 +24,8 @@ public sealed class RedisClientArgs : ResourceArgs
     public InputMap<string>? PodLabels { get; set; }
 
     /// <summary>
-    /// Addresses outside of the Kubernetes cluster, for node ports and load balancers. An entry has either this or the
-    /// other values.
+    /// Addresses outside of the Kubernetes cluster, for node ports and load balancers. An entry has either this network
+    /// or the values that select pods.
     /// </summary>
     /// <value>A network such as 10.0.0.0/8; none unless set.</value>
     public Input<string>? Cidr { get; set; }

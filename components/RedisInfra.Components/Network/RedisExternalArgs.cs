@@ -5,8 +5,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Access for clients outside of the Kubernetes cluster. A Redis Cluster redirects clients to other members, so each
-/// member gets a Service of its own and reports its address to all clients. A Sentinel set gets one Service, which
-/// leads to the master. Members still use the pod network among themselves.
+/// member gets a Service of its own and announces that Service's address to all clients. A Sentinel set gets one
+/// Service, which leads to the master. Members still use the pod network among themselves.
 /// </summary>
 public sealed class RedisExternalArgs : ResourceArgs
 {
@@ -22,7 +22,7 @@ public sealed class RedisExternalArgs : ResourceArgs
 
     /// <summary>
     /// Makes the load balancers reachable only from the cloud's network, with the annotations of the controller that
-    /// creates them. They override <see cref="Annotations"/>.
+    /// creates them. These annotations override <see cref="Annotations"/>.
     /// </summary>
     /// <value><see cref="RedisInternalLoadBalancer.None"/> unless set.</value>
     [OnChange(ChangeKind.Live)]
@@ -44,7 +44,9 @@ public sealed class RedisExternalArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public int? FirstNodePort { get; set; }
 
-    /// <summary>The ports of a Service. With node ports, each is also the port of the nodes.</summary>
+    /// <summary>
+    /// The ports of a Service. With the type NodePort, each port gets a node port with the same number.
+    /// </summary>
     internal IEnumerable<ServicePortArgs> Published(IEnumerable<ServicePortArgs> ports)
     {
         foreach (var port in ports)
@@ -56,7 +58,7 @@ public sealed class RedisExternalArgs : ResourceArgs
     }
 
     /// <summary>The arguments of a Service.</summary>
-    /// <param name="families">The families of its addresses; null for the default of Kubernetes.</param>
+    /// <param name="families">The IP family policy; null for the default of Kubernetes.</param>
     internal RedisServiceArgs ServiceWith(string? families) => new()
     {
         Type = Type,

@@ -2,7 +2,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// The controller that creates an internal load balancer. Each controller has its own annotations and ignores the
-/// others, so a wrong choice would publish Redis to the Internet.
+/// annotations of other controllers, so a wrong choice would publish Redis to the Internet.
 /// </summary>
 public enum RedisInternalLoadBalancer
 {

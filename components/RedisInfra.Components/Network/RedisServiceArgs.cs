@@ -21,7 +21,9 @@ public sealed class RedisServiceArgs : ResourceArgs
         set => _annotations = value;
     }
 
-    /// <summary>The annotations; null if none are declared, so that the object doesn't own the field.</summary>
+    /// <summary>
+    /// The annotations; null if none are declared, so that server-side apply doesn't take ownership of the field.
+    /// </summary>
     internal InputMap<string>? DeclaredAnnotations => _annotations;
 
     /// <summary>
@@ -32,7 +34,8 @@ public sealed class RedisServiceArgs : ResourceArgs
 
     /// <summary>
     /// Makes the load balancer reachable only from the cloud's network, with the annotations of the controller that
-    /// creates it. They override <see cref="Annotations"/>. Requires <see cref="RedisServiceType.LoadBalancer"/>.
+    /// creates it. These annotations override <see cref="Annotations"/>. Requires
+    /// <see cref="RedisServiceType.LoadBalancer"/>.
     /// </summary>
     /// <value><see cref="RedisInternalLoadBalancer.None"/> unless set.</value>
     [OnChange(ChangeKind.Live)]

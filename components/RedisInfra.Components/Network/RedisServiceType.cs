@@ -10,8 +10,8 @@ public enum RedisServiceType
     NodePort,
 
     /// <summary>
-    /// Reachable through the cloud's load balancer. A Redis Cluster redirects clients to its pods, so they must reach
-    /// these too.
+    /// Reachable through the cloud's load balancer. A Redis Cluster redirects clients to its pods, so clients must also
+    /// be able to reach the pods.
     /// </summary>
     LoadBalancer,
 }

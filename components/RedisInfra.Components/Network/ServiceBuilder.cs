@@ -15,15 +15,16 @@ internal static class ServiceBuilder
     /// </summary>
     /// <param name="name">The name of the port.</param>
     /// <param name="number">The port of the Service.</param>
-    /// <param name="target">The port of the pods; the same unless set.</param>
+    /// <param name="target">The port of the pods; null if it is the same as the port of the Service.</param>
     public static ServicePortArgs Port(string name, int number, int? target = null) =>
         new() { Name = name, Port = number, TargetPort = target ?? number, Protocol = "TCP" };
 
     /// <summary>A headless Service. It gives pods stable DNS names, even while they aren't ready.</summary>
     /// <param name="metadata">The metadata of the Service.</param>
     /// <param name="selector">The selector of the pods.</param>
-    /// <param name="policy">The policy of the Service whose clients use these names; null for the default of
-    /// Kubernetes.</param>
+    /// <param name="policy">
+    /// The IP family policy of the Service whose clients use these names; null for the default of Kubernetes.
+    /// </param>
     /// <param name="ports">The ports of the pods.</param>
     public static ServiceArgs Headless(
         ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector, string? policy,
@@ -58,7 +59,9 @@ internal static class ServiceBuilder
         RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
         params IEnumerable<ServicePortArgs> ports) => Client(args, metadata, selector, ports, isAlwaysOpen: false);
 
-    /// <summary>The same, but with <paramref name="isAlwaysOpen"/> it also leads to pods that aren't ready.</summary>
+    /// <summary>
+    /// The Service for clients. With <paramref name="isAlwaysOpen"/>, it also leads to pods that aren't ready.
+    /// </summary>
     public static ServiceArgs Client(
         RedisServiceArgs args, ObjectMetaArgs metadata, IEnumerable<KeyValuePair<string, string>> selector,
         IEnumerable<ServicePortArgs> ports, bool isAlwaysOpen)
@@ -73,13 +76,15 @@ internal static class ServiceBuilder
         if (args.IsEarly)
         {
             metadata.NotAwaited();
-            // The Service of a single pod is its address, like its DNS name.
+            // A Service for a single pod is that pod's address, so it works before the pod is ready, like the pod's DNS
+            // name.
             spec.PublishNotReadyAddresses = selector.Any(label => label.Key == PodName);
         }
 
         foreach (var (index, port) in ports.Index())
         {
-            // A node port only leads to one port: with TLS and without it, to the one with TLS.
+            // A node port leads to only one port. If both the TLS port and the plain port are open, it leads to the TLS
+            // port.
             if (args.NodePort is not null && index == 0)
                 port.NodePort = args.NodePort;
             spec.Ports.Add(port);

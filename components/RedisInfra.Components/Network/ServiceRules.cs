@@ -23,7 +23,7 @@ internal static class ServiceRules
 
     /// <param name="external">The access from outside of the Kubernetes cluster; null for none.</param>
     /// <param name="violations">Receives the findings.</param>
-    /// <param name="lastNodePort">Returns the last node port that is needed, from the first one.</param>
+    /// <param name="lastNodePort">Computes the last node port that is needed from the first node port.</param>
     public static void External(RedisExternalArgs? external, Violations violations, Func<int, int> lastNodePort)
     {
         if (external is null)

@@ -25,7 +25,8 @@ internal static class ClusterChecks
 
     /// <summary>
     /// Declares the preflight, a marker, and a check that all later children wait for. The marker is an empty ConfigMap
-    /// of the Kubernetes provider, and the check proves that the redisinfra provider finds that very object.
+    /// of the Kubernetes provider, and the check proves that the redisinfra provider finds the same ConfigMap, so both
+    /// providers use the same Kubernetes cluster.
     /// </summary>
     public static void DeclareFirst(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
     {

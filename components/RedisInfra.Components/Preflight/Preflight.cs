@@ -24,7 +24,9 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input("unready")]
         public InputList<string>? Unready { get; }
 
-        /// <summary>Set by the provider: counts up while pods aren't ready.</summary>
+        /// <summary>
+        /// Set by the provider: a counter that increases while pods aren't ready, to force an update.
+        /// </summary>
         [Input("forcedUpdate")]
         public Input<int>? ForcedUpdate { get; }
     }

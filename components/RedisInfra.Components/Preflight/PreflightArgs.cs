@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// A <see cref="Model.Preflight.PreflightSpec"/> in which each value and each item of a list is an input of its own.
-/// One unknown value would make a whole record unknown, but a preview must still check all the others.
+/// One unknown value would make a whole record unknown, but a preview must still check all the other values.
 /// </summary>
 internal sealed class PreflightArgs : ResourceArgs
 {

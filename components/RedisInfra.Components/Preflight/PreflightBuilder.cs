@@ -20,7 +20,7 @@ internal sealed class PreflightBuilder
     private readonly ComponentScope _scope;
     private readonly ComponentResourceOptions? _options;
 
-    /// <summary>Begins with the needs of all components.</summary>
+    /// <summary>Starts with the requirements that all components have.</summary>
     public PreflightBuilder(ComponentScope scope, ComponentResourceOptions? options)
     {
         _scope = scope;
@@ -80,7 +80,9 @@ internal sealed class PreflightBuilder
         Needs.Claims.Add(storageClass.Apply(name => SpecJson.Write(new ClaimNeed(argument, name))));
     }
 
-    /// <summary>Adds the labels of pods, which no foreign object may have or select.</summary>
+    /// <summary>
+    /// Adds the labels of the component's pods. No object of another owner may have or select these labels.
+    /// </summary>
     public void AddSelectors(params Dictionary<string, string>[] selectors)
     {
         foreach (var selector in selectors)
@@ -193,7 +195,7 @@ internal sealed class PreflightBuilder
 
     /// <summary>
     /// Whether this program creates the namespace: its name is the output of a resource, or the component depends on a
-    /// Namespace. Previews then know the name before the namespace exists.
+    /// Namespace. In that case, previews know the name before the namespace exists.
     /// </summary>
     private static Output<bool> IsNamespaceDeclared(Input<string> name, ComponentResourceOptions? options)
     {

@@ -5,9 +5,9 @@ using RedisInfra.Model.Rollout;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Comes before the workloads of servers. It compares what they hold with the configuration that they would restart
-/// with, and refuses a change after which they would lose data or wouldn't start. It also checks the existing data
-/// folders that new members would start on, and tells the agents which folders are theirs.
+/// Runs before the workloads of servers change. It compares the servers' data with the configuration that they would
+/// restart with, and refuses a change after which they would lose data or wouldn't start. It also checks the existing
+/// data folders that new members would start on, and tells each agent which folders belong to its member.
 /// </summary>
 internal sealed class DataCheck(string name, DataCheck.Args args, CustomResourceOptions options)
     : RedisInfraResource<DataCheck, DataCheck.Args>(name, args, options)
@@ -18,8 +18,12 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
 
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
-    /// <param name="settings">The image, the memory and the configuration of the servers. The rest is added.</param>
-    /// <param name="dependsOn">What moves keys before the restart, and all that a pod with an agent mounts.</param>
+    /// <param name="settings">
+    /// The image, the memory and the configuration of the servers. This method fills in the rest of the spec.
+    /// </param>
+    /// <param name="dependsOn">
+    /// The resources that move keys before the restart, and everything that a pod with an agent mounts.
+    /// </param>
     internal static DataCheck Create(
         string role, IReadOnlyList<ServerSet> sets, Output<DataCheckSpec> settings,
         params IEnumerable<Resource> dependsOn)
@@ -61,7 +65,10 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
         [Input("change")]
         public Input<string>? Change { get; }
 
-        /// <summary>Set by the provider: counts up while pods may have to restart, or data folders need work.</summary>
+        /// <summary>
+        /// Set by the provider: a counter that forces an update while pods may have to restart, or data folders need
+        /// work.
+        /// </summary>
         [Input("forcedUpdate")]
         public Input<int>? ForcedUpdate { get; }
     }

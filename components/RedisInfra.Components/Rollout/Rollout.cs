@@ -15,7 +15,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     /// <param name="check">The data check of these servers, which knows what the user has consented to.</param>
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>
     /// <param name="declared">The resources of these StatefulSets.</param>
-    /// <param name="maxUnavailable">How many of them may restart a pod at the same time.</param>
+    /// <param name="maxUnavailable">How many of the StatefulSets may restart a pod at the same time.</param>
     internal static Rollout Create(
         ComponentScope scope, string role, DataCheck check, IReadOnlyList<ServerSet> sets, Resource[] declared,
         int maxUnavailable = 1)
@@ -36,7 +36,9 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         [Input("workloads", required: true)]
         public required InputMap<string> Workloads { get; init; }
 
-        /// <summary>Whether pods may be deleted with keys that no volume and no replica has.</summary>
+        /// <summary>
+        /// Whether a pod may be deleted even though it has keys that are neither on a volume nor on a replica.
+        /// </summary>
         [Input("allowsLoss")]
         public required Input<bool> AllowsLoss { get; init; }
     }

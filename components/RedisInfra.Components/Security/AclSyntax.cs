@@ -49,7 +49,7 @@ internal sealed class AclSyntax
         _ => Has(s_words, rule) || (!isInSelector && Has(s_userWords, rule)),
     };
 
-    /// <summary>The rule that a refused one was likely meant to be, or null.</summary>
+    /// <summary>The valid rule that is closest to a misspelled rule; null if no rule is close.</summary>
     public string? Nearest(string rule, bool isInSelector)
     {
         var sign = rule.StartsWith('-') ? '-' : '+';

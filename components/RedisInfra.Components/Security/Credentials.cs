@@ -5,7 +5,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// A Secret that pods mount and whose changes reach them without a restart. An update returns when all running pods use
-/// the new content. Meanwhile, servers accept old and new passwords, so no client and no other server is refused.
+/// the new content. During the update, servers accept old and new passwords, so no client and no other server is
+/// refused.
 /// </summary>
 internal sealed class Credentials(string name, Credentials.Args args, CustomResourceOptions options)
     : RedisInfraResource<Credentials, Credentials.Args>(name, args, options)

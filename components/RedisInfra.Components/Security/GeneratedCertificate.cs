@@ -4,8 +4,8 @@ using RedisInfra.Model.Security;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A certificate for servers, and the CA that signed it. Both are in the state. Updates renew them
-/// before they expire.
+/// A certificate for servers, and the CA that signed it. Both are in the Pulumi state. Updates renew them before they
+/// expire.
 /// </summary>
 internal sealed class GeneratedCertificate(
     string name, SpecArgs<GeneratedCertificateSpec> args, CustomResourceOptions options)
@@ -19,11 +19,11 @@ internal sealed class GeneratedCertificate(
     [Output("privateKey"), Secret]
     public Output<string> PrivateKey { get; private set; } = null!;
 
-    /// <summary>The certificate of the authority as PEM.</summary>
+    /// <summary>The certificate of the CA as PEM.</summary>
     [Output("caCertificate")]
     public Output<string> CaCertificate { get; private set; } = null!;
 
-    /// <summary>The private key of the authority as PEM.</summary>
+    /// <summary>The private key of the CA as PEM.</summary>
     [Output("caPrivateKey"), Secret]
     public Output<string> CaPrivateKey { get; private set; } = null!;
 }

@@ -11,7 +11,7 @@ internal sealed class IssuedCertificate(
     string name, SpecArgs<IssuedCertificateSpec> args, CustomResourceOptions options)
     : RedisInfraResource<IssuedCertificate, SpecArgs<IssuedCertificateSpec>>(name, args, options)
 {
-    /// <summary>The certificate of the authority as PEM.</summary>
+    /// <summary>The certificate of the CA as PEM.</summary>
     [Output("caCertificate")]
     public Output<string> CaCertificate { get; private set; } = null!;
 }

@@ -11,7 +11,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
 {
     private const int MinLength = ServerDefaults.MinPasswordLength;
 
-    /// <summary>Checks the password of a default user, which needs no login if it is empty.</summary>
+    /// <summary>Checks the password of a default user. An empty password means that clients don't log in.</summary>
     public void OfDefaultUser(string field, Input<string>? password) =>
         violations.CheckSource(password, (value, isInUse) =>
     {
@@ -19,7 +19,7 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
         {
             Check(field, value, isInUse);
         }
-        // Also if another resource provides it: an empty value there must not open the servers.
+        // This also applies if another resource provides the password: an empty value there must not open the servers.
         else if (allowsWeak is not true)
         {
             violations.Add(
@@ -49,7 +49,9 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
             }
         });
 
-    /// <summary>Checks any other password. If another resource provides it, it is in use and may be short.</summary>
+    /// <summary>
+    /// Checks any other password. A password from another resource counts as already in use, and may be short.
+    /// </summary>
     public void Check(string field, Input<string>? password) =>
         violations.CheckSource(password, (value, isInUse) => Check(field, value, isInUse));
 
@@ -70,7 +72,10 @@ internal sealed class PasswordRules(bool? allowsWeak, Violations violations)
         }
     }
 
-    /// <summary>Warns about one password. <paramref name="ifEmpty"/> is what everybody can do without it.</summary>
+    /// <summary>
+    /// Warns about one password. <paramref name="ifEmpty"/> is what everybody can do if the password is empty; with
+    /// null, an empty password gives no warning.
+    /// </summary>
     public void Warn(string field, Input<string>? password, string? ifEmpty = null) => violations.CheckSource(
         allowsWeak is true ? password : null, (value, isInUse) =>
         {

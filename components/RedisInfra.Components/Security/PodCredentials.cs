@@ -43,14 +43,16 @@ internal sealed record PodCredentials(
     /// <summary>The file that changes whenever another file changes.</summary>
     private const string Revision = "revision";
 
-    /// <summary>The key that tells the Secrets of two states apart. No pod mounts it.</summary>
+    /// <summary>
+    /// The key whose value differs between two Pulumi states with the same deployment name. No pod mounts it.
+    /// </summary>
     private const string Deployment = "deployment";
 
     private const string Volume = PodLayout.Access;
 
     /// <summary>
-    /// The options of a connection string with TLS. A private CA has no list of revoked
-    /// certificates, and StackExchange.Redis would refuse it without the second option.
+    /// The options of a connection string with TLS. A private CA has no certificate revocation list, and
+    /// StackExchange.Redis would refuse the certificate without the second option.
     /// </summary>
     private const string TlsOptions = ",ssl=true,checkCertificateRevocation=false";
 
@@ -145,7 +147,9 @@ internal sealed record PodCredentials(
     /// <summary>The volume of a backup or a restore.</summary>
     public VolumeArgs VolumeForJob(SystemUser login) => Files(PasswordFiles(login));
 
-    /// <summary>The volume of an exporter with TLS. It only gets the key if servers demand a certificate.</summary>
+    /// <summary>
+    /// The volume of an exporter with TLS. It only gets the private key if servers demand a certificate.
+    /// </summary>
     public VolumeArgs VolumeForExporter()
     {
         string[] files = Ports.IsMutual

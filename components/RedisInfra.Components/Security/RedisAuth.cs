@@ -68,7 +68,10 @@ internal sealed record RedisAuth(string? User, Output<string> Password, string S
             scope.Child()).Result;
     }
 
-    /// <summary>A text that changes with the password. Pods can show it: it has a secret salt.</summary>
+    /// <summary>
+    /// A string that changes with the password. It is safe to show in a pod's annotations, because it is a digest with
+    /// a secret salt.
+    /// </summary>
     public static Output<string> RevisionOf(ComponentScope scope, string role, Output<string> password) =>
         Output.Unsecret(Output.Tuple(Generated(scope, $"{role}-salt"), password)
             .Apply(pair => Naming.Digest($"{pair.Item1}\n{pair.Item2}", RevisionLength)));

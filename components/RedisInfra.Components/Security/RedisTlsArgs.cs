@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Encryption with TLS: for clients at port 6380, and for replication, the cluster bus, Sentinels, scripts and the
-/// provider. Without <see cref="Secret"/>, the component has a certificate authority of its own, in the state.
+/// provider. Without <see cref="Secret"/>, the component has a certificate authority of its own, in the Pulumi state.
 /// </summary>
 public sealed class RedisTlsArgs : ResourceArgs
 {
@@ -17,8 +17,8 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<string>? Secret { get; set; }
 
     /// <summary>
-    /// The name of an issuer of cert-manager that signs the certificate, instead of the component's own authority. It
-    /// must put its authority into the Secret (ca.crt), like issuers of the types CA and Vault.
+    /// The name of an issuer of cert-manager that signs the certificate, instead of the component's own CA. The issuer
+    /// must put its CA into the Secret (ca.crt), like issuers of the types CA and Vault.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live | ChangeKind.Restart)]
@@ -35,8 +35,8 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<string>? IssuerGroup { get; set; }
 
     /// <summary>
-    /// Whether clients must present a certificate that the authority has signed. It needs <see cref="Secret"/> or
-    /// <see cref="Issuer"/>, because the component's own authority signs no certificates for clients.
+    /// Whether clients must present a certificate that the CA has signed. This setting needs <see cref="Secret"/> or
+    /// <see cref="Issuer"/>, because the component's own CA signs no certificates for clients.
     /// </summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Live | ChangeKind.Restart)]
@@ -64,7 +64,7 @@ public sealed class RedisTlsArgs : ResourceArgs
     public Input<int>? ValidityDays { get; set; }
 
     /// <summary>
-    /// Any text. When it changes, the component gets a new certificate authority and a new certificate, for example
+    /// Any string. When it changes, the component gets a new certificate authority and a new certificate, for example
     /// because a key has leaked.
     /// </summary>
     /// <value>None unless set.</value>

@@ -23,8 +23,8 @@ public sealed class RedisUserArgs : ResourceArgs
     public Input<string>? Password { get; set; }
 
     /// <summary>
-    /// A password that is accepted, too. Set it to the old password when you change <see cref="Password"/>, and remove
-    /// it when all applications use the new one.
+    /// A second password that is accepted. Set it to the old password when you change <see cref="Password"/>, and
+    /// remove it when all applications use the new password.
     /// </summary>
     /// <value>None unless set.</value>
     public Input<string>? PreviousPassword { get; set; }

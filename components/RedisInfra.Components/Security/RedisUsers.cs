@@ -17,7 +17,10 @@ internal sealed record RedisUsers(
     /// <param name="owner">The first part of the Secret's name.</param>
     /// <param name="labels">The labels of the Secret.</param>
     /// <param name="role">The first part of the children's roles.</param>
-    /// <param name="known">Other users, whose passwords are used for users of the same name without one.</param>
+    /// <param name="known">
+    /// Users that are already declared. A user without a declared password gets the password of the user with the same
+    /// name here.
+    /// </param>
     /// <returns>The users; null if none are declared.</returns>
     public static RedisUsers? Create(
         ComponentScope scope, IReadOnlyList<RedisUserArgs> declared, string owner, Dictionary<string, string> labels,

@@ -2,9 +2,9 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>The ports that are open for clients: one without TLS, the next one with TLS, or both.</summary>
+/// <summary>The ports that are open for clients: the plain port, the TLS port (one higher), or both.</summary>
 /// <param name="HasPlainText">Whether the port without TLS is open.</param>
-/// <param name="HasTls">Whether the port with TLS is open. Then it is the one to use.</param>
+/// <param name="HasTls">Whether the port with TLS is open. If it is, clients should use it.</param>
 /// <param name="IsMutual">Whether clients must present a certificate at the port with TLS.</param>
 internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual)
 {
@@ -28,10 +28,10 @@ internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual
         return string.Join(' ', words);
     }
 
-    /// <summary>The port for clients of servers that have this port without TLS.</summary>
+    /// <summary>The port that clients should use, given the servers' plain port.</summary>
     public int ClientPort(int plain) => HasTls ? plain + 1 : plain;
 
-    /// <summary>All open ports of servers that have this port without TLS.</summary>
+    /// <summary>All open ports, given the servers' plain port.</summary>
     public IEnumerable<int> Open(int plain)
     {
         if (HasTls)
@@ -42,9 +42,9 @@ internal sealed record ServerPorts(bool HasPlainText, bool HasTls, bool IsMutual
 
     /// <summary>The ports of a Service for clients of Redis servers or Sentinels.</summary>
     /// <param name="name">The name of the port without TLS.</param>
-    /// <param name="number">The port of the Service without TLS. With TLS, it is the next one.</param>
-    /// <param name="plain">The port of the pods without TLS; the same unless set.</param>
-    /// <param name="secure">The port of the pods with TLS; the same unless set.</param>
+    /// <param name="number">The port of the Service without TLS. The TLS port is one higher.</param>
+    /// <param name="plain">The pods' port without TLS; null if it is the same as the Service's port.</param>
+    /// <param name="secure">The pods' port with TLS; null if it is the same as the Service's port.</param>
     public IEnumerable<ServicePortArgs> ServicePorts(
         string name = "redis", int number = ServerDefaults.Port, int? plain = null, int? secure = null)
     {

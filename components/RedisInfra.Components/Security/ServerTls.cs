@@ -7,7 +7,9 @@ namespace RedisInfra.Components;
 
 /// <summary>The TLS settings of a component's servers, and their certificate.</summary>
 /// <param name="Ports">The ports for clients.</param>
-/// <param name="Secret">The Secret with the certificate; null if the component has its own.</param>
+/// <param name="Secret">
+/// The Secret with the certificate; null if the component has generated its own certificate.
+/// </param>
 /// <param name="Own">The component's own certificate; null if it is in a Secret.</param>
 /// <param name="CaCertificate">The CA as PEM; null if only the Secret has it.</param>
 internal sealed record ServerTls(
@@ -28,7 +30,7 @@ internal sealed record ServerTls(
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared settings; null without TLS.</param>
     /// <param name="services">
-    /// The Services through which clients and members reach the servers; with "*." for the pods of a headless one.
+    /// The Services through which clients and members reach the servers; with "*." for the pods of a headless Service.
     /// </param>
     /// <param name="externalHosts">More names and addresses of the servers.</param>
     public static ServerTls? Create(
@@ -78,7 +80,7 @@ internal sealed record ServerTls(
             .Apply(values => new IssuedCertificateSpec(values.Item1, values.Item2));
         var issued = new IssuedCertificate(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
-        // Pods that mount the Secret are declared after it.
+        // The name depends on the issued certificate, so pods that mount the Secret wait until it exists.
         return new ServerTls(
             ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), Own: null, issued.CaCertificate);
     }
@@ -89,7 +91,9 @@ internal sealed record ServerTls(
     public static Output<string?> CaCertificateOf(ServerTls? tls, Output<string> known) =>
         Inputs.OrNull(tls?.CaCertificate?.After(known));
 
-    /// <summary>All names of a Service that the search list of a pod completes.</summary>
+    /// <summary>
+    /// All DNS names by which a pod can reach a Service, with and without the domains of its search list.
+    /// </summary>
     private static IEnumerable<string> DnsNames(string service, string ns, string domain) =>
         [$"{service}.{ns}.svc.{domain}", $"{service}.{ns}.svc", $"{service}.{ns}", service];
 }

@@ -3,7 +3,7 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>The users of applications at a component's servers.</summary>
-/// <param name="Auth">The user in the connection string: the default user, or the first declared one.</param>
+/// <param name="Auth">The user in the connection string: the default user, or the first declared user.</param>
 /// <param name="Declared">The declared users; null if there are none.</param>
 /// <param name="Lines">The lines of redis.conf for all of them.</param>
 internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<string> Lines)
@@ -12,12 +12,15 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
     public const string Default = "default";
 
     /// <summary>
-    /// What clients may do without a password. Commands of administrators would reveal or change the passwords of the
-    /// system users. And a Sentinel of another set, which knows an old address, could make the server its replica.
+    /// What clients may do without a password. Admin commands are excluded, because they would reveal or change the
+    /// passwords of the system users. And a Sentinel of another set, which knows an old address, could make the server
+    /// its replica.
     /// </summary>
     private const string OpenRules = "~* &* +@all -@admin +role";
 
-    /// <summary>The same at Sentinels: only finding the servers, and following failovers.</summary>
+    /// <summary>
+    /// What clients may do at Sentinels without a password: only find the servers and follow failovers.
+    /// </summary>
     private const string OpenSentinelRules = "&* +@connection +@pubsub -@dangerous -publish +info +role"
         + " +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves"
         + " +sentinel|sentinels";
@@ -47,7 +50,7 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<
 
     /// <summary>The lines of the default user, which may do everything, and of declared users.</summary>
     /// <param name="password">The password of the default user; empty if clients don't log in.</param>
-    /// <param name="previous">Another one that is accepted, too.</param>
+    /// <param name="previous">A second password that is accepted; null if there is none.</param>
     /// <param name="declared">The declared users; null if there are none.</param>
     /// <param name="ofSentinels">Whether the lines are for Sentinels.</param>
     public static Output<string> LinesOf(

@@ -22,7 +22,10 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     /// <summary>Whether applications get a Secret.</summary>
     public bool HasSecret { get; init; } = true;
 
-    /// <summary>The name may have characters that Kubernetes refuses; a digest then keeps names apart.</summary>
+    /// <summary>
+    /// The role among the component's children. The name of a user may have characters that Kubernetes refuses. These
+    /// are replaced, and a digest keeps the resulting names unique.
+    /// </summary>
     private string Role
     {
         get
@@ -58,7 +61,9 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
 
     /// <summary>Declares the Secret, and returns its name.</summary>
     /// <param name="scope">The component's scope.</param>
-    /// <param name="served">What must work first, so that the Secret never has a password that is refused.</param>
+    /// <param name="served">
+    /// The resources that must be ready first, so that the Secret never has a password that the servers refuse.
+    /// </param>
     public Output<string> Declare(RedisScope scope, Resource[] served)
     {
         var name = scope.ChildName(Role);

@@ -9,8 +9,9 @@ internal sealed record SystemSeed(Output<string> Secret)
     private const int RevisionLength = 16;
 
     /// <summary>
-    /// Each revision has a resource of its own, not a replacement of the same one. Pulumi deletes the old one only at
-    /// the end of a successful update, so a change that failed can be reverted to the passwords that pods still have.
+    /// Each revision has a resource of its own, instead of replacing one resource. Pulumi deletes the old resource only
+    /// at the end of a successful update, so a failed change can be rolled back to the passwords that the pods still
+    /// have.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="revision">The declared revision; null for none.</param>
@@ -20,7 +21,7 @@ internal sealed record SystemSeed(Output<string> Secret)
         return new SystemSeed(Output.CreateSecret(RedisAuth.Generated(scope, role)));
     }
 
-    /// <summary>A text that differs between deployments and revisions, and reveals nothing.</summary>
+    /// <summary>A string that differs between deployments and revisions, and reveals nothing.</summary>
     public Output<string> Deployment => Secret.Apply(secret => Naming.Digest($"deployment\n{secret}", Length));
 
     public Output<string> PasswordOf(SystemUser user) =>

@@ -9,10 +9,10 @@ namespace RedisInfra.Components;
 /// <param name="SentinelRules">Its permissions at Sentinels; null if it doesn't exist there.</param>
 internal sealed record SystemUser(string Task, string? Rules, string? SentinelRules)
 {
-    /// <summary>The first part of the names of all these users. Declared users can't have it.</summary>
+    /// <summary>The first part of the names of all these users. Declared users can't have this prefix.</summary>
     public const string Prefix = "redisinfra-";
 
-    /// <summary>The user of people, and of an agent whose own user is broken. It may do everything.</summary>
+    /// <summary>The user for administrators, and for an agent whose own user is broken. It may do everything.</summary>
     public static SystemUser Admin { get; } = new("admin", "~* &* +@all", "&* +@all");
 
     /// <summary>
@@ -30,8 +30,9 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
     public static SystemUser Replica { get; } = new("replica", "resetchannels +psync +replconf +ping", null);
 
     /// <summary>
-    /// The same in a cluster of Valkey, whose masters also use it to write the keys of slots that move. The rule for
-    /// only CLUSTER SYNCSLOTS would be refused by older servers, which get it first in a change of the engine.
+    /// The replication user in a Valkey cluster, whose masters also use it to write the keys of migrating slots. It may
+    /// run all of CLUSTER: older servers would refuse a rule for only CLUSTER SYNCSLOTS, and they get the rules first
+    /// when the engine changes.
     /// </summary>
     public static SystemUser ValkeyClusterReplica { get; } = Replica with
     {

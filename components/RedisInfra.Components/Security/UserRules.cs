@@ -169,7 +169,7 @@ internal static class UserRules
         static bool Is(string left, string right) => left.Equals(right, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>The rule for the message, without a password.</summary>
+    /// <summary>The rule as a message shows it, without any password that it contains.</summary>
     private static string Shown(string rule) =>
         s_openWords.Contains(rule) ? $"\"{rule}\"" : $"a word with \"{rule[0]}\"";
 

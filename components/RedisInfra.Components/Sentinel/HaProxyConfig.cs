@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// <summary>
 /// Creates the configuration of HAProxy. It asks the agents of the members with a <see cref="ProxyCheck"/>, and
 /// remembers the master of the latest term. It only closes connections when there is a later term, or when that member
-/// is no master any more. A failed check alone closes nothing. It has no password, and TLS ends at the members.
+/// is no longer a master. A failed check alone closes nothing. HAProxy has no password, and TLS ends at the members.
 /// </summary>
 internal static class HaProxyConfig
 {
@@ -18,7 +18,7 @@ internal static class HaProxyConfig
     /// <param name="pods">The names of the members.</param>
     /// <param name="domain">The DNS domain of the members.</param>
     /// <param name="ports">The ports for clients.</param>
-    /// <param name="downAfter">The time after which the Sentinels give up an unreachable member.</param>
+    /// <param name="downAfter">The time after which the Sentinels consider an unreachable member down.</param>
     public static string Render(IReadOnlyList<string> pods, string domain, ServerPorts ports, TimeSpan downAfter)
     {
         var text = new StringBuilder(Head + Checks(pods, domain));
@@ -114,7 +114,7 @@ internal static class HaProxyConfig
 
         """;
 
-    /// <summary>Backends that get no clients.</summary>
+    /// <summary>The backends that only run health checks and get no clients.</summary>
     private static string Checks(IReadOnlyList<string> pods, string domain) => $"""
 
         # Passes once for the master of a later term. So an old master that returns changes nothing.

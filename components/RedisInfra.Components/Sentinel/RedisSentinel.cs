@@ -71,7 +71,8 @@ public sealed class RedisSentinel : RedisComponent
 
     /// <summary>
     /// The connection string through Sentinel: "host:port,serviceName=…,password=…". It is a secret.
-    /// StackExchange.Redis uses the same password for the Sentinels, so both must have the same.
+    /// StackExchange.Redis uses the same password for the Sentinels, so members and Sentinels must have the same
+    /// password.
     /// </summary>
     [Output("sentinelConnectionString")]
     public Output<string> SentinelConnectionString { get; private set; } = null!;
@@ -83,7 +84,9 @@ public sealed class RedisSentinel : RedisComponent
     [Output("externalEndpoint")]
     public Output<string?> ExternalEndpoint { get; private set; } = null!;
 
-    /// <summary>The connection string for <see cref="ExternalEndpoint"/>, or null. It is a secret.</summary>
+    /// <summary>
+    /// The connection string for <see cref="ExternalEndpoint"/>; null without external access. It is a secret.
+    /// </summary>
     [Output("externalConnectionString")]
     public Output<string?> ExternalConnectionString { get; private set; } = null!;
 

@@ -74,7 +74,7 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// </summary>
     /// <value>
     /// At most 100; none unless set. A user that also exists in <see cref="RedisServerArgs.Users"/> has the same
-    /// password unless it declares another.
+    /// password unless it declares its own.
     /// </value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<RedisUserArgs> SentinelUsers { get; set; } = [];

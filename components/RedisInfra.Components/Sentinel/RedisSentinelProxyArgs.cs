@@ -2,7 +2,7 @@ using Pulumi;
 
 namespace RedisInfra.Components;
 
-/// <summary>The proxies of a <see cref="RedisSentinel"/>. They check the role of each member twice a second.</summary>
+/// <summary>The proxies of a <see cref="RedisSentinel"/>. They continuously check the role of each member.</summary>
 public sealed class RedisSentinelProxyArgs : ResourceArgs
 {
     /// <summary>The number of proxies.</summary>

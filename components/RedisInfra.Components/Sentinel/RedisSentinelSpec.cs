@@ -27,8 +27,8 @@ internal sealed record RedisSentinelSpec(
     public static int Majority(int sentinels) => (sentinels / 2) + 1;
 
     /// <summary>
-    /// The default of MinReplicasToWrite: 0 with a single replica, because otherwise each restart of it would stop
-    /// writes.
+    /// The default of MinReplicasToWrite: 0 with a single replica, because otherwise each restart of that replica would
+    /// stop writes.
     /// </summary>
     public static int DefaultMinReplicas(int members) => members > 2 ? 1 : 0;
 }

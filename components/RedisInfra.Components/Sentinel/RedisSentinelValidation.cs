@@ -20,7 +20,6 @@ internal static class RedisSentinelValidation
 
     public static string Where(string name) => $"RedisSentinel \"{name}\"";
 
-    /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisSentinelArgs args)
     {
         var violations = new Violations(Where(name));
@@ -74,7 +73,10 @@ internal static class RedisSentinelValidation
         return violations;
     }
 
-    /// <summary>Without the default user, the connection string has the first declared user.</summary>
+    /// <summary>
+    /// Without the default user, the connection string has the first declared user, so the Sentinels must know that
+    /// user if clients ask them for the master.
+    /// </summary>
     private static void CheckFirstUserAtSentinels(RedisSentinelArgs args, Violations violations)
     {
         var asksSentinelsAsDeclaredUser = !args.DefaultUser && args.Proxy is null;

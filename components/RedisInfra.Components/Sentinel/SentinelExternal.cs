@@ -8,8 +8,8 @@ namespace RedisInfra.Components;
 /// The Service for clients outside of the Kubernetes cluster. It leads to the master through the proxies. It exists
 /// before the pods, so that their certificate contains its address.
 /// </summary>
-/// <param name="Hosts">Its name or address for these clients; none without such a Service.</param>
-/// <param name="Port">Its port for these clients.</param>
+/// <param name="Hosts">The Service's host name or address for external clients; empty without such a Service.</param>
+/// <param name="Port">The Service's port for external clients; 0 without such a Service.</param>
 internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, int Port)
 {
     /// <summary>"host:port"; "" without such a Service.</summary>

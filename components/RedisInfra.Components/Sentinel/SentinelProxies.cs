@@ -8,7 +8,8 @@ internal static class SentinelProxies
 {
     /// <param name="scope">The component's scope.</param>
     /// <param name="dependsOn">
-    /// Includes the servers, because a proxy is only ready when it finds a working member.
+    /// Resources that must exist first. They include the servers, because a proxy is only ready when it finds a working
+    /// member.
     /// </param>
     /// <returns>The Services for writes and for reads; none if no proxies are declared.</returns>
     public static Resource[] Declare(RedisSentinelScope scope, params Resource[] dependsOn)
@@ -57,7 +58,8 @@ internal static class SentinelProxies
             "/live", periodSeconds: 1, failureThreshold: 60, SentinelDefaults.LivePort),
         LivenessProbe = ContainerBuilder.Probe(
             "/live", periodSeconds: 10, failureThreshold: 6, SentinelDefaults.LivePort),
-        // Longer than the longest DownAfter and a failover: clients would only be refused meanwhile.
+        // The probe fails only after more than the longest DownAfter plus a failover. Removing the proxy from its
+        // Services earlier would only refuse clients.
         ReadinessProbe = ContainerBuilder.Probe(
             "/ready", periodSeconds: 2, failureThreshold: 40, SentinelDefaults.ReadyPort),
         Lifecycle = new LifecycleArgs

@@ -54,7 +54,10 @@ internal static class SentinelSecurity
         return user.MayPublish || selectors.Any(selector => selector.MayPublish);
     }
 
-    /// <summary>A character class such as [a-z], and everything after it, counts as matching.</summary>
+    /// <summary>
+    /// Whether a channel pattern may match the Sentinels' channel. A character class such as [a-z], and everything
+    /// after it, counts as matching.
+    /// </summary>
     private static bool MayMatchHello(string glob)
     {
         var classStart = glob.IndexOf('[');
@@ -62,7 +65,10 @@ internal static class SentinelSecurity
         return FileSystemName.MatchesSimpleExpression(simpleGlob, HelloChannel, ignoreCase: false);
     }
 
-    /// <summary>What the rules so far allow a user or a selector. Publishing needs command and channel.</summary>
+    /// <summary>
+    /// What the rules so far allow a user or a selector. Publishing needs permission for both the command and the
+    /// channel.
+    /// </summary>
     private sealed class Permissions
     {
         private bool _hasCommand;

@@ -47,7 +47,8 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
 
     /// <summary>
     /// The keys of a user's <see cref="ServiceBinding"/> for the Sentinels. There are none if the Sentinels don't know
-    /// the user: their default password may be the members' default password, which allows more than the user's.
+    /// the user: the Sentinels' default password may be the members' default password, which allows more than this user
+    /// may do.
     /// </summary>
     public IEnumerable<(string Key, Output<string> Value)> SentinelBindingKeys(string user)
     {

@@ -8,7 +8,7 @@ namespace RedisInfra.Components;
 /// </summary>
 /// <param name="WhenKilled">The time before a crash of the process whose writes can be lost; null if there is no
 /// limit.</param>
-/// <param name="WhenMachineCrashes">The same for a crash of the machine.</param>
+/// <param name="WhenMachineCrashes">The same time for a crash of the machine; null if there is no limit.</param>
 /// <param name="Text">A description of both.</param>
 internal sealed record DataLoss(TimeSpan? WhenKilled, TimeSpan? WhenMachineCrashes, string Text)
 {

@@ -14,7 +14,9 @@ internal static class LiveSettings
     public const string File = "settings";
 
     /// <summary>The lines of the file for a server: a directive and its value.</summary>
-    /// <param name="scope">Its namespace is known when all inputs are accepted, so refused ones aren't used.</param>
+    /// <param name="scope">
+    /// The component's scope. Its namespace is only known when all inputs are accepted, so refused inputs aren't used.
+    /// </param>
     /// <param name="server">The server's arguments.</param>
     public static Output<string> Render(RedisScope scope, IRedisServer server) =>
         Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).After(scope.Namespace).Apply(values =>

@@ -57,7 +57,9 @@ internal sealed class ManagedDirectives
         _reasons = reasons.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
     }
 
-    /// <summary>The directives for servers outside a Redis Cluster, and those of the component.</summary>
+    /// <summary>
+    /// The managed directives for servers outside a Redis Cluster, plus the component's own managed directives.
+    /// </summary>
     public static ManagedDirectives Create(params IEnumerable<(string Names, string Why, string Fix)> more) => new(
     [
         .. s_always, (OfClusters, "only a Redis Cluster uses it", LeaveOut),
@@ -87,7 +89,9 @@ internal sealed class ManagedDirectives
             ArgumentErrors.ManagedDirective, argument,
             $"The directive \"{directive}\" isn't allowed, because {reason.Why}.", remedy: reason.Fix);
 
-    /// <summary>The reason why a directive can't be declared, and what to do; null if it can.</summary>
+    /// <summary>
+    /// The reason why a directive can't be declared, and what to do; null if the directive is allowed.
+    /// </summary>
     public (string Why, string Fix)? Find(string directive) =>
         _reasons.TryGetValue(directive, out var reason) ? reason : null;
 }

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// A deployment with Redis, and how clients connect to it. Resources that use an output wait until the deployment
-/// works. For twemproxy, single values are those of the first pool.
+/// works. For twemproxy, outputs with a single value describe the first pool.
 /// </summary>
 public abstract class RedisComponent : ComponentResource
 {
@@ -34,8 +34,8 @@ public abstract class RedisComponent : ComponentResource
     public Output<string> Endpoint { get; private set; } = null!;
 
     /// <summary>
-    /// The user for applications: default, or the first declared one if that can't log in. Null for twemproxy, which
-    /// only takes a password.
+    /// The user for applications: default, or the first declared user if the default user can't log in. Null for
+    /// twemproxy, which only takes a password.
     /// </summary>
     [Output("user")]
     public Output<string?> User { get; private set; } = null!;
@@ -82,7 +82,9 @@ public abstract class RedisComponent : ComponentResource
     /// <param name="auth">The user of the connection string.</param>
     /// <param name="bindings">The ways to connect; the outputs show the first.</param>
     /// <param name="options">More options of the connection string, each after a comma.</param>
-    /// <param name="lastSteps">The last steps. Outputs depend on their URNs, which previews know.</param>
+    /// <param name="lastSteps">
+    /// The component's last resources. The outputs depend on their URNs, which previews know.
+    /// </param>
     private protected void Publish(
         RedisScope scope, RedisAuth auth, IReadOnlyList<ServiceBinding> bindings, string options,
         params Resource[] lastSteps)

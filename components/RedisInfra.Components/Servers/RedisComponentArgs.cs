@@ -5,7 +5,9 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of all components with Redis.</summary>
 public abstract class RedisComponentArgs : ComponentArgs
 {
-    /// <summary>Redis or Valkey. A change is refused unless the new one can read the files of the old one.</summary>
+    /// <summary>
+    /// Redis or Valkey. A change is refused unless the new engine can read the files of the old engine.
+    /// </summary>
     /// <value><see cref="RedisEngine.Redis"/> unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public RedisEngine Engine { get; set; }
@@ -25,8 +27,8 @@ public abstract class RedisComponentArgs : ComponentArgs
     public Input<string>? Password { get; set; }
 
     /// <summary>
-    /// A password of the default user that is accepted, too. Set it to the old password when you change
-    /// <see cref="Password"/>, and remove it when all applications use the new one.
+    /// A second password that is accepted for the default user. Set it to the old password when you change
+    /// <see cref="Password"/>, and remove it when all applications use the new password.
     /// </summary>
     /// <value>None unless set: the old password is refused at the end of the update.</value>
     [OnChange(ChangeKind.Live)]
@@ -41,8 +43,8 @@ public abstract class RedisComponentArgs : ComponentArgs
     public bool AllowWeakPasswords { get; set; }
 
     /// <summary>
-    /// Any text. When it changes, all users that RedisInfra itself needs in this deployment get new
-    /// passwords, for example because one has leaked. Nothing restarts.
+    /// Any string. When it changes, all users that RedisInfra itself needs in this deployment get new passwords, for
+    /// example because a password has leaked. Nothing restarts.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
@@ -50,8 +52,8 @@ public abstract class RedisComponentArgs : ComponentArgs
 
     /// <summary>
     /// Encryption with TLS. It can be switched on and off while clients use the servers: first both ports are open,
-    /// then servers use the new one among themselves, and at last the old one is closed. Twemproxy has no TLS: HAProxy
-    /// runs in front of it, at the same ports, and connections from proxies to shards aren't encrypted.
+    /// then servers use the new port among themselves, and finally the old port is closed. Twemproxy has no TLS:
+    /// HAProxy runs in front of it, at the same ports, and connections from proxies to shards aren't encrypted.
     /// </summary>
     /// <value>None unless set: connections aren't encrypted.</value>
     [OnChange(ChangeKind.Live | ChangeKind.Restart)]
@@ -62,14 +64,14 @@ public abstract class RedisComponentArgs : ComponentArgs
     [OnChange(ChangeKind.Live)]
     public MonitoringArgs? Monitoring { get; set; }
 
-    /// <summary>Backups, and test restores of them. Each pool of twemproxy has its own.</summary>
+    /// <summary>Backups, and test restores of them. Each pool of twemproxy has its own backups.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisBackupArgs? Backups { get; set; }
 
     /// <summary>
     /// Copies the keys of a running installation, and then switches its clients to this deployment, which must be new
-    /// or empty. A twemproxy can only have one pool meanwhile.
+    /// or empty. During the takeover, a twemproxy deployment can have only one pool.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
@@ -77,15 +79,15 @@ public abstract class RedisComponentArgs : ComponentArgs
 
     /// <summary>
     /// More Services that lead to this deployment. A takeover switches existing Services with these names, and missing
-    /// ones are created. One in another namespace is a DNS alias.
+    /// Services are created. A Service in another namespace is a DNS alias.
     /// </summary>
     /// <value>name or namespace/name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<string> Aliases { get; set; } = [];
 
     /// <summary>
-    /// Leaves the Services for clients to a deployment that takes this one over: updates no longer change them, and
-    /// they stay when this one is removed.
+    /// Leaves the Services for clients to another deployment that takes over this deployment: updates no longer change
+    /// the Services, and they stay when this deployment is removed.
     /// </summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Nothing)]

@@ -33,7 +33,7 @@ internal sealed class RedisConf
         Section($"Memory: the parts of the limit of {values.Memory.ToCanonicalString()}.");
         Line("maxmemory", budget.Data);
         Line("maxmemory-clients", budget.Clients);
-        // One client's replies can exceed maxmemory-clients many times before that is checked.
+        // One client's replies can exceed maxmemory-clients many times before Redis checks that limit.
         Line(
             "client-output-buffer-limit",
             $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");

@@ -33,9 +33,9 @@ public sealed record RedisPersistence
     public static RedisPersistence Rdb(params RedisSnapshotRule[] rules) => Both(AofSync.Off, rules);
 
     /// <summary>
-    /// Only an append-only file. A crash loses no acknowledged write with <see cref="AofSync.Always"/>, and those of
-    /// one or two seconds with <see cref="AofSync.EverySecond"/>. With <see cref="AofSync.BySystem"/>, a crash of Redis
-    /// loses nothing, and a crash of the machine the writes of about 30 s.
+    /// Only an append-only file. A crash loses no acknowledged write with <see cref="AofSync.Always"/>, and the writes
+    /// of one or two seconds with <see cref="AofSync.EverySecond"/>. With <see cref="AofSync.BySystem"/>, a crash of
+    /// Redis loses nothing, and a crash of the machine the writes of about 30 s.
     /// </summary>
     /// <param name="sync">When the file is written to disk.</param>
     public static RedisPersistence Aof(AofSync sync = AofSync.EverySecond) =>

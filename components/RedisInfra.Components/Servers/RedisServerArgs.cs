@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 {
     /// <summary>The storage of the data.</summary>
-    /// <value>8Gi claims of the default storage class unless set.</value>
+    /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
@@ -66,7 +66,9 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>Fills the deployment from a backup, once, before clients are let in. It must be new or empty.</summary>
+    /// <summary>
+    /// Fills the deployment from a backup, once, before clients are let in. The deployment must be new or empty.
+    /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }

@@ -9,14 +9,16 @@ namespace RedisInfra.Components;
 /// </summary>
 public sealed class RedisTakeOverArgs : ResourceArgs
 {
-    /// <summary>A Service that leads to the old servers or their Sentinels. The others are found from there.</summary>
+    /// <summary>
+    /// A Service that leads to the old servers or their Sentinels. The other servers are discovered from there.
+    /// </summary>
     /// <value>Its name; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public string? Service { get; set; }
 
     /// <summary>
-    /// Addresses of old servers or Sentinels. The others are found from there. Pods in the namespace are reached by
-    /// tunnels, and other hosts from the machine that runs the update.
+    /// Addresses of old servers or Sentinels. The other servers are discovered from there. Pods in the namespace are
+    /// reached by tunnels, and other hosts from the machine that runs the update.
     /// </summary>
     /// <value>host:port; none unless set.</value>
     [OnChange(ChangeKind.Live)]
@@ -33,17 +35,17 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     public string? Deployment { get; set; }
 
     /// <summary>The namespace of the source.</summary>
-    /// <value>That of this deployment unless set.</value>
+    /// <value>The namespace of this deployment unless set.</value>
     [OnChange(ChangeKind.Live)]
     public string? Namespace { get; set; }
 
-    /// <summary>The pool of the file or the deployment.</summary>
-    /// <value>Its name; the only one unless set.</value>
+    /// <summary>The twemproxy pool to take over from the nutcracker.yml or from the other deployment.</summary>
+    /// <value>Its name; the only pool unless set.</value>
     [OnChange(ChangeKind.Live)]
     public string? Pool { get; set; }
 
     /// <summary>The master that the old Sentinels watch.</summary>
-    /// <value>Its name; the only one unless set.</value>
+    /// <value>Its name; the only master unless set.</value>
     [OnChange(ChangeKind.Live)]
     public string? MasterName { get; set; }
 
@@ -57,7 +59,7 @@ public sealed class RedisTakeOverArgs : ResourceArgs
     [OnChange(ChangeKind.Live)]
     public Input<string>? Password { get; set; }
 
-    /// <summary>The password of the old Sentinels, if they have another one.</summary>
+    /// <summary>The password of the old Sentinels, if it differs from the password of the old servers.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? SentinelPassword { get; set; }
@@ -77,15 +79,15 @@ public sealed class RedisTakeOverArgs : ResourceArgs
 
     /// <summary>
     /// Copies and compares all keys, and then deletes the copies. Nothing changes at the source or for clients. Each
-    /// update repeats it.
+    /// update repeats the rehearsal.
     /// </summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Live)]
     public bool Rehearse { get; set; }
 
     /// <summary>
-    /// Says that no client writes during the update. A source needs it if it blocks CONFIG, CLIENT PAUSE, CLIENT KILL
-    /// or CLIENT TRACKING.
+    /// Declares that no client writes during the update. This is required if the source blocks CONFIG, CLIENT PAUSE,
+    /// CLIENT KILL or CLIENT TRACKING.
     /// </summary>
     /// <value>false unless set.</value>
     [OnChange(ChangeKind.Live)]

@@ -22,7 +22,10 @@ internal sealed record ServerConfigValues(
 /// <summary>The redis.conf of a server without replication.</summary>
 internal static class ServerConfig
 {
-    /// <summary>The other files of the server's pod, by name. Only people run this script.</summary>
+    /// <summary>
+    /// The other files of the server's pod, by name. The only file is cli.sh, which is for people and never runs
+    /// automatically.
+    /// </summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Pods/scripts/cli.sh");
 
     public static string Render(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
@@ -40,7 +43,9 @@ internal static class ServerConfig
     public static Output<string> Render(Output<string> accepted, IRedisServer server) =>
         ValuesOf(accepted, server).Apply(values => Render(server.Storage, server.Persistence, values));
 
-    /// <summary>What the data of these servers is compared with before they restart.</summary>
+    /// <summary>
+    /// The declared settings that the data check compares with the servers' data before they restart.
+    /// </summary>
     public static Output<DataCheckSpec> CheckOf(RedisScope scope, IRedisServer server, int masters = 1) => Output
         .Tuple(ValuesOf(scope.Namespace, server), server.MaxMemoryPolicy.ToOutput(), scope.Args.Image.ToOutput())
         .Apply(values =>

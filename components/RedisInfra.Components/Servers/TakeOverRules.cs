@@ -10,8 +10,8 @@ internal static class TakeOverRules
     private static readonly TimeSpan s_maxPause = TimeSpan.FromSeconds(60);
 
     /// <param name="args">The arguments of the component.</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="servers">Those of its servers: one, or one for each pool.</param>
+    /// <param name="name">The name of the component.</param>
+    /// <param name="servers">The arguments of its servers: a single entry, or an entry for each pool.</param>
     /// <param name="violations">Receives the findings.</param>
     public static void Check(
         RedisComponentArgs args, string name, IReadOnlyList<IRedisServer> servers, Violations violations)
@@ -23,7 +23,7 @@ internal static class TakeOverRules
         CheckOneSource(source, violations);
         foreach (var address in source.Nodes.Where(text => ServerLocation.Parse(text) is null))
         {
-            // A URL may contain a password.
+            // A URL may contain a password, so the message only shows the part after the "@".
             violations.AddMalformed("TakeOver.Nodes", address.Split('@')[^1], "an address", "Write host:port.");
         }
 

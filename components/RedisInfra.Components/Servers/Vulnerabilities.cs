@@ -7,7 +7,8 @@ namespace RedisInfra.Components;
 internal static partial class Vulnerabilities
 {
     /// <summary>
-    /// The newest serious vulnerability of each product, as of August 2026. Its fixes include those of all older ones.
+    /// The newest serious vulnerability of each product, as of August 2026. Its fixes include the fixes of all older
+    /// vulnerabilities.
     /// </summary>
     private static readonly Dictionary<string, Vulnerability> s_newest = new(StringComparer.Ordinal)
     {
@@ -32,7 +33,7 @@ internal static partial class Vulnerabilities
             return;
         var version = Version.Parse(match.Groups["version"].Value);
         var minor = new Version(version.Major, version.Minor);
-        // Never an older minor version, which might not be able to read the data.
+        // Never suggest an older minor version, which might not be able to read the data.
         var next = known.Fixes.Select(Version.Parse).FirstOrDefault(fix => fix > minor);
         var newestPatch = new Version(version.Major, version.Minor, int.MaxValue);
         if (next is null || (version == minor ? newestPatch : version) >= next)
@@ -57,6 +58,6 @@ internal static partial class Vulnerabilities
     /// <param name="Product">Its name in messages.</param>
     /// <param name="Id">Its CVE.</param>
     /// <param name="Harm">What an attacker can do.</param>
-    /// <param name="Fixes">The first fixed patch of each minor version that got one, in ascending order.</param>
+    /// <param name="Fixes">The first fixed patch of each minor version that got a fix, in ascending order.</param>
     private sealed record Vulnerability(string Product, string Id, string Harm, params string[] Fixes);
 }

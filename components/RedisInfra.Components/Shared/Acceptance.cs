@@ -7,8 +7,8 @@ namespace RedisInfra.Components;
 internal static class Acceptance
 {
     /// <summary>
-    /// Throws if a rule is broken: for rules on plain values at once, for rules on inputs before any object is created
-    /// in <paramref name="ns"/>, which is that of the stack if it is null.
+    /// Throws if a rule is broken. Rules on plain values throw at once. Rules on inputs throw before any object is
+    /// created in <paramref name="ns"/>. A null namespace means the namespace of the stack.
     /// </summary>
     /// <returns>The namespace. It becomes known when all inputs are accepted.</returns>
     public static Output<string> Accept(this ComponentResource component, Violations rules, Input<string>? ns)
@@ -24,7 +24,7 @@ internal static class Acceptance
         }
     }
 
-    /// <summary>Shows warnings; those about inputs when their values are known.</summary>
+    /// <summary>Shows warnings. Warnings about inputs are shown when the values of the inputs are known.</summary>
     public static void Warn(this ComponentResource component, Violations warnings)
     {
         var plain = warnings.ToList();
@@ -46,8 +46,8 @@ internal static class Acceptance
     }
 
     /// <summary>
-    /// Pulumi shows a ResourceException as an error of the component, without the stack trace that any other exception
-    /// but a RunException gets.
+    /// Pulumi shows a ResourceException as an error of the component, without a stack trace. All other exceptions
+    /// except RunException are shown with their stack trace.
     /// </summary>
     private static void RefuseIfAny(this ComponentResource component, IEnumerable<Diagnostic> diagnostics)
     {

@@ -4,10 +4,10 @@ namespace RedisInfra.Components;
 [Flags]
 internal enum ChangeKind
 {
-    /// <summary>It only decides what is checked, or what a later change does.</summary>
+    /// <summary>The argument only decides what is checked, or what a later change does.</summary>
     Nothing = 1,
 
-    /// <summary>It applies while the pods run. Pods may be added or removed.</summary>
+    /// <summary>The change applies while the pods run. Pods may be added or removed.</summary>
     Live = 2,
 
     /// <summary>Pods restart.</summary>

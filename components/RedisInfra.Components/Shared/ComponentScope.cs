@@ -17,16 +17,16 @@ internal sealed record ComponentTarget(Output<string> Namespace, KubernetesAcces
 /// </summary>
 internal abstract class ComponentScope(ComponentResource parent, string name, ComponentTarget target)
 {
-    /// <summary>The last check that all children declared from now on depend on.</summary>
+    /// <summary>
+    /// The most recent check, on which all children declared from now on depend; null before the first check.
+    /// </summary>
     private Resource? _prerequisite;
 
-    /// <summary>The component's name.</summary>
     public string Name => name;
 
     /// <summary>The component.</summary>
     public ComponentResource Parent => parent;
 
-    /// <summary>The component's arguments.</summary>
     public abstract ComponentArgs Args { get; }
 
     /// <summary>The component in messages: <c>RedisCluster "cache"</c>.</summary>
@@ -73,8 +73,8 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     public Output<string> DomainOf(string service) => NamespaceDomain.Apply(domain => $"{service}.{domain}");
 
     /// <summary>
-    /// Makes all children that are declared from now on depend on a check. The check replaces the previous one, so it
-    /// must itself depend on the previous one, as every child does.
+    /// Makes all children that are declared from now on depend on a check. The new check replaces the previous check,
+    /// so it must depend on the previous check, as every child does.
     /// </summary>
     public void LaterChildrenWaitFor(Resource check) => _prerequisite = check;
 
@@ -84,7 +84,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         var options = new CustomResourceOptions
         {
             Parent = Parent,
-            // Ordinary changes replace or delete almost every kind of child, so only a few children inherit this.
+            // Ordinary changes replace or delete almost every kind of child, so only a few children inherit Protect.
             Protect = false,
             ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect },
         };
@@ -99,9 +99,9 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     public CustomResourceOptions ChildAfterAll() => Child([.. Children]);
 
     /// <summary>
-    /// The options of a child that is protected if the component is. Pulumi then deletes neither the child nor
-    /// what it depends on. No ordinary change may replace or delete such a child. There are several, because an update
-    /// that fails only protects those that it has reached.
+    /// The options of a child that is protected if the component is. Pulumi then deletes neither the child nor what it
+    /// depends on. No ordinary change may replace or delete such a child. A component has several protected children,
+    /// because a failed update only protects the children that it has reached.
     /// </summary>
     public CustomResourceOptions ProtectedChild(params Resource[] dependsOn)
     {
@@ -118,8 +118,9 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         Meta(objectName, Namespace, Inputs.Map(labels));
 
     /// <summary>
-    /// The metadata of an object in any namespace, or in none. The Kubernetes provider would give each state another
-    /// field manager: a state that has adopted the object couldn't change or remove the fields of the lost state.
+    /// The metadata of an object in any namespace, or of a cluster-wide object if the namespace is null. The field
+    /// manager has a fixed name. By default, the Kubernetes provider gives each Pulumi state another field manager, so
+    /// a state that has adopted the object couldn't change or remove the fields that the lost state had set.
     /// </summary>
     public static ObjectMetaArgs Meta(Input<string> name, Output<string>? ns, InputMap<string> labels)
     {

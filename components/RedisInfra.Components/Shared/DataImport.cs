@@ -3,7 +3,7 @@ using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 
 namespace RedisInfra.Components;
 
-/// <summary>Comes before the servers exist, and refuses a restore or a takeover that can't be done.</summary>
+/// <summary>Runs before the servers exist, and refuses a restore or a takeover that can't be done.</summary>
 internal sealed class DataImportCheck(string name, DataImport.Args args, CustomResourceOptions options)
     : RedisInfraResource<DataImportCheck, DataImport.Args>(name, args, options);
 
@@ -36,7 +36,9 @@ internal sealed class DataImport(string name, DataImport.Args args, CustomResour
         [Input("ownPasswords"), Secret]
         public InputList<string>? OwnPasswords { get; set; }
 
-        /// <summary>For a takeover: the password of the deployment's Sentinels, if they have another one.</summary>
+        /// <summary>
+        /// For a takeover: the password of the deployment's Sentinels, if they have their own password.
+        /// </summary>
         [Input("ownSentinelPasswords"), Secret]
         public InputList<string>? OwnSentinelPasswords { get; set; }
 

@@ -30,7 +30,7 @@ internal sealed class DeclaredObjects
             var cluster = Output.Tuple(Inputs.Text(scope.Access.Context), Inputs.Text(scope.Access.Kubeconfig))
                 .Apply(parts => $"{parts.Item1}\n{parts.Item2}");
             var check = program.CheckAsync(scope.TopComponent, cluster, objects);
-            // This must always be known: Pulumi takes a list of dependencies with an unknown part as empty.
+            // This must always be known: Pulumi treats a list of dependencies with an unknown part as empty.
             child.Options.DependsOn.AddRange(Refusal.ThrowOnce(check));
             return new ResourceTransformationResult(child.Args, child.Options);
         };
@@ -42,7 +42,8 @@ internal sealed class DeclaredObjects
         if (args is IDeclaresObjects declaring)
             return declaring.Objects;
 
-        // All kinds have this property, but they have no common type that declares it.
+        // The arguments of all Kubernetes kinds have the property Metadata, but they have no common type that declares
+        // it.
         if (args.GetType().GetProperty("Metadata")?.GetValue(args) is not Input<ObjectMetaArgs> metadata)
             return null;
 

@@ -7,13 +7,13 @@ namespace RedisInfra.Components;
 /// <summary>Conversions of inputs.</summary>
 internal static class Inputs
 {
-    /// <summary>The map as one text, sorted by key.</summary>
+    /// <summary>The map as one string, sorted by key; empty if the map is null.</summary>
     public static Output<string> Text(InputMap<string>? map) => map is null ? Output.Create("") : map.Apply(values =>
         string.Join('\n', values
             .OrderBy(pair => pair.Key, StringComparer.Ordinal)
             .Select(pair => $"{pair.Key}={pair.Value}")));
 
-    /// <summary>The value as text; empty if it isn't set.</summary>
+    /// <summary>The value as a string; empty if it isn't set.</summary>
     public static Output<string> Text<T>(Input<T>? input) =>
         input is null ? Output.Create("") : input.Apply(value => value?.ToString() ?? "");
 

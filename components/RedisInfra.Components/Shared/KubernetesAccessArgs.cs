@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// The Kubernetes cluster in which the redisinfra provider writes passwords and files, and connects to the servers. A
-/// component with a Kubernetes provider of its own needs it, with the same values as that provider has.
+/// component with its own Kubernetes provider needs these settings, with the same values as that provider.
 /// </summary>
 public sealed class KubernetesAccessArgs : ResourceArgs
 {
@@ -14,7 +14,7 @@ public sealed class KubernetesAccessArgs : ResourceArgs
     public Input<string>? Context { get; set; }
 
     /// <summary>The kubeconfig.</summary>
-    /// <value>A path or the text, which is stored as a secret; KUBECONFIG or ~/.kube/config unless set.</value>
+    /// <value>A path or the content, which is stored as a secret; KUBECONFIG or ~/.kube/config unless set.</value>
     [OnChange(ChangeKind.Nothing)]
     public Input<string>? Kubeconfig { get; set; }
 }

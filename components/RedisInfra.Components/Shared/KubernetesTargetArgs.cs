@@ -17,11 +17,11 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     public Input<string>? Deployment { get; set; }
 
     /// <summary>The context of the kubeconfig.</summary>
-    /// <value>The current one unless set.</value>
+    /// <value>The current context unless set.</value>
     [Input("context")]
     public Input<string>? Context { get; set; }
 
-    /// <summary>The path or the text of the kubeconfig.</summary>
+    /// <summary>The path or the content of the kubeconfig.</summary>
     /// <value>KUBECONFIG or ~/.kube/config unless set.</value>
     [Input("kubeconfig")]
     public Input<string>? Kubeconfig { get; set; }
@@ -33,20 +33,21 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     [Input("caSecret")]
     public Input<string>? CaSecret { get; set; }
 
-    /// <summary>The label selector of the members' claims.</summary>
-    /// <value>No claims unless set.</value>
+    /// <summary>The label selector of the members' PVCs.</summary>
+    /// <value>No PVCs unless set.</value>
     [Input("claimSelector")]
     public Input<string>? ClaimSelector { get; set; }
 
     /// <summary>
-    /// Whether these claims are kept or deleted when their member is removed or the resource is deleted.
+    /// Whether these PVCs are kept or deleted when their member is removed or the resource is deleted.
     /// </summary>
     /// <value>"retain" (unless set) or "delete".</value>
     [Input("claimPolicy")]
     public Input<string>? ClaimPolicy { get; set; }
 
     /// <summary>
-    /// The folder of an NFS server that contains the members' folders. They are kept, and messages name this place.
+    /// The folder of an NFS server that contains the members' folders. These folders are never deleted, and messages
+    /// name their location.
     /// </summary>
     /// <value>"server:/path"; none unless set.</value>
     [Input("filesAt")]

@@ -117,8 +117,8 @@ internal static class Labels
         new(ExporterSelector(exporter), StringComparer.Ordinal) { [ManagedBy] = "redisinfra" };
 
     /// <summary>
-    /// The selector of an exporter's pods. It is an instance of its own, so nothing that looks for the pods of a
-    /// component finds it, or waits for it. It must never change.
+    /// The selector of an exporter's pods. The exporter has its own instance label, so nothing that looks for the pods
+    /// of a component finds the exporter or waits for it. The selector must never change.
     /// </summary>
     internal static Dictionary<string, string> ExporterSelector(string exporter) => new(StringComparer.Ordinal)
     {
@@ -129,7 +129,7 @@ internal static class Labels
 
     /// <summary>
     /// The labels and the selector of the Jobs of <paramref name="instance"/> with a role: "backup", "restore" or
-    /// "POOL-restore". Like an exporter, they are an instance of their own.
+    /// "POOL-restore". Like an exporter, the Jobs have their own instance label.
     /// </summary>
     internal static Dictionary<string, string> ForJobs(string instance, string role) => new(StringComparer.Ordinal)
     {
@@ -162,8 +162,8 @@ internal static class Labels
     };
 
     /// <summary>
-    /// A selector by which the provider finds pods, in the notation of <c>kubectl -l</c>. It never matches the pods of
-    /// others, although some Helm charts use the same labels.
+    /// A selector by which the provider finds pods, in the notation of <c>kubectl -l</c>. It never matches pods that
+    /// RedisInfra hasn't deployed, although some Helm charts use the same labels.
     /// </summary>
     internal static string Text(IReadOnlyDictionary<string, string> selector) =>
         Format(new Dictionary<string, string>(selector) { [ManagedBy] = "redisinfra" });

@@ -63,7 +63,7 @@ public sealed class Quantity : IEquatable<Quantity>, IComparable<Quantity>
         ? quantity
         : throw new FormatException($"\"{text}\" isn't a Kubernetes quantity such as 512Mi, 1Gi or 250m.");
 
-    /// <summary>Parses a quantity. Returns false if the text isn't one, or if the amount is negative.</summary>
+    /// <summary>Parses a quantity. Returns false if the text isn't a quantity, or if the amount is negative.</summary>
     public static bool TryParse(string? text, [NotNullWhen(true)] out Quantity? quantity)
     {
         quantity = null;

@@ -29,6 +29,8 @@ internal abstract class RedisInfraResource<TSelf, TArgs>(string name, TArgs args
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class SecretAttribute : Attribute;
 
-/// <summary>The input whose change replaces the resource, as a change of its namespace does.</summary>
+/// <summary>
+/// Marks the input whose change replaces the resource, just as a change of the resource's namespace does.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class IdentityAttribute : Attribute;

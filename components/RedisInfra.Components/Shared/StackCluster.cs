@@ -5,8 +5,9 @@ using KubernetesProvider = Pulumi.Kubernetes.Provider;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Selects the cluster of the redisinfra provider as Pulumi selects that of the Kubernetes provider. This is the only
-/// configuration that components read: the default Kubernetes provider reads it, whatever their arguments are.
+/// Selects the Kubernetes cluster for the redisinfra provider in the same way as Pulumi selects it for the Kubernetes
+/// provider. These settings are the only configuration that components read, because the default Kubernetes provider
+/// reads them regardless of a component's arguments.
 /// </summary>
 internal static class StackCluster
 {
@@ -26,7 +27,7 @@ internal static class StackCluster
     public static KubernetesAccessArgs Access =>
         new() { Context = Optional(Context), Kubeconfig = AsSecretIfContent(Optional(Kubeconfig)) };
 
-    /// <summary>The declared namespace, or else that of the stack.</summary>
+    /// <summary>The declared namespace, or else the namespace of the stack.</summary>
     public static Input<string> NamespaceOf(Input<string>? declared, Violations rules)
     {
         if (declared is not null)
@@ -38,7 +39,8 @@ internal static class StackCluster
 
     /// <summary>
     /// The cluster of a component. Contradictions that the program can see are added to <paramref name="rules"/>. The
-    /// settings of an explicit provider and the providers of a parent can't be seen: the deployment checks those.
+    /// settings of an explicit provider and the providers of a parent can't be seen: they are checked during the
+    /// deployment.
     /// </summary>
     public static KubernetesAccessArgs AccessOf(
         KubernetesAccessArgs declared, ComponentResourceOptions? options, Violations rules)
@@ -73,7 +75,7 @@ internal static class StackCluster
                 $"The context is \"{context}\", but kubernetes:context {ofStack}.");
         });
 
-    /// <summary>A kubeconfig may contain keys, so the message doesn't show it.</summary>
+    /// <summary>A kubeconfig may contain credentials, so the message doesn't show it.</summary>
     private static void CompareKubeconfig(Input<string>? declared, string? setting, Violations rules) =>
         rules.Check(declared, kubeconfig =>
         {
@@ -85,7 +87,10 @@ internal static class StackCluster
                 $"A kubeconfig is declared, but kubernetes:kubeconfig {ofStack}.");
         });
 
-    /// <summary>The text of a kubeconfig contains keys. A program can't ask whether a setting is a secret.</summary>
+    /// <summary>
+    /// The content of a kubeconfig contains credentials, so it is always marked as a secret. A program can't ask
+    /// whether a setting is a secret.
+    /// </summary>
     private static Input<string>? AsSecretIfContent(Input<string>? kubeconfig)
     {
         if (kubeconfig is null)

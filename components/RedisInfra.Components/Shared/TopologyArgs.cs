@@ -13,7 +13,7 @@ internal sealed class TopologyArgs : SpecArgs<object>
     [Input("kind", required: true)]
     public Input<string> Kind { get; }
 
-    /// <summary>The end of all hosts in the record: "prod.svc.cluster.local".</summary>
+    /// <summary>The DNS suffix of all hosts in the record: "prod.svc.cluster.local".</summary>
     [Input("domain")]
     public Input<string>? Domain { get; private init; }
 
@@ -25,8 +25,8 @@ internal sealed class TopologyArgs : SpecArgs<object>
     public Input<string>? Password { get; set; }
 
     /// <summary>
-    /// The digest of each workload's pod template, so that a topology is verified again when its pods change. A drain
-    /// has none, because it runs before them.
+    /// The digest of each workload's pod template, so that a topology is verified again when its pods change. Null for
+    /// a drain, because it runs before the workloads change.
     /// </summary>
     [Input("workloads")]
     public InputMap<string>? Workloads { get; set; }

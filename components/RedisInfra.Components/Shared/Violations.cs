@@ -37,7 +37,9 @@ internal sealed class Violations(string where) : IEnumerable<Diagnostic>
     /// </summary>
     public void Check<T>(Input<T>? input, Action<T> rule) => CheckSource(input, (value, _) => rule(value));
 
-    /// <summary>Does the same for a rule that also needs to know whether a resource provides the value.</summary>
+    /// <summary>
+    /// Checks an input when its value is known, and also tells the rule whether another resource provides the value.
+    /// </summary>
     public void CheckSource<T>(Input<T>? input, Action<T, bool> rule)
     {
         if (input is null)

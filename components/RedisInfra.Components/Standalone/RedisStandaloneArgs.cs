@@ -14,6 +14,8 @@ public sealed class RedisStandaloneArgs : RedisServerArgs
     /// <value>ClusterIP unless set.</value>
     public RedisServiceArgs Service { get; set; } = new();
 
-    /// <summary>Without a replica, the server saves all its data when it stops.</summary>
+    /// <summary>
+    /// The grace period is long because the server has no replica, and saves all its data when it stops.
+    /// </summary>
     internal override int GraceSeconds => 120;
 }

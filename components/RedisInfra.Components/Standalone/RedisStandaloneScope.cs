@@ -13,9 +13,9 @@ internal sealed class RedisStandaloneScope(
     public RedisStandaloneSpec Spec { get; } = spec;
 
     /// <summary>
-    /// The DNS name of the Service, which backups and the exporter use, because the pod of a Deployment has none. The
-    /// preflight only checks the full name in a given certificate. All other certificates also have the name without
-    /// the domain, which works in every Kubernetes cluster.
+    /// The DNS name of the Service, which backups and the exporter use, because the pod of a Deployment has no DNS
+    /// name. With a certificate from the user's Secret, this is the full name, because the preflight only checks that
+    /// name. All other certificates also have the name without the domain, which works in every Kubernetes cluster.
     /// </summary>
     public Output<string> Host =>
         Args.Tls?.Secret is null ? Output.Format($"{Spec.ServiceName}.{Namespace}.svc") : DomainOf(Spec.ServiceName);

@@ -7,14 +7,15 @@ namespace RedisInfra.Components;
 /// <summary>Declares the Services for clients and for a restore, and the NetworkPolicy.</summary>
 internal static class RedisStandaloneServices
 {
-    /// <summary>The Service depends on the server, because it is only ready when it has an endpoint.</summary>
+    /// <summary>The Service depends on the server, because a Service is only ready when it has an endpoint.</summary>
     public static Service Client(RedisStandaloneScope scope, Resource server)
     {
         var spec = scope.Spec;
         var args = ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(spec.ServiceName, Labels.Create(scope.Name, "service")), spec.ServerSelector,
             scope.Credentials.Ports.ServicePorts(),
-            // There is no other server, so clients don't depend on the agent. A Deployment may have two pods.
+            // A StatefulSet has no other server to send clients to, so the Service ignores the agent's readiness probe.
+            // A Deployment may have two pods, so its Service needs the probe.
             isAlwaysOpen: spec.Workload == RedisStandaloneWorkload.StatefulSet);
         return new Service(scope.ChildName("service"), args, scope.ForClients(server));
     }

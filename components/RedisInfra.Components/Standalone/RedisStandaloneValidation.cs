@@ -10,7 +10,6 @@ internal static class RedisStandaloneValidation
 
     public static string Where(string name) => $"RedisStandalone \"{name}\"";
 
-    /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, RedisStandaloneArgs args)
     {
         var violations = new Violations(Where(name));

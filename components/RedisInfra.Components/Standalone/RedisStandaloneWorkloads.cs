@@ -93,7 +93,8 @@ internal static class RedisStandaloneWorkloads
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {
         var args = scope.Args;
-        // Each pod of a Deployment is the same member. A second pod of a StatefulSet isn't, and owns no folder.
+        // Every pod of a Deployment is the same member. A second pod of a StatefulSet is another member, and owns no
+        // folder.
         var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
         var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
         var pod = new AgentPod(scope, args.Resources) { Guard = guard };

@@ -7,8 +7,10 @@ namespace RedisInfra.Components;
 internal static class GrowingVolumes
 {
     /// <summary>Adds the <see cref="Volumes"/>, which grow before the StatefulSet is updated.</summary>
-    /// <param name="options">The options of the StatefulSet, with all its other dependencies. They are done first, so
-    /// that the StatefulSet is missing only for a moment.</param>
+    /// <param name="options">
+    /// The options of the StatefulSet, with all its other dependencies. These dependencies finish first, so that the
+    /// StatefulSet is missing only for a moment.
+    /// </param>
     /// <param name="scope">The component's scope.</param>
     /// <param name="role">The role of the StatefulSet among the component's children.</param>
     /// <param name="workload">The name of the StatefulSet.</param>

@@ -5,14 +5,14 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Declares an NFS export as a volume with its PVC. Each names the other, so nothing else can bind them.
+/// Declares an NFS export as a PersistentVolume with its PVC. The two name each other, so nothing else can bind them.
 /// </summary>
 internal static class NfsExport
 {
     /// <summary>Declares the volume and its PVC. When both are deleted, the files stay on the server.</summary>
     public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
-        // Volumes have no namespace, so it is part of their names.
+        // PersistentVolumes have no namespace, so the component's namespace is part of their names.
         var name = scope.Namespace.Apply(ns => $"{ns}-{pair.Volume}");
         var volume = new PersistentVolume(
             scope.ChildName(pair.VolumeRole),

@@ -27,19 +27,19 @@ public abstract record RedisStorage
         public Input<string>? StorageClass { get; init; }
 
         /// <summary>
-        /// Whether the claims and their data are kept when members are removed or the deployment is destroyed.
+        /// Whether the PVCs and their data are kept when members are removed or the deployment is destroyed.
         /// </summary>
-        /// <value><c>Retain</c> or <c>Delete</c>; <c>Retain</c> unless set: <c>destroy</c> lists kept claims.</value>
+        /// <value><c>Retain</c> or <c>Delete</c>; <c>Retain</c> unless set: <c>destroy</c> lists kept PVCs.</value>
         [OnChange(ChangeKind.Nothing)]
         [Choices("Retain", "Delete")]
         public string RetentionPolicy { get; init; } = "Retain";
     }
 
     /// <summary>
-    /// A folder on an NFS server for each member, with the name of its pod. Each static volume and its claim name each
+    /// A folder on an NFS server for each member, with the name of its pod. Each static volume and its PVC name each
     /// other, so nothing else can bind them. The pods' user (999) must be able to write to the export, or the export
-    /// must squash all users to one that can: no file is ever given to another owner. The files stay when a member is
-    /// removed or everything is destroyed, and a later member with the same name uses them again.
+    /// must squash all users to a user that can write, because RedisInfra never changes the owner of a file. The files
+    /// stay when a member is removed or everything is destroyed, and a later member with the same name uses them again.
     /// </summary>
     public sealed record Nfs : RedisStorage
     {
@@ -55,7 +55,8 @@ public abstract record RedisStorage
 
         /// <summary>
         /// Whether each member has its own export or folder, below <see cref="Path"/> and with the name of its pod:
-        /// <c>/export/redis/orders-0</c>. You must create it. No pod can see the files of another.
+        /// <c>/export/redis/orders-0</c>. You must create these exports or folders. No pod can see the files of another
+        /// pod.
         /// </summary>
         /// <value>false unless set: all members use one export, in which each pod creates its folder.</value>
         [OnChange(ChangeKind.Refused)]

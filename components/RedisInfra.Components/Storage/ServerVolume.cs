@@ -56,7 +56,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
         }
     }
 
-    /// <summary>The volume as the check of the data needs it.</summary>
+    /// <summary>The description of the volume for the data check.</summary>
     public Output<DataVolume> Describe()
     {
         var volume = new DataVolume(Name);

@@ -19,7 +19,6 @@ internal static class VolumeBuilder
             Spec = ClaimSpec(accessMode, size, storageClass),
         };
 
-    /// <summary>The spec of a PVC.</summary>
     public static PersistentVolumeClaimSpecArgs ClaimSpec(
         string accessMode, Input<Quantity> size, Input<string>? storageClass)
     {
@@ -51,13 +50,15 @@ internal static class VolumeBuilder
 
     /// <summary>
     /// The Kubernetes cluster and namespace of the pods, and what the provider does with the PVCs of removed members.
-    /// NFS PVCs are declared one by one and deleted with their members; their files stay, and messages name the
-    /// place.
+    /// NFS PVCs are declared one by one and deleted with their members; their files stay, and messages name their
+    /// location.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="claimLabels">The labels of the members' PVCs.</param>
     /// <param name="storage">The storage of the members.</param>
-    /// <param name="second">The storage of the members' second volumes. Messages don't name its NFS folders.</param>
+    /// <param name="second">
+    /// The storage of the members' second volumes, or null without such volumes. Messages don't name its NFS folders.
+    /// </param>
     /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
         ComponentScope scope, Dictionary<string, string> claimLabels, RedisStorage storage,

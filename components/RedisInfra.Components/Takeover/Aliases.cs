@@ -3,6 +3,6 @@ using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
-/// <summary>The Services with the other names of a deployment.</summary>
+/// <summary>The Services for the aliases of a deployment.</summary>
 internal sealed class Aliases(string name, SpecArgs<AliasRoutes> args, CustomResourceOptions options)
     : RedisInfraResource<Aliases, SpecArgs<AliasRoutes>>(name, args, options);

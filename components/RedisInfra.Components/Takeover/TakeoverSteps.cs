@@ -37,13 +37,15 @@ internal sealed class TakeoverSteps
         return steps;
     }
 
-    /// <summary>A Service as an alias copies it, with its <see cref="ServerPorts.ServicePorts"/>.</summary>
+    /// <summary>
+    /// Describes a Service so that an alias can copy it, with its <see cref="ServerPorts.ServicePorts"/>.
+    /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="service">The name of the Service.</param>
     /// <param name="selector">The selector of its pods.</param>
     /// <param name="podPort">The name of the pods' port.</param>
     /// <param name="plainPort">The port without TLS.</param>
-    /// <param name="tlsTarget">The pods' port with TLS; the same as the Service's unless set.</param>
+    /// <param name="tlsTarget">The pods' port with TLS; null if it is the same as the Service's port.</param>
     public static AliasRoute RouteOf(
         RedisScope scope, string service, Dictionary<string, string> selector, string podPort = "redis",
         int plainPort = ServerDefaults.Port, int? tlsTarget = null)
@@ -56,8 +58,10 @@ internal sealed class TakeoverSteps
     }
 
     /// <summary>Declares the takeover and the aliases, after all children that are declared so far.</summary>
-    /// <param name="lastSteps">The last steps of the component without takeover and aliases.</param>
-    /// <returns>The last steps of the component with them.</returns>
+    /// <param name="lastSteps">
+    /// The last resources of the component before the takeover and the aliases are added.
+    /// </param>
+    /// <returns>The last resources of the component, including the takeover and the aliases.</returns>
     public Resource[] DeclareImportAndAliases(params Resource[] lastSteps)
     {
         if (_scope.Args.TakeOver is { } source)
@@ -149,7 +153,7 @@ internal sealed class TakeoverSteps
 
     private static Output<string> AsSecret(Input<string>? password) => Output.CreateSecret(Inputs.Text(password));
 
-    /// <summary>The passwords that are declared.</summary>
+    /// <summary>The passwords that aren't null, as a secret list.</summary>
     private static InputList<string> AsSecretList(params Input<string>?[] passwords) =>
         Output.CreateSecret(Output.All(passwords.OfType<Input<string>>()));
 }

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// The commands that nutcracker 0.5 supports, found by sending it each one. It closes the connection of a client that
-/// sends another command: one without a key, or one whose keys may be on several shards.
+/// The commands that nutcracker 0.5 supports, found by sending each command to nutcracker. It closes the connection of
+/// a client that sends another command: a command without a key, or a command whose keys may be on several shards.
 /// </summary>
 internal static class ProxyCommands
 {
@@ -14,7 +14,8 @@ internal static class ProxyCommands
     public static FrozenSet<string> Spread { get; } = Set("DEL EXISTS MGET MSET TOUCH UNLINK");
 
     /// <summary>
-    /// Commands whose keys must all be on one shard. The first key selects it; use a hash tag for the others.
+    /// Commands whose keys must all be on one shard. The first key selects the shard; use a hash tag for the other
+    /// keys.
     /// </summary>
     public static FrozenSet<string> Together { get; } = Set(
         "COPY EVAL EVALSHA GEOSEARCHSTORE LMOVE PFCOUNT PFMERGE RPOPLPUSH SDIFF SDIFFSTORE SINTER SINTERSTORE SMOVE"
@@ -35,7 +36,7 @@ internal static class ProxyCommands
     public static bool CanDo(string command) =>
         Spread.Contains(command) || Together.Contains(command) || Single.Contains(command);
 
-    /// <summary>The command in the notation of these lists, because commands are case-insensitive.</summary>
+    /// <summary>The command in upper case, as in these lists, because commands are case-insensitive.</summary>
     public static string Normal(string command) => command.Trim().ToUpperInvariant();
 
     private static FrozenSet<string> Set(string words) => words.Split(' ').ToFrozenSet(StringComparer.Ordinal);

@@ -3,7 +3,10 @@ using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
-/// <summary>The monitoring of shards, and of proxies by their agents. Shards with replicas have their own.</summary>
+/// <summary>
+/// Declares the monitoring of shards, and of the proxies, whose agents publish the metrics. Shards with replicas
+/// declare their own monitoring.
+/// </summary>
 internal static class ProxyMonitoring
 {
     /// <summary>Declares the monitoring; nothing if monitoring isn't declared.</summary>

@@ -34,8 +34,8 @@ internal static class ProxyServices
         scope.ForClients(dependsOn));
 
     /// <summary>
-    /// The headless Service for the metrics of each proxy. The Service for clients doesn't include them, because it
-    /// would return the metrics of any proxy, and could make them public.
+    /// The headless Service for the metrics of each proxy. The Service for clients doesn't include the metrics port,
+    /// because it would return the metrics of a random proxy, and could make them public.
     /// </summary>
     public static Service Stats(TwemproxyScope scope) => new(
         scope.ChildName("stats"),

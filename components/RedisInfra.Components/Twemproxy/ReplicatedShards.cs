@@ -90,7 +90,8 @@ internal static class ReplicatedShards
         List<Dictionary<string, string>> selectors = [Labels.ProxySelector(scope.Name)];
         // Shards copy keys to one another when the ring changes.
         selectors.AddRange(ring.Shards.Select(shard => Labels.Selector(shard.Pod)));
-        // The first backup comes before any change of a shard, so its pod is always allowed.
+        // The first backup runs before any shard is changed, so the backup pod must be allowed even if no backups are
+        // declared yet.
         selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
         if (scope.ArgsOf(ring).Restore is not null)
             selectors.Add(Labels.ForJobs(scope.Name, RestoreJob.RoleOf(ring.Spec.Name)));

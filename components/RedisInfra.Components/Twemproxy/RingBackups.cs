@@ -30,7 +30,10 @@ internal static class RingBackups
         return restores;
     }
 
-    /// <summary>The ring has no real addresses, because only the shards' names decide which shard has a key.</summary>
+    /// <summary>
+    /// Formats the ring for a restore. It has no real addresses, because only the shards' names decide which shard has
+    /// a key.
+    /// </summary>
     private static string FormatRing(RingLayout ring)
     {
         var servers = ring.Shards.Select(

@@ -23,7 +23,7 @@ internal static class TwemproxyDefaults
     public const int MinPort = 1024;
     public const int MaxPort = 65535;
 
-    /// <summary>The maximum length, because the name is also that of a Service's port (RFC 6335).</summary>
+    /// <summary>The maximum length, because the name is also the name of a Service's port (RFC 6335).</summary>
     public const int MaxPoolNameLength = 15;
 
     public const int MinProxyMebibytes = 32;

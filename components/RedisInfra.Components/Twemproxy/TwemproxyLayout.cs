@@ -13,7 +13,7 @@ internal sealed record RingLayout(RingSpec Spec, string WorkloadName, ImmutableA
     /// </summary>
     public bool HasReplicas => Spec.Replicas > 0;
 
-    /// <summary>The PVC that all shards share; null if each has its own, or none.</summary>
+    /// <summary>The PVC that all shards share; null if each shard has its own PVC, or no PVC.</summary>
     public string? SharedClaim => Spec.Storage is RedisStorage.Nfs { ExportPerMember: false } && !HasReplicas
         ? $"{WorkloadName}-data"
         : null;
@@ -29,12 +29,13 @@ internal sealed record TwemproxyLayout(
     ImmutableArray<RingLayout> Rings)
 {
     /// <summary>
-    /// A name that pools can't have, because their objects would have the same names as those of the proxies.
+    /// A name that pools can't have, because their objects would have the same names as the objects of the proxies.
     /// </summary>
     public const string ReservedPoolName = "proxy";
 
     /// <summary>
-    /// The name of a pool's StatefulSet. Names of pools contain no hyphen, so two components can't have the same one.
+    /// The name of a pool's StatefulSet. Names of pools contain no hyphen, so two components can't have StatefulSets
+    /// with the same name.
     /// </summary>
     public static string WorkloadName(string name, string pool) => $"{name}-{pool}";
 

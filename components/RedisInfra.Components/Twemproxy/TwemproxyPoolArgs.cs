@@ -4,7 +4,7 @@ namespace RedisInfra.Components;
 public sealed class TwemproxyPoolArgs : RedisComponentArgs
 {
     /// <summary>The pools of shards. All use the same proxies, each with its own port.</summary>
-    /// <value>1 or more, with different names and ports; one with 3 shards unless set.</value>
+    /// <value>1 or more, with different names and ports; one pool with 3 shards unless set.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public IReadOnlyList<TwemproxyRingArgs> Pools { get; set; } = [new()];
 

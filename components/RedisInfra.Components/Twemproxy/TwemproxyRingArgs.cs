@@ -69,7 +69,9 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public TwemproxyRingChange OnRingChange { get; set; } = TwemproxyRingChange.Move;
 
     /// <summary>The time that a proxy waits for a connection to a shard, or for its answer.</summary>
-    /// <value>1 ms to 60 s; 400 ms unless set. With null, it waits forever, and the preview warns about this.</value>
+    /// <value>
+    /// 1 ms to 60 s; 400 ms unless set. With null, the proxy waits forever, and the preview warns about this.
+    /// </value>
     [OnChange(ChangeKind.Restart)]
     public TimeSpan? Timeout { get; set; } = TwemproxyDefaults.Timeout;
 
@@ -94,8 +96,8 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     public bool Preconnect { get; set; }
 
     /// <summary>
-    /// The commands that clients use. The preview warns about those that twemproxy doesn't support: it closes the
-    /// connection.
+    /// The commands that clients use. The preview warns about commands that twemproxy doesn't support, because
+    /// twemproxy closes the connection of a client that sends them.
     /// </summary>
     /// <value>For example MGET; none unless set.</value>
     [OnChange(ChangeKind.Nothing)]
@@ -104,7 +106,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <summary>
     /// The storage of the data. On a shared NFS export, each shard has a folder with the name of its pod.
     /// </summary>
-    /// <value>8Gi claims of the default storage class unless set.</value>
+    /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
@@ -151,7 +153,7 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>Fills the pool from a backup, once, before clients are let in. It must be new or empty.</summary>
+    /// <summary>Fills the pool from a backup, once, before clients are let in. The pool must be new or empty.</summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }

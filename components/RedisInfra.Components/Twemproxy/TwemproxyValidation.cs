@@ -8,7 +8,6 @@ internal static class TwemproxyValidation
 {
     public static string Where(string name) => $"TwemproxyPool \"{name}\"";
 
-    /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, TwemproxyPoolArgs args)
     {
         var violations = new Violations(Where(name));
@@ -50,7 +49,7 @@ internal static class TwemproxyValidation
         foreach (var pool in args.Pools)
         {
             RingValidation.Warn(pool, violations);
-            // Shards with replicas are components that warn themselves.
+            // Shards with replicas are components that show their own warnings.
             if (pool.ReplicasPerShard == 0)
                 SecurityWarnings.OfConfig(RingValidation.Prefix(pool.Name), pool, violations);
         }

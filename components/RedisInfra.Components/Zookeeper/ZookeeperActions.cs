@@ -3,7 +3,9 @@ using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the resources that manage the votes, one before the pods and one after them.</summary>
+/// <summary>
+/// Declares the resources that manage the voting servers: the drain before the pods, and the topology after them.
+/// </summary>
 internal static class ZookeeperActions
 {
     public static Drain DeclareDrain(ZookeeperScope scope, RedisAuth auth) =>

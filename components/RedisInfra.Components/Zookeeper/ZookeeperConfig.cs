@@ -5,12 +5,16 @@ using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
-/// <summary>Declares the Secrets: zoo.cfg without the servers, and two that a server without data needs.</summary>
+/// <summary>
+/// Declares the Secrets of an ensemble: zoo.cfg without the list of servers, and two Secrets that a server without data
+/// needs in order to start.
+/// </summary>
 internal static class ZookeeperConfig
 {
     /// <summary>
-    /// The start script of a server and the settings of its log, by file name. Images with ZooKeeper 3.8 or newer read
-    /// logback.xml, and would log every detail without it. Older ones and that of Debian read log4j.properties.
+    /// The start script of a server and the settings of its logging, by file name. Images with ZooKeeper 3.8 or newer
+    /// read logback.xml, and would log every detail without it. Older images and Debian's package read
+    /// log4j.properties.
     /// </summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Zookeeper/scripts");
 
@@ -28,15 +32,17 @@ internal static class ZookeeperConfig
         new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) });
 
     /// <summary>
-    /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data
-    /// and copies it from the others. It never starts a new ensemble. The Secret has the number of servers that have
-    /// been ready together, so a server with a higher id knows that it is joining, whatever its files say.
+    /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data and
+    /// copies it from the others. Such a server never starts a new ensemble. The Secret has the number of servers that
+    /// have been ready together, so a server with a higher id knows that it is joining, whatever its files say.
     /// </summary>
     public static PodFiles Founded(ZookeeperScope scope, Resource servers) => PodFiles.DeclareMutable(
         scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
         new() { [PodLayout.Founded] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) }, servers);
 
-    /// <summary>What the data of the servers is compared with before they restart.</summary>
+    /// <summary>
+    /// The declared settings that the data check compares with the servers' data before they restart.
+    /// </summary>
     public static Output<DataCheckSpec> CheckOf(ZookeeperEnsembleArgs args) => Output
         .Tuple(args.Image.ToOutput(), args.Resources.Memory.ToOutput())
         .Apply(pair => new DataCheckSpec(pair.Item1, pair.Item2.Bytes) { AllowDataLoss = args.AllowDataLoss ?? "" });

@@ -11,7 +11,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     public int Servers { get; set; } = ZookeeperDefaults.Servers;
 
     /// <summary>The storage of each server's snapshots and configuration.</summary>
-    /// <value>8Gi claims of the default storage class unless set.</value>
+    /// <value>8Gi PVCs of the default storage class unless set.</value>
     [OnChange(ChangeKind.Refused)]
     public RedisStorage Storage { get; set; } = new RedisStorage.Claims();
 
@@ -42,7 +42,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <value>At least 256Mi; 1Gi and 250m unless set.</value>
     public RedisResourcesArgs Resources { get; set; } = new() { Memory = ZookeeperDefaults.Memory };
 
-    /// <summary>The percentage of the memory limit for the Java heap, which contains all nodes.</summary>
+    /// <summary>The percentage of the memory limit for the Java heap, which contains all znodes.</summary>
     /// <value>Percent, 20 to 80; 60 unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public Input<int> HeapPercent { get; set; } = ZookeeperDefaults.HeapPercent;
@@ -58,7 +58,7 @@ public sealed class ZookeeperEnsembleArgs : ComponentArgs
     /// <summary>
     /// Encryption with TLS, for clients at port 2182, and among the servers. Changes restart the pods one after
     /// another. With <see cref="RedisTlsArgs.PlainText"/>, clients can also use port 2181, and servers accept TLS from
-    /// one another, but don't use it yet: set it first when you switch TLS on or off.
+    /// one another, but don't use it yet: set this option first when you switch TLS on or off.
     /// </summary>
     /// <value>None unless set: connections aren't encrypted.</value>
     [OnChange(ChangeKind.Restart)]

@@ -17,7 +17,7 @@ internal sealed class ZookeeperScope(
     /// <summary>The domain of the servers' DNS names.</summary>
     public Output<string> Domain => DomainOf(Spec.ServersName);
 
-    /// <summary>The volumes of each server, for data and log.</summary>
+    /// <summary>The volumes of each server, for snapshots and for the transaction log.</summary>
     public IReadOnlyList<ServerVolume> Volumes =>
         [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, "-log")];
 

@@ -93,7 +93,8 @@ internal static class ZookeeperServices
     private static void DeclareForServer(ZookeeperScope scope, int ordinal, RedisServiceType type, Topology topology)
     {
         var ports = ClientPorts(scope).ToList();
-        // While there are two ports, clients still use the last one, without TLS.
+        // If both ports are open, the node port leads to the plain port, which is last in the list: clients still use
+        // it.
         if (!scope.Spec.ServerNodePorts.IsEmpty)
             ports[^1].NodePort = scope.Spec.ServerNodePorts[ordinal];
         var args = new RedisServiceArgs

@@ -7,8 +7,8 @@ namespace RedisInfra.Components;
 internal static class ZookeeperTls
 {
     /// <summary>
-    /// The settings of zoo.cfg. Servers accept connections of one another with and without TLS, because they restart
-    /// one after another when it is switched on or off. Their certificates are only for this ensemble, so the names in
+    /// The settings of zoo.cfg. Servers accept connections from one another with and without TLS, because they restart
+    /// one after another when TLS is switched on or off. Their certificates are only for this ensemble, so the names in
     /// them aren't checked.
     /// </summary>
     private const string Settings = """
@@ -25,7 +25,9 @@ internal static class ZookeeperTls
 
         """;
 
-    /// <summary>The lines for zoo.cfg. Without sslQuorum, the agent decides.</summary>
+    /// <summary>
+    /// The lines for zoo.cfg; empty without TLS. If the lines don't set sslQuorum, the agent sets it.
+    /// </summary>
     public static string Lines(RedisTlsArgs? tls)
     {
         if (tls is null)

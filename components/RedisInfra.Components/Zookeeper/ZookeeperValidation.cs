@@ -34,7 +34,6 @@ internal static class ZookeeperValidation
 
     public static string Where(string name) => $"ZookeeperEnsemble \"{name}\"";
 
-    /// <summary>Checks the arguments.</summary>
     public static Violations Check(string name, ZookeeperEnsembleArgs args)
     {
         var violations = new Violations(Where(name));

@@ -15,14 +15,17 @@ internal sealed partial class ArgumentDocs(Stream xml)
     private readonly Dictionary<string, XElement> _members =
         XDocument.Load(xml).Descendants("member").ToDictionary(member => member.Attribute("name")!.Value);
 
-    /// <summary>The text with the stack file's word in place of "null".</summary>
+    /// <summary>The text with the word that a stack file uses for null, such as "none", in place of "null".</summary>
     public static string WithNone(string text, string? none) => Null().Replace(text, $"`{none}`");
 
     public string Read(Type type) => Text(_members[$"T:{NameOf(type)}"].Element("summary")!);
 
     public string Read(Enum value) => Text(_members[$"F:{NameOf(value.GetType())}.{value}"].Element("summary")!);
 
-    /// <summary>The "summary" or the "value" of a property. Those of a record are documented as parameters.</summary>
+    /// <summary>
+    /// The "summary" or the "value" of a property. The properties of a record are documented as its parameters. Empty
+    /// if the part is missing.
+    /// </summary>
     public string Read(PropertyInfo argument, string part)
     {
         var type = NameOf(argument.DeclaringType!);

@@ -26,7 +26,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         [typeof(Input<int>)] = (group, key) => group.Number(key) is { } number ? (Input<int>)number : null,
         [typeof(Input<TimeSpan>)] = (group, key) => group.Duration(key) is { } time ? (Input<TimeSpan>)time : null,
         [typeof(Input<Quantity>)] = (group, key) => group.Amount(key) is { } amount ? (Input<Quantity>)amount : null,
-        // An object owns every field that is set, so an empty map or list stays unset.
+        // Server-side apply takes ownership of every field that is set, so an empty map or list stays unset.
         [typeof(InputMap<string>)] = (group, key) =>
             group.Texts(key) is { IsEmpty: false } texts ? (InputMap<string>)texts : null,
         [typeof(InputList<string>)] = (group, key) =>
@@ -45,8 +45,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Gets the path and the type of each argument, and the function that reads it. The provider uses it for values
-    /// that are more than their JSON: unknown, secret, or from a resource.
+    /// Wraps the reading of each argument: it gets the argument's path and type, and the function that reads its value.
+    /// The provider uses it for values that JSON can't express: unknown values, secrets, and outputs of resources.
     /// </summary>
     public Func<string, Type, Func<object?>, object?> ReadInput { get; init; } = (_, _, read) => read();
 
@@ -63,7 +63,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     /// <summary>Adds the component's findings to the errors of the file, in the words of the file.</summary>
     public void Report(IEnumerable<Diagnostic> findings)
     {
-        // A value that couldn't be read was reported already.
+        // A value that couldn't be read was already reported, so it gets no second error.
         var reported = deployment.Found.Select(finding => finding.Argument).ToHashSet();
         foreach (var finding in findings.Select(InFile).Where(finding => !reported.Contains(finding.Argument)))
             deployment.Found.Add(finding);
@@ -126,7 +126,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <summary>
-    /// The value for an argument; null, so that the default stays, when the file has none or an invalid one.
+    /// The value for an argument. Null if the file has no value or an invalid value, so that the default stays.
     /// </summary>
     private object? Read(object args, PropertyInfo argument, ObjectReader group, string key, string name)
     {
@@ -139,7 +139,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return word is null || type == typeof(string) ? word : (object)(Input<string>)word;
         }
 
-        // The configuration may have been encrypted, but it reaches a program in clear: mark it again.
+        // The configuration may have been encrypted, but it reaches a program as plain text, so the password is marked
+        // as a secret again.
         if (Keys.IsPassword(argument))
             return group.Password(key) is { } text ? (Input<string>)Output.CreateSecret(text) : null;
 
@@ -159,7 +160,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
             return OneOf(type, group.Group(key), name);
         if (type.IsGenericType)
             return List(type.GetGenericArguments()[0], group, key, name);
-        // A group with defaults is filled even without keys, because some of its arguments have theirs elsewhere.
+        // A group with defaults is filled even without keys, because the keys of some of its arguments are in other
+        // groups.
         if (argument.GetValue(args) is not { } given)
             return Create(type, group.Group(key), name);
         Fill(given, group.Group(key), name + ".");
@@ -194,8 +196,8 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     }
 
     /// <summary>
-    /// Reads a list. Components name its items by their first argument if this is a text, <c>Users["app"]</c>, or else
-    /// by their number: <c>Clients[0]</c>.
+    /// Reads a list; null if the file doesn't have the key. Components name an item by its first argument if that is a
+    /// string, as in <c>Users["app"]</c>, or else by its index, as in <c>Clients[0]</c>.
     /// </summary>
     private Array? List(Type type, ObjectReader group, string key, string name)
     {
@@ -229,7 +231,10 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return pools;
     }
 
-    /// <summary>Reads a storage or a target. Each of its kinds has a key, and only one may be there.</summary>
+    /// <summary>
+    /// Reads the storage of servers or of backups. Each kind of storage has its own key, and only one of these keys may
+    /// be present. Null if the group is missing or has no valid storage.
+    /// </summary>
     private object? OneOf(Type type, ObjectReader group, string name)
     {
         if (!group.Exists)
@@ -250,7 +255,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
                 remedy: $"Add one of the keys {string.Join(", ", kinds.Keys)}.");
         }
 
-        // All are read, so that the errors of a second kind are reported, too.
+        // All kinds are read, so that the errors of a second kind are reported, too.
         var storages = named.Select(kind => Create(kinds[kind], group.Group(kind), name)).ToList();
         // One rule checks the size of every storage, and names it Size.
         if (named is ["ephemeral"])
@@ -258,7 +263,7 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         return storages.FirstOrDefault(storage => storage is not null);
     }
 
-    /// <summary>The key of an argument, or of an entry in its map or list.</summary>
+    /// <summary>The key of an argument, or of an entry in its map or list; null if the argument has no key.</summary>
     private string? KeyOf(string name)
     {
         if (_keys.TryGetValue(name, out var key))

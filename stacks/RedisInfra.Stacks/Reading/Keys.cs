@@ -6,12 +6,15 @@ using RedisInfra.Components;
 namespace RedisInfra.Stacks.Reading;
 
 /// <summary>
-/// The stack file's names for arguments of components and their values: their own names in camelCase, except for those
-/// here.
+/// The stack file's names for the arguments of components and for their values. These are the C# names in camelCase,
+/// except for the names that this class lists.
 /// </summary>
 internal static class Keys
 {
-    /// <summary>Dots lead into groups; a slash starts from the deployment.</summary>
+    /// <summary>
+    /// The keys that differ from the name of their argument. A dot leads into a group, and a leading slash starts from
+    /// the deployment.
+    /// </summary>
     private static readonly Dictionary<string, string> s_otherKeys = new()
     {
         [nameof(RedisClusterArgs.ImagePullPolicy)] = "pod.pullPolicy",
@@ -53,7 +56,8 @@ internal static class Keys
         s_nones.GetValueOrDefault((argument.DeclaringType!, argument.Name));
 
     /// <summary>
-    /// Whether the key must exist when its group does. The size of PVCs and pools have defaults for programs only.
+    /// Whether the key must exist when its group does. The size of PVCs and the list of pools have defaults only in
+    /// programs, so a stack file must set them.
     /// </summary>
     public static bool IsNeeded(PropertyInfo argument) =>
         argument.IsDefined(typeof(RequiredMemberAttribute))
@@ -90,7 +94,10 @@ internal static class Keys
         return words;
     }
 
-    /// <summary>The Kubernetes cluster is set for all deployments, and the name of a pool is the pool's key.</summary>
+    /// <summary>
+    /// Whether an argument has a key. Two don't: the Kubernetes cluster is set for all deployments, and the name of a
+    /// pool is the pool's key.
+    /// </summary>
     private static bool HasKey(Type type, PropertyInfo property)
     {
         var isCluster = property.PropertyType == typeof(KubernetesAccessArgs);

@@ -5,18 +5,20 @@ using Pulumi;
 namespace RedisInfra.Stacks.Reading;
 
 /// <summary>Reads values of Kubernetes' own types, written as in its manifests.</summary>
-/// <param name="readSimple">Reads a text, a number, or a list or a map of texts; false for other types.</param>
+/// <param name="readSimple">
+/// Reads a string, a number, or a list or map of strings. Returns false for other types.
+/// </param>
 /// <param name="readInput">As <see cref="DeploymentReader.ReadInput"/>.</param>
 internal sealed class KubernetesReader(
     KubernetesReader.ReadSimple readSimple, Func<string, Type, Func<object?>, object?> readInput)
 {
     public delegate bool ReadSimple(Type type, ObjectReader group, string key, out object? value);
 
-    /// <summary>Whether the type is one of Kubernetes, or a list of these.</summary>
+    /// <summary>Whether the type is a type of the Kubernetes provider, or a list or input of such a type.</summary>
     public static bool Reads(Type type) => (type.GenericTypeArguments.FirstOrDefault() ?? type).Namespace!
         .StartsWith("Pulumi.Kubernetes.", StringComparison.Ordinal);
 
-    /// <summary>The value of a key; null if the file has none, or an invalid one.</summary>
+    /// <summary>The value of a key; null if the file has no value or an invalid value.</summary>
     public object? Read(Type type, ObjectReader group, string key)
     {
         if (!group.Has(key))
@@ -49,7 +51,7 @@ internal sealed class KubernetesReader(
     private object Create(Type type, ObjectReader group)
     {
         var created = Activator.CreateInstance(type)!;
-        // The attribute of a list is on its field.
+        // For a list, InputAttribute is on the backing field instead of the property.
         foreach (var member in type.GetMembers(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic))
         {
             var input = member.CustomAttributes.FirstOrDefault(

@@ -23,7 +23,9 @@ internal sealed class ObjectReader
 
     /// <param name="violations">Receives the errors.</param>
     /// <param name="path">The path in the stack file.</param>
-    /// <param name="element">Its value; null: there is none, and every key is missing.</param>
+    /// <param name="element">
+    /// The value at this path; null if the file has no such value, so that every key is missing.
+    /// </param>
     public ObjectReader(Violations violations, string path, JsonElement? element)
     {
         Found = violations;
@@ -52,7 +54,7 @@ internal sealed class ObjectReader
     public void Missing(string key, string? reason = null, string? remedy = null) =>
         Found.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", reason, remedy ?? "Add this key.");
 
-    /// <summary>The keys below a key; none where it is missing.</summary>
+    /// <summary>The reader for the keys below a key. If the key is missing, the reader has no keys.</summary>
     public ObjectReader Group(string key)
     {
         if (_groups.TryGetValue(key, out var group))
@@ -87,7 +89,7 @@ internal sealed class ObjectReader
         return null;
     }
 
-    /// <summary>Whether a key's value is this text; other values can still be read by their type.</summary>
+    /// <summary>Whether a key's value is this string; other values can still be read by their type.</summary>
     public bool Says(string key, string text) =>
         Find(key, out var value) && value.ValueKind == JsonValueKind.String && value.GetString() == text;
 
@@ -139,7 +141,10 @@ internal sealed class ObjectReader
         return null;
     }
 
-    /// <summary>The word, or the nearest valid one, so that a misspelled word causes only one error.</summary>
+    /// <summary>
+    /// The value, which must be one of the words; null if the key is missing. For a misspelled word, the nearest valid
+    /// word (if any), so that it causes only one error.
+    /// </summary>
     public string? Word(string key, IReadOnlyCollection<string> words)
     {
         if (Text(key) is not { } word)
@@ -148,7 +153,7 @@ internal sealed class ObjectReader
         return words.Contains(word) ? word : Spelling.Nearest(word, words);
     }
 
-    /// <summary>A password, which is never shown.</summary>
+    /// <summary>Reads a password. Error messages never show its value.</summary>
     public string? Password(string key)
     {
         if (!Find(key, out var value))
@@ -168,7 +173,7 @@ internal sealed class ObjectReader
         foreach (var name in group.Keys)
         {
             group.Find(name, out var value);
-            // Values of redis.conf and of labels are often numbers, which YAML doesn't keep as text.
+            // Values of redis.conf and of labels are often numbers, which YAML doesn't keep as strings.
             if (value.ValueKind is JsonValueKind.String)
                 texts = texts.SetItem(name, value.GetString()!);
             else if (value.ValueKind is JsonValueKind.Number)
@@ -220,7 +225,9 @@ internal sealed class ObjectReader
     private static string Unquoted(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString()! : value.GetRawText();
 
-    /// <summary>A value in words. A string that may be a misplaced password isn't shown.</summary>
+    /// <summary>
+    /// Describes a value for an error message. A string that may be a misplaced password isn't shown.
+    /// </summary>
     private static string Describe(string path, JsonElement value)
     {
         var mayBePassword = path.Contains("password", StringComparison.OrdinalIgnoreCase)
