@@ -28,7 +28,7 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
     /// <summary>The bytes of memory that the server used.</summary>
     public long UsedMemory { get; init; }
 
-    /// <summary>The part of that for keys and values.</summary>
+    /// <summary>The part of the used memory that keys and values took, in bytes.</summary>
     public long DataMemory { get; init; }
 
     /// <summary>The hashes with fields that expire.</summary>

@@ -17,13 +17,13 @@ public static class BackupJson
 
     private static readonly JsonSerializerOptions s_indented = new(s_options) { WriteIndented = true };
 
-    /// <summary>The text for people to read.</summary>
+    /// <summary>Writes indented JSON, for people to read.</summary>
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, s_indented) + "\n";
 
-    /// <summary>The text in one line.</summary>
+    /// <summary>Writes JSON on one line.</summary>
     public static string Line<T>(T value) => JsonSerializer.Serialize(value, s_options);
 
-    /// <summary>Null if the text is something else, or lacks a required field.</summary>
+    /// <summary>Parses JSON; null if the text isn't valid JSON for this type, or lacks a required field.</summary>
     public static T? Read<T>(string text) where T : class
     {
         try

@@ -11,15 +11,15 @@ public static class BackupLayout
     /// <summary>The agent's command that tests the newest backup, or the one whose id follows.</summary>
     public const string TestCommand = "test-restore";
 
-    /// <summary>The agent's command that tries the target and the key.</summary>
+    /// <summary>The agent's command that tests access to the backup storage, and the encryption key.</summary>
     public const string CheckCommand = "check-target";
 
     /// <summary>The agent's command whose result is a list of <see cref="BackupRow"/>.</summary>
     public const string ListCommand = "list-backups";
 
     /// <summary>
-    /// The agent's command that sends a backup through a tunnel. The <see cref="BackupTransfer.Digest"/> of a token
-    /// follows, and perhaps an id.
+    /// The agent's command that sends a backup through a tunnel. Its arguments are the <see
+    /// cref="BackupTransfer.Digest"/> of a token and, optionally, the id of a backup.
     /// </summary>
     public const string SendCommand = "send-backup";
 
@@ -61,7 +61,7 @@ public static class BackupLayout
     /// <summary>The file with the key that encrypts snapshots.</summary>
     public const string Key = $"{KeyFolder}/key";
 
-    /// <summary>The folder for snapshots on their way. All containers mount it.</summary>
+    /// <summary>The folder for snapshots that are being uploaded or downloaded. All containers mount it.</summary>
     public const string Scratch = "/scratch";
 
     /// <summary>The file that the temporary server loads.</summary>
@@ -70,7 +70,10 @@ public static class BackupLayout
     /// <summary>The Unix socket at which rclone takes commands.</summary>
     public const string RcloneSocket = $"{PodLayout.RunFolder}/rclone.sock";
 
-    /// <summary>The settings of the agent's runtime. Those beside a server save memory, but are slow.</summary>
+    /// <summary>
+    /// The environment variables for the agent's .NET runtime in a Job. The values that an agent uses beside a server
+    /// save memory, but are slow.
+    /// </summary>
     public static IReadOnlyList<(string Name, string Value)> Runtime { get; } =
     [
         ("DOTNET_EnableDiagnostics", "0"), ("DOTNET_GCgen0size", "1000000"), ("DOTNET_GCConserveMemory", "0"),
@@ -94,6 +97,6 @@ public static class BackupLayout
         "--enable-debug-command", "yes", "--enable-module-command", "yes", "--replicaof", "127.0.0.1", "1",
     ];
 
-    /// <summary>The name of the CronJob that tests the backups of this one.</summary>
+    /// <summary>The name of the CronJob that tests the backups of the given CronJob.</summary>
     public static string TestOf(string cronJob) => $"{cronJob}-test";
 }

@@ -2,14 +2,18 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>Describes a backup. It is stored last, so a folder without one is no backup.</summary>
+/// <summary>Describes a backup. The manifest is stored last, so a folder without a manifest isn't a backup.</summary>
 /// <param name="Format">The version of this description.</param>
 /// <param name="Time">The moment whose data all files have.</param>
 /// <param name="Deployment">"namespace/name".</param>
 /// <param name="Topology">The topology of that deployment.</param>
-/// <param name="Image">The servers' image, for people to read. It is never run: the target may not be trusted.</param>
-/// <param name="IsEncrypted">Whether the files are encrypted. The manifest never is, but is signed then.</param>
-/// <param name="Files">One for each shard.</param>
+/// <param name="Image">
+/// The servers' image, for people to read. It is never run, because the backup storage may not be trustworthy.
+/// </param>
+/// <param name="IsEncrypted">
+/// Whether the snapshots are encrypted. The manifest is never encrypted, but it is signed if the snapshots are.
+/// </param>
+/// <param name="Files">The snapshots, one for each shard.</param>
 public sealed record BackupManifest(
     int Format, DateTimeOffset Time, string Deployment, BackupTopology Topology, string Image, bool IsEncrypted,
     IReadOnlyList<BackupFile> Files)

@@ -14,7 +14,10 @@ public sealed record BackupRow(
     string Id, DateTimeOffset Time, string Deployment, string Server, int Shards, long Keys, long Bytes,
     bool IsEncrypted, RestoreTest? Test = null)
 {
-    /// <summary>What is wrong with its signature; null if nothing is. Only its id and time are known then.</summary>
+    /// <summary>
+    /// What is wrong with the manifest's signature; null if nothing is. If there is a fault, only the backup's id and
+    /// time are known.
+    /// </summary>
     public SignatureFault? SignatureFault { get; init; }
 
     /// <summary>Null for a folder whose manifest is missing or damaged.</summary>

@@ -1,8 +1,10 @@
 namespace RedisInfra.Model.Backups;
 
 /// <summary>The settings of a Job for backups. They contain no secrets.</summary>
-/// <param name="Deployment">"namespace/name". Backups of others in the same target are left alone.</param>
-/// <param name="Topology">What the servers are.</param>
+/// <param name="Deployment">
+/// "namespace/name". Backups of other deployments in the same backup storage are left alone.
+/// </param>
+/// <param name="Topology">The topology of the deployment.</param>
 /// <param name="Servers">All masters and replicas.</param>
 /// <param name="Image">Their image.</param>
 /// <param name="Target">The folder of the backups, as rclone names it.</param>
@@ -50,8 +52,9 @@ public sealed record BackupSettings(
     internal int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
 
     /// <summary>
-    /// The settings of the backup before a change. That backup reads the old servers, and new servers to which an
-    /// interrupted update may have given keys. The ports of all servers have already changed.
+    /// The settings for the backup that is taken before a change. That backup reads the old servers, and also the new
+    /// servers, because an interrupted update may have moved keys to them. All servers get the new port, because their
+    /// ports have already changed.
     /// </summary>
     public BackupSettings Before(BackupSettings running) => this with
     {

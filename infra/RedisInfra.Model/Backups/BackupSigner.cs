@@ -15,7 +15,10 @@ public sealed class BackupSigner(string encryptionKey)
     private const string Suffix = "\",";
     private const int SignatureLength = 2 * HMACSHA256.HashSizeInBytes;
 
-    /// <summary>Whoever reads the target can test guesses of the key against a signature (OWASP's number).</summary>
+    /// <summary>
+    /// Anybody who can read the backup storage can test guesses of the key against a signature, so deriving the key
+    /// must be slow. The number is OWASP's recommendation.
+    /// </summary>
     private const int Iterations = 600_000;
 
     private readonly byte[] _key = Rfc2898DeriveBytes.Pbkdf2(

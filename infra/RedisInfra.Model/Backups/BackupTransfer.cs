@@ -14,10 +14,13 @@ public static class BackupTransfer
     /// <summary>The length of a token.</summary>
     public const int TokenBytes = 32;
 
-    /// <summary>The failure of either side.</summary>
+    /// <summary>The error for a failed download, whether the Job or the command line notices it.</summary>
     public static DiagnosticException Failure(string id, string why) => new(BackupErrors.FileDamaged.At(
         id, $"The download has failed: {why}.", remedy: "Download again. If that fails too, choose another backup."));
 
-    /// <summary>What the Job knows of the token. Everybody who can read its pod sees this.</summary>
+    /// <summary>
+    /// The SHA-256 of the token. The Job only gets this digest, because everybody who can read its pod sees its
+    /// arguments.
+    /// </summary>
     public static string Digest(byte[] token) => Convert.ToHexStringLower(SHA256.HashData(token));
 }

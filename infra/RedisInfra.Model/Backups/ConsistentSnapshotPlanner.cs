@@ -12,7 +12,10 @@ namespace RedisInfra.Model.Backups;
 /// </summary>
 public static class ConsistentSnapshotPlanner
 {
-    /// <summary>A paused master still sends PING to its replicas. Every write is longer.</summary>
+    /// <summary>
+    /// A paused master still sends PING to its replicas, which adds this many bytes to its offset. Every write adds
+    /// more.
+    /// </summary>
     private const int PingBytes = 14;
 
     /// <summary>
@@ -30,7 +33,7 @@ public static class ConsistentSnapshotPlanner
         var masters = readings.Where(reading => reading.IsMaster).ToList();
         var shards = masters.ConvertAll(master => new SnapshotShard(master, ChooseSource(master, readings)));
 
-        // The master of such a replica doesn't answer, and may be the master that clients use.
+        // An orphan is a linked replica whose master didn't answer. That master may be the one that clients use.
         var orphans = readings.Where(reading => reading.IsLinked && reading.Node is null)
             .Where(replica => masters.All(master => master.ReplicationId != replica.ReplicationId));
         var saving = shards.Where(shard => settings.Restore is null && shard.Source.IsSaving);
@@ -46,7 +49,9 @@ public static class ConsistentSnapshotPlanner
     /// <summary>Why two readings of all paused masters don't prove a moment without writes; empty if they do.</summary>
     /// <param name="settings">The declared servers.</param>
     /// <param name="first">The first readings.</param>
-    /// <param name="second">The second ones, in the same order. They begin when all first ones have ended.</param>
+    /// <param name="second">
+    /// The second readings, in the same order. They begin after all first readings have ended.
+    /// </param>
     public static IReadOnlyList<string> Check(
         BackupSettings settings, IReadOnlyList<ServerReading> first, IReadOnlyList<ServerReading> second) =>
     [
@@ -65,7 +70,8 @@ public static class ConsistentSnapshotPlanner
     /// <param name="after">The master after the snapshot has begun.</param>
     public static bool IsOfCut(ServerReading master, SnapshotHead head, ServerReading after)
     {
-        // The offset of a master that has never had a replica doesn't count writes. The first snapshot changes that.
+        // The offset of a master that has never had a replica doesn't count writes. It only begins to count them with
+        // the first snapshot, so the master's readings are compared instead.
         if (master.Info.Number("repl_backlog_active") == 0)
             return IsUnchanged(master, after);
 
@@ -93,7 +99,7 @@ public static class ConsistentSnapshotPlanner
         .ThenByDescending(replica => replica.Offset)
         .FirstOrDefault(master);
 
-    /// <summary>Why these masters may not have every key exactly once.</summary>
+    /// <summary>Why these masters may not have every key exactly once; empty if they do.</summary>
     private static IEnumerable<string> Gaps(BackupSettings settings, IReadOnlyList<ServerReading> masters) =>
         settings.Topology == BackupTopology.Cluster ? SlotGaps(masters) : ShardGaps(settings, masters);
 
@@ -116,7 +122,7 @@ public static class ConsistentSnapshotPlanner
 
     private static IEnumerable<string> ShardGaps(BackupSettings settings, IReadOnlyList<ServerReading> masters)
     {
-        // The ring in use says which shards have keys. The declared ones may be those of the next ring.
+        // The ring in use says which shards have keys. The declared shards may already belong to the next ring.
         var shards = RingOf(masters)?.Servers.Select(server => server.Name)
             ?? settings.Servers.Select(server => server.Shard).Distinct();
         foreach (var shard in shards)

@@ -3,12 +3,12 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>Which file of a backup has a key, and which master gets it.</summary>
+/// <summary>Creates the functions that say which file of a backup has a key, and which master gets the key.</summary>
 public static class KeyRouters
 {
     /// <summary>
-    /// Gives 0 for the keys that clients could read at the shard of this file. Others are left from a move, and may be
-    /// older than the same key in another file.
+    /// Creates a router that returns 0 for the keys that clients could read at this file's shard. Other keys in the
+    /// file are left over from a migration, and may be older than the same key in another file.
     /// </summary>
     /// <param name="file">The file.</param>
     /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
@@ -45,7 +45,10 @@ public static class KeyRouters
         return RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
     }
 
-    /// <summary>Gives the index of the shard with the slot of a key. Each is a list of ranges.</summary>
+    /// <summary>
+    /// Creates a router that returns the index of the shard that owns a key's slot. Each shard is given as a list of
+    /// slot ranges.
+    /// </summary>
     public static KeyRouter OfSlots(string[] shards)
     {
         var owners = Enumerable.Repeat(-1, SlotRange.SlotCount).ToArray();
@@ -58,7 +61,7 @@ public static class KeyRouters
         return key => owners[KeySlot.Compute(key)];
     }
 
-    /// <summary>Gives the index of the name that the ring has for a key.</summary>
+    /// <summary>Creates a router that returns the index of the shard to which the ring assigns a key.</summary>
     public static KeyRouter OfRing(RingPool pool, string[] shards)
     {
         var ring = new KeyRing(pool);

@@ -11,7 +11,7 @@ public sealed record LogLine(string Decision, string Reason)
     public const string Done = "done";
     public const string Fail = "fail";
 
-    /// <summary>The last decision of a Job that has failed because it can't use its target.</summary>
+    /// <summary>The last decision of a Job that has failed because it can't use the backup storage.</summary>
     public const string Unreachable = "unreachable";
 
     /// <summary>The decision of a Job that waits for a tunnel: see <see cref="BackupTransfer"/>.</summary>
@@ -20,6 +20,6 @@ public sealed record LogLine(string Decision, string Reason)
     /// <summary>The findings with which the agent has failed. <see cref="Reason"/> has them as text.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
-    /// <summary>Whether the Job ends with it.</summary>
+    /// <summary>Whether the Job ends with this line.</summary>
     public bool IsLast => Decision is Done or Fail or Unreachable;
 }

@@ -21,8 +21,10 @@ public sealed class RestorePlanner(BackupSettings settings)
 
     private long Room => Request.MaxMemory * settings.CountShards();
 
-    /// <summary>The backup that is meant.</summary>
-    /// <exception cref="DiagnosticException">There is none, or it isn't clear which.</exception>
+    /// <summary>Chooses the backup that the request names, or the latest backup.</summary>
+    /// <exception cref="DiagnosticException">
+    /// There is no such usable backup, or it isn't clear which backup is meant.
+    /// </exception>
     public StoredBackup Choose(IReadOnlyList<StoredBackup> stored)
     {
         var isLatest = Request.Backup == RestoreRequest.Latest;
@@ -131,7 +133,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         }
     }
 
-    /// <summary>Why the declared servers can't hold what the manifest says; null if they can.</summary>
+    /// <summary>Why the keys in these files don't fit into the declared maxmemory; null if they fit.</summary>
     public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files)
     {
         var needed = files.Sum(file => file.DataMemory);
@@ -200,7 +202,10 @@ public sealed class RestorePlanner(BackupSettings settings)
         where, $"The keys need {Amounts.Bytes(needed)} of memory, and maxmemory leaves room for {Amounts.Bytes(room)}.",
         remedy: "Give the servers more memory, or declare more shards.");
 
-    /// <summary>After FLUSHALL, the newest backup may be a backup of empty servers.</summary>
+    /// <summary>
+    /// Finds the newest backup with more than twice as many keys; null if there is none. After a FLUSHALL, the latest
+    /// backup may be a backup of empty servers.
+    /// </summary>
     private static StoredBackup? FindFuller(StoredBackup backup, IReadOnlyList<StoredBackup> stored) =>
         stored.Where(other => Keys(other) > 2 * Keys(backup)).MaxBy(other => other.Manifest!.Time);
 

@@ -1,12 +1,14 @@
 namespace RedisInfra.Model.Backups;
 
-/// <summary>What should be restored, and the room for it.</summary>
+/// <summary>What should be restored, and how much memory and how many databases the deployment has for it.</summary>
 public sealed record RestoreRequest
 {
     /// <summary>The word for the newest backup.</summary>
     public const string Latest = "latest";
 
-    /// <summary>The id of a backup, or <see cref="Latest"/>; null for <see cref="Files"/>.</summary>
+    /// <summary>
+    /// The id of a backup, or <see cref="Latest"/>; null if <see cref="Files"/> are restored instead.
+    /// </summary>
     public string? Backup { get; init; }
 
     /// <summary>The paths of plain RDB files in the folder; empty for a <see cref="Backup"/>.</summary>

@@ -3,16 +3,17 @@ using System.Globalization;
 namespace RedisInfra.Model.Backups;
 
 /// <summary>
-/// Which backups are kept. One rule is enough to keep a backup. Only days, weeks and months that have a backup count,
-/// so none expires because no new ones are taken. They are those of UTC, and weeks begin on Monday.
+/// Says which backups are kept. A backup is kept if any rule applies. Only days, weeks and months that have a backup
+/// are counted, so old backups don't expire while no new backups are taken. The periods are in UTC, and weeks begin on
+/// Monday.
 /// </summary>
-/// <param name="Last">So many of the newest.</param>
-/// <param name="Daily">The newest of each of so many days.</param>
-/// <param name="Weekly">The newest of each of so many weeks.</param>
-/// <param name="Monthly">The newest of each of so many months.</param>
+/// <param name="Last">The number of newest backups to keep.</param>
+/// <param name="Daily">The number of days whose newest backup is kept.</param>
+/// <param name="Weekly">The number of weeks whose newest backup is kept.</param>
+/// <param name="Monthly">The number of months whose newest backup is kept.</param>
 public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Monthly = 0)
 {
-    /// <summary>Until then, a folder without a manifest may belong to a Job that still runs.</summary>
+    /// <summary>Up to this age, a folder without a manifest may belong to a Job that is still running.</summary>
     public static TimeSpan LongestRun { get; } = TimeSpan.FromDays(1);
 
     /// <summary>

@@ -29,10 +29,10 @@ public sealed record ServerReading(BackupServer Server, string Text)
     /// <summary>Whether the server takes part in a move of a pool's keys.</summary>
     public bool IsRingMoving { get; init; }
 
-    /// <summary>The restore that has begun at it, and hasn't finished; "" if there is none.</summary>
+    /// <summary>The restore that has begun on this server and hasn't finished; "" if there is none.</summary>
     public string Restore { get; init; } = "";
 
-    /// <summary>Whether slots move from or to it, in either way.</summary>
+    /// <summary>Whether slots migrate from or to this server, as open slots or in an atomic migration.</summary>
     public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_migrationFields.Any(name => Info.Number(name) > 0);
 
     /// <summary>
@@ -46,10 +46,10 @@ public sealed record ServerReading(BackupServer Server, string Text)
     /// <summary>Whether the server saves or rewrites a file. A server can't begin a snapshot meanwhile.</summary>
     public bool IsSaving => Info.Number("rdb_bgsave_in_progress") + Info.Number("aof_rewrite_in_progress") > 0;
 
-    /// <summary>The id of the writes that the server has. Replicas have their master's id.</summary>
+    /// <summary>The server's replication id. Replicas have their master's id.</summary>
     public string ReplicationId => Info.Text("master_replid");
 
-    /// <summary>The bytes of these writes.</summary>
+    /// <summary>The server's replication offset, in bytes.</summary>
     public long Offset => Info.Number("master_repl_offset");
 
     /// <summary>The version of Valkey; "" for Redis.</summary>

@@ -4,10 +4,14 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>A folder in the target that has the name of a backup.</summary>
+/// <summary>A folder in the backup storage whose name is a backup id.</summary>
 /// <param name="Id">The backup's name, such as 20261225T180000Z-3f9a1c. Ids sort by time.</param>
-/// <param name="Manifest">Null if it has none, or if <see cref="IsUnreadable"/>.</param>
-/// <param name="Test">Null if it was never tested, or if <see cref="IsUnreadable"/>.</param>
+/// <param name="Manifest">
+/// The manifest; null if the folder has none, or if the manifest is unreadable: see <see cref="IsUnreadable"/>.
+/// </param>
+/// <param name="Test">
+/// The latest test result; null if the backup was never tested, or if the result is unreadable.
+/// </param>
 public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTest? Test = null)
 {
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";

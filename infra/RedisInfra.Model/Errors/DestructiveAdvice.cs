@@ -62,9 +62,12 @@ public static class DestructiveAdvice
             otherwise: $"It isn't known whether all data of {string.Join(", ", workloads)} was copied. Check each of "
                 + $"their pods: see {Guide}#remove-the-old-servers-of-a-takeover");
 
-    // Nothing that RedisInfra can see makes the following steps safe, so they take no evidence and are never named.
+    // Nothing that RedisInfra can see makes the following steps safe. So these methods take no evidence, and never name
+    // the destructive step.
 
-    /// <summary>Advice for the Helm release of replaced servers. It may also have the application.</summary>
+    /// <summary>
+    /// Advice for the Helm release of replaced servers. The release may also contain the application.
+    /// </summary>
     /// <param name="namespace">The namespace of the release.</param>
     /// <param name="release">Its name.</param>
     public static string ForgetHelmRelease(string @namespace, string release) =>
@@ -127,7 +130,10 @@ public static class DestructiveAdvice
         $"{AllowLoss(loss, code)}. For a cache, the value always allows every such loss";
 
     /// <summary>Offers to overrule a check that may be wrong.</summary>
-    /// <param name="loss">What is lost if the check is right, as a noun phrase; null if only the service is.</param>
+    /// <param name="loss">
+    /// What is lost if the check is right, as a noun phrase; null if servers would only be down, and no data would be
+    /// lost.
+    /// </param>
     /// <param name="code">The code that allows this change and no other.</param>
     public static string AllowRisk(string? loss, string code)
     {

@@ -16,10 +16,13 @@ public record PreflightSpec
     /// <summary>The label selector of the component's pods.</summary>
     public string? Pods { get; init; }
 
-    /// <summary>The same without the pods of others: those of a Helm release have its name as their instance.</summary>
+    /// <summary>
+    /// The same selector, restricted to pods that RedisInfra manages. The pods of a Helm release with the same name
+    /// have the same instance label.
+    /// </summary>
     public string? OwnPods => Pods is null ? null : $"{Pods},app.kubernetes.io/managed-by=redisinfra";
 
-    /// <summary>The labels that select each kind of pod. No object of others may have or select them.</summary>
+    /// <summary>The labels that select each kind of pod. No foreign object may have or select these labels.</summary>
     public ImmutableArray<Dictionary<string, string>> Selectors { get; init; } = [];
 
     /// <summary>The labels that the user adds to all pods.</summary>
@@ -40,7 +43,10 @@ public record PreflightSpec
     /// <summary>The values that can't change because data would be left behind, by the component's argument.</summary>
     public ImmutableDictionary<string, string> Immutable { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The number of pods of each StatefulSet. A new state only adopts a deployment of this shape.</summary>
+    /// <summary>
+    /// The number of pods of each StatefulSet. After the Pulumi state was lost, a deployment is only adopted if it has
+    /// these sizes.
+    /// </summary>
     public ImmutableDictionary<string, int> Sizes { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>The DNS domain in the declared names of pods.</summary>

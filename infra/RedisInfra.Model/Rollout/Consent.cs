@@ -23,7 +23,8 @@ public sealed record Consent(string Allowed, string Change)
     private static readonly string[] s_prefixes = [Prefix, AdoptPrefix, DiscardPrefix];
 
     /// <summary>
-    /// The id of a change. It depends on the one before, so the same change has another id when it is made again.
+    /// Computes the id of a change. The id depends on the id of the previous change, so the same change gets another id
+    /// when it is made again.
     /// </summary>
     /// <param name="previous">The id of the last change; "" for none.</param>
     /// <param name="declared">Strings that differ when the declaration does.</param>

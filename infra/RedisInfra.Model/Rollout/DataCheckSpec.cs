@@ -3,7 +3,9 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Rollout;
 
-/// <summary>Servers that share the keys, as they are declared. Their data is compared with this before they restart.
+/// <summary>
+/// The declaration of a group of servers that share the keys. Before the servers restart, their data is compared with
+/// this declaration.
 /// </summary>
 /// <param name="Image">The image of the servers.</param>
 /// <param name="MemoryLimit">The memory limit of each server in bytes.</param>

@@ -76,9 +76,9 @@ public static class DataRules
     }
 
     /// <summary>
-    /// The servers that must write a new append-only file before they restart: because they save nothing yet, because
-    /// their final snapshot may take too long, or because theirs has a history that the new server would replay in
-    /// another way.
+    /// The names of the pods whose servers must rewrite their AOF before they restart. The reasons are that the server
+    /// saves nothing yet, that its final snapshot may take too long, or that its AOF has a history which the new server
+    /// would replay differently.
     /// </summary>
     public static IEnumerable<string> MustRewrite(DeclaredServers declared, IEnumerable<RunningServer> servers) =>
         ServerAnswer.From(servers)
@@ -92,7 +92,10 @@ public static class DataRules
         return declared.IsOnVolume && (!answer.Data.IsSaved || reliesOnSlowSave);
     }
 
-    /// <summary>An AOF also has deleted keys, databases that are empty now, and commands of the old version.</summary>
+    /// <summary>
+    /// Whether the new server may fail to replay the AOF. Besides the current data, an AOF has deleted keys, databases
+    /// that are empty now, and commands of the old version.
+    /// </summary>
     private static bool CannotReplay(DeclaredServers declared, ServerAnswer answer)
     {
         var summary = answer.Summary;
@@ -111,12 +114,15 @@ public static class DataRules
         return next.IsValkey != current.IsValkey || !next.IsAtLeast(current.Major, current.Minor);
     }
 
-    /// <summary>Whether neither its files nor another pod give a server its data back.</summary>
+    /// <summary>
+    /// Whether a server would be empty after its restart, because neither its files nor another pod give it its data
+    /// back.
+    /// </summary>
     private static bool StartsEmpty(DeclaredServers declared, RunningServer server)
     {
         var isSaved = !server.Pod.IsEphemeral && server.Pod.Server switch
         {
-            // Without an append-only file, it writes one first: see MustRewrite.
+            // A server without an AOF writes an AOF before it restarts: see MustRewrite.
             RedisServer { IsLoading: false } redis => redis.IsSaved || (declared.IsOnVolume && !redis.WritesAof),
             _ => server.Durability == Durability.Volume,
         };
@@ -188,7 +194,10 @@ public static class DataRules
             remedy: $"Set databases to at least {highest.Summary.LastDatabase + 1}."));
     }
 
-    /// <summary>Whether files need a module can't be seen from outside: some write into them without any key.</summary>
+    /// <summary>
+    /// It can't be seen from outside whether the files need a module, because some modules write to the RDB file or AOF
+    /// without having any key.
+    /// </summary>
     private static Risk? CheckModules(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
         if (declared.Modules is not { } kept)
@@ -201,7 +210,10 @@ public static class DataRules
             subject, $"The servers have the modules {string.Join(", ", missing)}, which the new servers would lack."));
     }
 
-    /// <summary>Kubernetes evicts a pod whose folder is too large, and all copies are of about the same size.</summary>
+    /// <summary>
+    /// Kubernetes evicts a pod whose ephemeral volume exceeds its sizeLimit. All members of a shard have files of about
+    /// the same size, so all of them would be evicted.
+    /// </summary>
     private static Risk? CheckFolderSize(string subject, DeclaredServers declared, IEnumerable<RunningServer> loading)
     {
         foreach (var server in loading)

@@ -31,8 +31,8 @@ public sealed record DeclaredServers
     public bool Persists { get; init; }
 
     /// <summary>
-    /// The size limit in bytes of a folder that is deleted with the pod, long.MaxValue for none; null if the files are
-    /// on a volume.
+    /// The size limit in bytes of the ephemeral data volume, which is deleted with the pod. long.MaxValue if it has no
+    /// limit; null if the files are on a volume that outlives the pod.
     /// </summary>
     public long? Folder { get; init; }
 
@@ -48,7 +48,7 @@ public sealed record DeclaredServers
     /// <summary>The names of their modules; null unless a test pod has run.</summary>
     public ImmutableArray<string>? Modules { get; init; }
 
-    /// <summary>Whether the policy evicts any key.</summary>
+    /// <summary>Whether the maxmemory-policy can evict keys.</summary>
     public bool Evicts => Policy != "noeviction";
 
     /// <summary>A number as redis.conf has it: "16", "1k" for 1000, "1kb" for 1024. Null for anything else.</summary>

@@ -12,7 +12,7 @@ public sealed record Effect(EffectKind Kind, string Text)
     public static string WordOf(EffectKind kind) =>
         kind == EffectKind.DataLoss ? "data-loss" : $"{kind}".ToLowerInvariant();
 
-    /// <summary>The effect in a message, without its details; null if the message is none.</summary>
+    /// <summary>Reads the effect in a message, without its details; null if the message has no effect marker.</summary>
     public static Effect? In(string message)
     {
         var firstLine = message.Split('\n')[0];

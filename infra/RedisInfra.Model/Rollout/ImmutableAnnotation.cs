@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>
-/// The arguments of a deployment that can't change, as an annotation of its ConfigMap NAME-mark. The annotation
-/// outlives a lost state.
+/// The arguments of a deployment that can't change, as an annotation of its ConfigMap NAME-mark. The annotation still
+/// exists after the Pulumi state was lost.
 /// </summary>
 public static class ImmutableAnnotation
 {

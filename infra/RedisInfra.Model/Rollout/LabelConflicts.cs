@@ -5,8 +5,9 @@ using LabelSet = System.Collections.Generic.IReadOnlyDictionary<string, string>;
 namespace RedisInfra.Model.Rollout;
 
 /// <summary>
-/// Finds objects of others that Kubernetes would connect with a deployment's pods. A Helm release with the name of the
-/// deployment is enough for that: its Service would send clients to our empty servers, and ours to its servers.
+/// Finds foreign objects that Kubernetes would connect with a deployment's pods. A Helm release with the name of the
+/// deployment is enough for that: the release's Service would send clients to the deployment's empty servers, and the
+/// deployment's Service would send clients to the release's servers.
 /// </summary>
 /// <param name="Selectors">The selector of each kind of pod that the deployment has.</param>
 /// <param name="AddedLabels">The labels that the user adds to all these pods.</param>

@@ -9,22 +9,28 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="Replication">The writes that a replica hasn't read yet.</param>
 public sealed record MemoryBudget(long Data, long Clients, long Replication)
 {
-    /// <summary>For the process, the pod's scripts, and writes that wait for the append-only file.</summary>
+    /// <summary>
+    /// The memory that is reserved for the process, the pod's scripts, and writes that wait for the AOF.
+    /// </summary>
     public const long Reserve = 32 << 20;
 
-    /// <summary>The same for a server that is loading: it has no clients yet.</summary>
+    /// <summary>
+    /// The reserve of a server that is loading its files. It is smaller, because the server has no clients yet.
+    /// </summary>
     private const long ReserveToLoad = 16 << 20;
 
     private const long LargestBacklog = 16 << 20;
 
     /// <summary>
-    /// What data can take, in percent of its size. Each page that changes during a fork is copied. Without a fork, the
-    /// allocator keeps as much when values of one size replace those of another.
+    /// The peak memory that data can take, in percent of its size. Each page that changes during a fork is copied. Even
+    /// without a fork, the allocator can keep as much memory when values of one size replace values of another size.
     /// </summary>
     private const int PeakPercent = 210;
 
     /// <param name="limit">The memory limit of the container.</param>
-    /// <param name="percent">The share of the data, if the user has set it.</param>
+    /// <param name="percent">
+    /// The percentage of the limit that is used for data; null unless the user has set it.
+    /// </param>
     public static MemoryBudget Create(long limit, int? percent = null)
     {
         var buffers = limit / 10;
@@ -39,8 +45,9 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     public static long Backlog(long maxMemory) => Math.Min(LargestBacklog, maxMemory / 8);
 
     /// <summary>
-    /// The disk space that this much data can take. A server with persistence has a snapshot and an append-only file,
-    /// writes new ones beside them, and lets that file grow to 64 MiB. A replica always stores its first copy.
+    /// The disk space that this much data can take. A server with persistence has an RDB file and an AOF, writes their
+    /// replacements beside them, and lets the AOF grow to 64 MiB. Even without persistence, a replica stores the RDB
+    /// file of its first synchronization.
     /// </summary>
     public static long Files(long data, bool persists) => persists ? (64 << 20) + (4 * data) : data;
 

@@ -83,7 +83,7 @@ internal static class MemoryRules
         return new(RiskKind.Loss, finding) { Loss = evicted };
     }
 
-    /// <summary>A server that is full already may restart with the same room.</summary>
+    /// <summary>A server that is already full may restart, as long as it doesn't get less memory for data.</summary>
     private static bool IsOverfull(Load load, long maxMemory, long room)
     {
         var now = load.Answer.Summary;

@@ -12,9 +12,13 @@ public static class PodDeletion
 {
     private const string NotDeleted = "The pod has to restart for a change, but it wasn't deleted.";
 
-    /// <summary>Whether the pod may be deleted. More other pods never turn a yes into a no.</summary>
-    /// <param name="declared">What its workload declares. With <see cref="Durability.None"/>, every restart loses data,
-    /// which needs consent. Even then, a server that runs but isn't ready keeps what it has.</param>
+    /// <summary>
+    /// Whether the pod may be deleted. Adding servers to the other servers never turns a yes into a no.
+    /// </summary>
+    /// <param name="declared">
+    /// The durability that the pod's workload declares. With <see cref="Durability.None"/>, every restart loses data,
+    /// which needs consent. Even with consent, a pod isn't given up while its server runs but isn't ready.
+    /// </param>
     /// <param name="others">Servers of the same cluster, set or ensemble in pods that are ready. They must be asked
     /// after the pod, so that a master's offset isn't behind that of its replica.</param>
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
@@ -32,7 +36,7 @@ public static class PodDeletion
             _ => false,
         };
 
-    /// <summary>The reason why a pod stays for which <see cref="IsAllowed"/> is false.</summary>
+    /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {
         var cause = pod.Server is Unreachable unreachable
@@ -46,13 +50,15 @@ public static class PodDeletion
                 + $"{DestructiveAdvice.DeletePod(pod.Name, Evidence.None)}.");
     }
 
-    /// <summary>The reason why a pod stays whose server was empty when the change was checked.</summary>
+    /// <summary>
+    /// The refusal to delete a pod whose server was empty when the change was checked, and may have keys now.
+    /// </summary>
     public static Diagnostic ConsentRefusal(PodData pod) => RolloutErrors.LastCopy.At(
         pod.Name, NotDeleted,
         cause: "It may have received keys since the data check, and neither a volume nor a replica would keep them.",
         remedy: "Run up again: it says which keys would be lost, and asks for your consent.");
 
-    /// <summary>The reason why a pod stays that Kubernetes doesn't evict.</summary>
+    /// <summary>The refusal for a pod whose PodDisruptionBudget doesn't allow its eviction.</summary>
     public static Diagnostic BudgetRefusal(PodData pod) => RolloutErrors.LastCopy.At(
         pod.Name, NotDeleted,
         cause: "Its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now.",
@@ -65,7 +71,10 @@ public static class PodDeletion
         && (other.ReplicationId == server.ReplicationId || other.FormerReplicationId == server.ReplicationId)
         && (other.Offset >= server.Offset || (server.IsMaster && other.IsLinked));
 
-    /// <summary>Files can't be compared. They aren't needed if other masters have data and serve every slot.</summary>
+    /// <summary>
+    /// Whether the other masters have data and serve every slot. A pod's files can't be compared with other servers,
+    /// but in this case they aren't needed.
+    /// </summary>
     private static bool ServeEverything(IEnumerable<ServerData> others) => others.OfType<RedisServer>()
         .Where(other => other is { IsEmpty: false, IsLoading: false })
         .Aggregate(SlotSet.Empty, (slots, other) => slots.Union(other.Slots)).Count == SlotRange.SlotCount;

@@ -3,12 +3,12 @@ namespace RedisInfra.Model.Rollout;
 /// <summary>What a refused change would do.</summary>
 public enum RiskKind
 {
-    /// <summary>It loses keys. That can be allowed for this change, or for all.</summary>
+    /// <summary>The change loses keys. The user can allow that for this change, or for all changes.</summary>
     Loss,
 
-    /// <summary>It may stop the servers, but the user may know better. That can be allowed for this change.</summary>
+    /// <summary>The change may stop the servers, but the user may know better, and can allow this change.</summary>
     Doubt,
 
-    /// <summary>It stops the servers, or their writes. That can't be allowed.</summary>
+    /// <summary>The change stops the servers, or makes them refuse writes. The user can't allow it.</summary>
     Outage,
 }

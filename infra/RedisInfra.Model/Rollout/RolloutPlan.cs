@@ -9,7 +9,7 @@ public static class RolloutPlan
     private static readonly TimeSpan s_round = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_switchover = TimeSpan.FromSeconds(2);
 
-    /// <summary>The most masters without which the others are still a majority.</summary>
+    /// <summary>How many masters can be down while the remaining masters are still a majority.</summary>
     public static int MinorityOf(int masters) => (masters - 1) / 2;
 
     /// <summary>
@@ -34,11 +34,12 @@ public static class RolloutPlan
     }
 
     /// <summary>
-    /// The pods that restart together once all pods are ready: the next one of each of the first shards. Each counts as
-    /// a lost vote, because a replica may become a master at any time. A pod that hasn't answered restarts alone.
+    /// The pods that restart together once all pods are ready: the next pod of each of the first shards. Each pod
+    /// counts as a lost vote in elections, because a replica may become a master at any time. A pod that hasn't
+    /// answered restarts alone.
     /// </summary>
     /// <param name="remaining">The pods that have to restart.</param>
-    /// <param name="limit">The most shards.</param>
+    /// <param name="limit">The maximum number of shards that restart a pod in this round.</param>
     public static ImmutableArray<RolloutPod> NextRound(IEnumerable<RolloutPod> remaining, int limit)
     {
         var round = new List<RolloutPod>();
@@ -62,7 +63,9 @@ public static class RolloutPlan
     public static ImmutableArray<ImmutableArray<RolloutPod>> Steps(IEnumerable<RolloutPod> round) =>
         [.. round.GroupBy(pod => pod.IsMaster ? pod.Name : "").Select(pods => pods.ToImmutableArray())];
 
-    /// <summary>All rounds, if nothing fails. The first pod restarts alone, so a bad change breaks only one.</summary>
+    /// <summary>
+    /// All rounds, assuming that nothing fails. The first pod restarts alone, so a bad change only breaks one pod.
+    /// </summary>
     public static ImmutableArray<ImmutableArray<RolloutPod>> Rounds(IEnumerable<RolloutPod> outdated, int limit)
     {
         var rounds = new List<ImmutableArray<RolloutPod>>();

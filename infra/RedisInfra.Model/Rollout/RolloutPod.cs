@@ -11,11 +11,13 @@ namespace RedisInfra.Model.Rollout;
 public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool IsMaster)
 {
     /// <summary>
-    /// The history of the pod's data, which all members of a shard have in common; "" if it isn't known.
+    /// The replication id of the pod's server, which all members of a shard share; "" if it isn't known.
     /// </summary>
     public string ReplicationId { get; init; } = "";
 
-    /// <summary>How many more masters its cluster can lose and still elect; 0 if that isn't known.</summary>
+    /// <summary>
+    /// How many more masters the pod's cluster can lose and still elect a new master; 0 if that isn't known.
+    /// </summary>
     public int SpareVotes { get; init; }
 
     internal int Number => int.TryParse(Name.AsSpan(Name.LastIndexOf('-') + 1), out var number) ? number : 0;
@@ -24,7 +26,7 @@ public sealed record RolloutPod(string Name, int Workload, bool IsReady, bool Is
     public RolloutPod With(ServerReport report)
     {
         var info = InfoText.Parse(report.Info);
-        // Not the declared shards: those that the same update adds have no vote yet.
+        // Count the masters with slots, not the declared shards: shards that the same update adds have no vote yet.
         var voters = ClusterNodesText.Parse(report.ClusterNodes).Where(line => line.HasSlots).ToList();
         var failed = voters.Count(line => line.IsFailing);
         return this with

@@ -10,6 +10,9 @@ public sealed record RunningServer(PodData Pod, Durability Durability, long Limi
     /// <summary>As <see cref="DeclaredServers.Folder"/>.</summary>
     public long? Folder { get; init; }
 
-    /// <summary>Whether the change restarts it. Others only count because their keys may move.</summary>
+    /// <summary>
+    /// Whether the change restarts this server. A server that doesn't restart only matters because its keys may move to
+    /// other servers.
+    /// </summary>
     public bool Restarts { get; init; } = true;
 }

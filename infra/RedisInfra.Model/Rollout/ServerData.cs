@@ -47,15 +47,17 @@ public abstract record ServerData
     /// <param name="Reason">The server's answer, or why there is none.</param>
     public sealed record Unreachable(string Reason) : ServerData;
 
-    /// <summary>A ZooKeeper server. It writes each change to its log before it confirms it.</summary>
+    /// <summary>
+    /// A ZooKeeper server. It writes each change to its transaction log before it confirms the change.
+    /// </summary>
     public sealed record Zookeeper : ServerData;
 
     /// <summary>A Redis server that has answered.</summary>
-    /// <param name="ReplicationId">The history of the server's data. A master and its replicas have the same.</param>
-    /// <param name="Offset">How much of this history it has, in bytes.</param>
+    /// <param name="ReplicationId">The server's replication id. A master and its replicas have the same id.</param>
+    /// <param name="Offset">The server's replication offset, in bytes.</param>
     public sealed record RedisServer(string ReplicationId, long Offset) : ServerData
     {
-        /// <summary>The history that the server continues, if it was promoted.</summary>
+        /// <summary>The replication id that the server had before it was promoted (master_replid2).</summary>
         public string FormerReplicationId { get; init; } = "";
 
         /// <summary>The server's keys, their size, and what they need of a server.</summary>
@@ -82,11 +84,14 @@ public abstract record ServerData
         public bool IsSaved { get; init; }
 
         /// <summary>
-        /// How long the server's last snapshot took, or the running one if that is longer; zero without any.
+        /// How long the server's last snapshot took, or how long the running snapshot has taken if that is longer; zero
+        /// if there was no snapshot.
         /// </summary>
         public TimeSpan LastSaveDuration { get; init; }
 
-        /// <summary>The slots that the server is the master of. A master outside of a Redis Cluster has all.</summary>
+        /// <summary>
+        /// The slots that the server is the master of. A master outside of a Redis Cluster has all slots.
+        /// </summary>
         public SlotSet Slots { get; init; } = SlotSet.Empty;
     }
 }

@@ -7,8 +7,8 @@ public static class AclLines
     public const string NoPassword = "nopass";
 
     /// <summary>
-    /// The lines with which servers accept the users of both: a user has the new rules and the passwords of both. A
-    /// user who can't log in any more, or doesn't exist any more, keeps the old line.
+    /// Merges old and new ACL lines for a transition: each user gets the new rules, and both the old and the new
+    /// passwords. A user who is disabled or removed keeps the old line.
     /// </summary>
     public static string Both(string old, string desired)
     {
@@ -36,8 +36,9 @@ public static class AclLines
     }
 
     /// <summary>
-    /// A line without a password accepts everybody, and a digest would undo that. So an old line without a password
-    /// stays as it is: it has fewer permissions.
+    /// Merges the two lines of one user. A line with nopass accepts everybody, and adding a digest would undo that. So
+    /// a new line with nopass is used as it is. An old line with nopass is kept as it is, because it has fewer
+    /// permissions than the new line.
     /// </summary>
     private static string[] Both(string[] old, string[] desired) => desired switch
     {

@@ -2,19 +2,19 @@ namespace RedisInfra.Model.Security;
 
 /// <summary>
 /// The certificates that a server uses. If a certificate and its CA change together, other pods don't know the new CA
-/// yet. Then both CAs are trusted at once, the new certificate is used later, and at last the old CA isn't trusted any
-/// more.
+/// yet. The change then has three steps: the server trusts both CAs, later uses the new certificate, and finally stops
+/// trusting the old CA.
 /// </summary>
-/// <param name="Used">What the server is given.</param>
+/// <param name="Used">The certificate, the key and the trusted CAs that the server is given.</param>
 /// <param name="Authority">The CA from before the change; null while TLS is off.</param>
 /// <param name="Since">When a change began that isn't complete; null if there is none.</param>
 public sealed record CertificateRotation(Certificates Used, string? Authority, DateTimeOffset? Since = null)
 {
-    /// <summary>The time after which all pods have a new Secret.</summary>
+    /// <summary>The time after which the kubelets have written a changed Secret to all pods.</summary>
     public static readonly TimeSpan Spread = TimeSpan.FromSeconds(150);
 
     /// <summary>What a server uses from now on; null if it never had TLS.</summary>
-    /// <param name="before">What it has used so far.</param>
+    /// <param name="before">The certificates that the server has used so far; null if it never had TLS.</param>
     /// <param name="mounted">What the pod mounts; null without TLS.</param>
     public static CertificateRotation? Next(CertificateRotation? before, Certificates? mounted, DateTimeOffset now)
     {

@@ -6,6 +6,6 @@ namespace RedisInfra.Model.Security;
 /// <param name="CaCertificate">The CAs that are trusted.</param>
 public sealed record Certificates(string Certificate, string Key, string CaCertificate)
 {
-    /// <summary>Never the key.</summary>
+    /// <summary>Returns the type's name, so that the private key is never printed.</summary>
     public override string ToString() => nameof(Certificates);
 }

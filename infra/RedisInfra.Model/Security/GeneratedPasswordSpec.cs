@@ -1,5 +1,5 @@
 namespace RedisInfra.Model.Security;
 
 /// <summary>A password that is generated once.</summary>
-/// <param name="Key">The key of its copy in the deployment's Secret NAME-generated.</param>
+/// <param name="Key">The key under which the password is stored in the deployment's Secret NAME-generated.</param>
 public sealed record GeneratedPasswordSpec(string Key);

@@ -17,7 +17,10 @@ public sealed record ObservedSet(
     public IEnumerable<ObservedServer> Answering =>
         Servers.Where(server => server.Problem is null).DistinctBy(server => server.RunId);
 
-    /// <summary>The server that all Sentinels report as the master and that is one; null if there is none.</summary>
+    /// <summary>
+    /// The server that all Sentinels name as the master, and that reports itself as a master; null if there is no such
+    /// server.
+    /// </summary>
     public ObservedServer? Master
     {
         get

@@ -13,17 +13,19 @@ public sealed record Announcement(string Pod, string PodIp, string? StableIp, st
     /// <summary>The directive with the port of the cluster bus.</summary>
     public const string BusDirective = "cluster-announce-bus-port";
 
-    /// <summary>The port of the cluster bus in the pod. Its Service has the next one, too.</summary>
+    /// <summary>The port of the cluster bus in the pod. The member's Service also has the next port, 16380.</summary>
     public const string Bus = "16379";
 
     private const string EndpointType = "cluster-preferred-endpoint-type";
 
-    /// <summary>What the pod's server was last given; null if there was none.</summary>
+    /// <summary>
+    /// The directives that the pod's previous server was last given; null if there was no such server.
+    /// </summary>
     public IReadOnlyDictionary<string, string?>? Before { get; init; }
 
     /// <summary>
-    /// The port that it didn't report last time. Other members may still be connecting to the old pod, which can take
-    /// minutes. They only start again when the address changes.
+    /// Chooses the cluster bus port that the member didn't announce last time. Other members may still be trying to
+    /// connect to the old pod, which can take minutes, and they only start a new connection when the address changes.
     /// </summary>
     public static string NextBusPort(NodeTable known) => $"{known.Self?.BusPort}" == Bus ? "16380" : Bus;
 

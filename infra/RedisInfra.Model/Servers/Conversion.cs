@@ -1,8 +1,8 @@
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// How the data is carried over after a change of persistence. Redis only reads the append-only file if that is
-/// enabled, and otherwise only the snapshot, so it would start empty or with old data.
+/// The conversion between RDB and AOF after a change of persistence. Redis only loads the AOF if appendonly is on, and
+/// otherwise only the RDB file. Without a conversion, the server would start empty or with old data.
 /// </summary>
 public enum Conversion
 {
@@ -12,6 +12,6 @@ public enum Conversion
     /// <summary>The server loads the snapshot, and writes an append-only file.</summary>
     ToAof,
 
-    /// <summary>The server loads the append-only file and writes a snapshot. Then the former is deleted.</summary>
+    /// <summary>The server loads the AOF and writes a snapshot. Then the AOF is deleted.</summary>
     ToSnapshot,
 }

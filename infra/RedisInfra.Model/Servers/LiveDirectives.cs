@@ -3,9 +3,9 @@ using RedisInfra.Redis.Files;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// The directives that a running server takes up, with their defaults: a server can't be asked for those. It lacks
-/// aliases, directives that RedisInfra changes itself, and repl-backlog-size, which takes memory from the data.
-/// LiveSettingsTests compares the table with real servers.
+/// The directives that a running server accepts with CONFIG SET, and their defaults, which a server doesn't report. The
+/// table leaves out aliases, directives that RedisInfra changes itself, and repl-backlog-size, which takes memory from
+/// the data. LiveSettingsTests compares the table with real servers.
 /// </summary>
 public static class LiveDirectives
 {
@@ -34,7 +34,7 @@ public static class LiveDirectives
     /// <summary>The names, in lower case.</summary>
     public static IReadOnlyCollection<string> Names => s_defaults.Keys;
 
-    /// <summary>Whether a running server takes up this directive.</summary>
+    /// <summary>Whether this directive can be changed without a restart.</summary>
     public static bool Contains(string name) => s_defaults.ContainsKey(name.ToLowerInvariant());
 
     /// <summary>The default of a directive; null if it isn't one of these.</summary>

@@ -4,7 +4,7 @@ namespace RedisInfra.Model.Servers;
 
 /// <summary>One version of the files that change while a pod runs.</summary>
 /// <param name="Version">Differs whenever the kubelet has written the files again.</param>
-/// <param name="Revision">The revision of the deployment's Secret. Certificates may come from another one.</param>
+/// <param name="Revision">The revision of the deployment's Secret. Certificates may come from another Secret.</param>
 /// <param name="Users">The users, as lines of redis.conf.</param>
 /// <param name="Settings">The declared <see cref="LiveDirectives"/>, as lines of redis.conf.</param>
 /// <param name="Ports">"plain", "tls" or both, and "mutual" if clients need a certificate.</param>
@@ -20,11 +20,14 @@ public sealed record MountedAccess(
     /// <summary>The password with which the server logs in to others; "" if it doesn't.</summary>
     public string PeerPassword { get; init; } = "";
 
-    /// <summary>The addresses that members of a Redis Cluster report to clients outside; else "".</summary>
+    /// <summary>
+    /// The JSON list of the addresses that members of a Redis Cluster announce to external clients; "" if there are
+    /// none.
+    /// </summary>
     public string External { get; init; } = "";
 
     /// <summary>The port that servers use among themselves.</summary>
-    /// <param name="plain">The one without TLS.</param>
+    /// <param name="plain">The port without TLS.</param>
     public int InternalPort(int plain) => IsInternalTls ? plain + 1 : plain;
 
     /// <summary>The revision, never a password.</summary>

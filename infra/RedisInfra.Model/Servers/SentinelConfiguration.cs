@@ -10,7 +10,9 @@ public static class SentinelConfiguration
 {
     /// <summary>The content of <see cref="PodLayout.SentinelConfig"/>.</summary>
     /// <param name="server">The pod's sentinel.conf, users and ports.</param>
-    /// <param name="id">The Sentinel's identity. With a new one, the others would count it twice.</param>
+    /// <param name="id">
+    /// The Sentinel's id. If the id changed, the other Sentinels would count this Sentinel twice.
+    /// </param>
     /// <param name="term">What the Sentinel monitors.</param>
     /// <param name="before">The file as the previous Sentinel in this pod has left it; "" if there was none.</param>
     public static string Render(ServerConfiguration server, string id, Term term, string before)
@@ -19,7 +21,7 @@ public static class SentinelConfiguration
         var monitor = declared.Single(words => words is ["sentinel", "monitor", ..]);
         var name = monitor[2];
         var password = ConfigText.Quote(server.Access.PeerPassword);
-        // It may have voted in an election that is still under way, and must not vote in it again.
+        // The Sentinel may have voted in an election that is still under way, and must not vote in that election again.
         var voted = ConfigText.Lines(before).Where(words => words is ["sentinel", "current-epoch", _])
             .Select(words => long.Parse(words[2], CultureInfo.InvariantCulture)).Append(term.Number + 1).Max();
         string[] lines =

@@ -4,7 +4,10 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Servers;
 
-/// <summary>What a server should have: at its start as a file, and later as commands.</summary>
+/// <summary>
+/// The configuration that a server should have. It is written to a file before the server starts, and applied with
+/// commands while the server runs.
+/// </summary>
 /// <param name="Config">The pod's redis.conf.</param>
 /// <param name="Access">The files that the pod mounts now.</param>
 /// <param name="State">What the agent remembers.</param>
@@ -13,14 +16,16 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>The user with which the agent logs in. It can't read or write keys of applications.</summary>
     public const string AgentUser = "redisinfra-agent";
 
-    /// <summary>A master that never answers. Its replica keeps its data, and accepts no writes.</summary>
+    /// <summary>
+    /// The address of a master that never answers. A replica of this address keeps its data, and accepts no writes.
+    /// </summary>
     public const string Nobody = "127.0.0.1 1";
 
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list";
 
-    /// <summary>The folder that the pod's paths are in. Only tests have one.</summary>
+    /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";
 
     /// <summary>What the server is.</summary>
@@ -59,8 +64,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     };
 
     /// <summary>
-    /// Until a member has joined, Sentinels could make it copy a master that lacks its data, or promote it because of
-    /// what they knew about its predecessor.
+    /// The ACL lines of all users. Until a member has joined its set, the Sentinels' user may not run SLAVEOF.
+    /// Sentinels could otherwise make the member replicate a master that lacks its data, or promote it because of what
+    /// they knew about the previous server.
     /// </summary>
     private string Users
     {
@@ -74,7 +80,10 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     }
 
     /// <summary>The content of <see cref="PodLayout.NodeConfig"/>.</summary>
-    /// <param name="modules">The modules that the image brings. A server doesn't start with one twice.</param>
+    /// <param name="modules">
+    /// The modules that come with the image. Those that are also declared are left out, because a server doesn't start
+    /// if it loads a module twice.
+    /// </param>
     public string Render(IEnumerable<string> modules)
     {
         var declared = ConfigText.Lines(Config).Where(words => words is ["loadmodule", _, ..])
@@ -84,7 +93,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
             .. modules.Except(declared).Select(path => $"loadmodule {ConfigText.Quote(path)}"),
             $"unixsocket {Root}{PodLayout.Socket}",
             .. Ports().Select(setting => $"{setting.Key} {setting.Value}"),
-            // The server loads the files that are there.
+            // During a conversion, appendonly must match the files that exist, so that the server loads them.
             State.Conversion switch
             {
                 Conversion.ToAof => "appendonly no",
@@ -99,7 +108,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 masterauth {ConfigText.Quote(Access.PeerPassword)}
                 """,
             Kind == ServerKind.TestPod ? "cluster-enabled no" : "",
-            // A master switches over to this address, which a Service may hide from it.
+            // A master switches over to the replica at this address. Behind a Service, the master may not see the
+            // address by itself.
             Announcement is null ? "" : $"""
                 replica-announce-ip {Announcement.PodIp}
                 masteruser {PodLayout.ReplicaUser}

@@ -21,7 +21,9 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     /// <param name="state">What the agent remembers.</param>
     /// <param name="check">The result of <see cref="ServerStep.CheckFiles"/>; null unless it is up to date.</param>
     /// <param name="files">Lists the files. It isn't called while the server serves, because a disk may hang.</param>
-    /// <param name="copy">Another server that is the master and has the data; null if none is known.</param>
+    /// <param name="copy">
+    /// The host of another server that is the master and has the data; null if no such server is known.
+    /// </param>
     public ServerDecision Next(
         ServerObservation server, ServerState state, FileCheck? check, Func<DataFiles> files, string? copy = null) =>
         server switch

@@ -3,15 +3,18 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// The users and settings that a server reports. Its notation isn't the declared one, so changes by hand are found by
-/// comparing two reports.
+/// The users and settings that a server reports. The server writes them differently from the declaration, so manual
+/// changes are found by comparing two reports.
 /// </summary>
 /// <param name="Users">The lines of ACL LIST by name.</param>
 /// <param name="Settings">The values of CONFIG GET by name.</param>
 public sealed record ServerSetup(
     IReadOnlyDictionary<string, string> Users, IReadOnlyDictionary<string, string> Settings)
 {
-    /// <summary>Old names, the password of the default user, and what RedisInfra changes while it works.</summary>
+    /// <summary>
+    /// Parts of the names of settings that don't count as drift: old aliases, the password of the default user, and
+    /// settings that RedisInfra changes while it works.
+    /// </summary>
     private static readonly string[] s_ignored =
     [
         "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
@@ -36,8 +39,8 @@ public sealed record ServerSetup(
     }
 
     /// <summary>
-    /// Whether a running server can be given this value. Others could evict keys, or leave an old append-only file that
-    /// the next start would load.
+    /// Whether a running server can safely be given this value. An unsafe value could evict keys, or leave an outdated
+    /// AOF that the next start would load.
     /// </summary>
     public static bool IsSafe(KeyValuePair<string, string> setting) => setting.Key switch
     {
@@ -47,6 +50,6 @@ public sealed record ServerSetup(
         _ => true,
     };
 
-    /// <summary>Never a password.</summary>
+    /// <summary>Describes the setup without any password.</summary>
     public override string ToString() => $"{Users.Count} users, {Settings.Count} settings";
 }

@@ -3,13 +3,13 @@ using RedisInfra.Model.Security;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// All that an agent must remember. It is saved in the pod before anything is done that depends on it, so the agent
-/// can be killed or replaced at any time.
+/// Everything that an agent must remember about its server. The state is saved in the pod before any action that
+/// depends on it, so the agent can be killed or replaced at any time.
 /// </summary>
 /// <param name="Password">The password of the agent's own user. It never leaves the pod.</param>
 public sealed record ServerState(string Password)
 {
-    /// <summary>The server that the rest is about; null before the first start.</summary>
+    /// <summary>The server process that the other properties describe; null before the first start.</summary>
     public ServerProcess? Process { get; init; }
 
     /// <summary>Whether the server has loaded its files.</summary>
@@ -24,29 +24,36 @@ public sealed record ServerState(string Password)
     /// <summary>Whether the server has started with an append-only file.</summary>
     public bool IsFromAof { get; init; }
 
-    /// <summary>Whether a member has had its set's data since its start.</summary>
+    /// <summary>Whether this member of a Sentinel set has had the set's data since the server started.</summary>
     public bool HasJoined { get; init; }
 
-    /// <summary>What remains to be done before its ports open.</summary>
+    /// <summary>
+    /// The pending conversion between RDB and AOF. Except in a Redis Cluster, the server's ports stay closed until the
+    /// conversion has finished.
+    /// </summary>
     public Conversion Conversion { get; init; }
 
     /// <summary>The server's certificates; null if it never had any.</summary>
     public CertificateRotation? Certificates { get; init; }
 
-    /// <summary>The <see cref="MountedAccess.Version"/> that it has in full; null while that isn't certain.</summary>
+    /// <summary>
+    /// The <see cref="MountedAccess.Version"/> of the mounted files that was last applied completely; null while it
+    /// isn't certain which version the server has.
+    /// </summary>
     public string? Applied { get; init; }
 
     /// <summary>
-    /// The values that the server was given for declared settings and ports; null where that isn't certain.
+    /// The values that the server was last given for declared settings and ports, by directive. A value is null if it
+    /// isn't certain that the server has it.
     /// </summary>
     public IReadOnlyDictionary<string, string?>? Given { get; init; }
 
     /// <summary>
-    /// What it should report, to find changes by hand. While <see cref="Applied"/> is null, only the right values of
-    /// settings that were already changed by hand.
+    /// The users and settings that the server should report, which are used to detect drift. While <see
+    /// cref="Applied"/> is null, this only has the correct values of settings that were already changed by hand.
     /// </summary>
     public ServerSetup? Expected { get; init; }
 
-    /// <summary>Never a password.</summary>
+    /// <summary>Describes the state without any password.</summary>
     public override string ToString() => $"{Process}, {Conversion}, loaded: {HasLoaded}";
 }

@@ -15,7 +15,9 @@ public enum ServerStep
     /// <summary>Moves the append-only file away, so that the snapshot is loaded.</summary>
     SetAofAside,
 
-    /// <summary>Moves damaged files away, so that the server starts empty and copies another one.</summary>
+    /// <summary>
+    /// Moves damaged files away, so that the server starts empty and copies the data of another server.
+    /// </summary>
     Discard,
 
     /// <summary>Writes the configuration for the server that waits.</summary>

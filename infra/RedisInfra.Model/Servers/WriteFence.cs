@@ -3,11 +3,14 @@ using System.Globalization;
 namespace RedisInfra.Model.Servers;
 
 /// <summary>
-/// The two settings with which a master refuses writes while it has too few replicas. A takeover asks for more replicas
-/// than anybody has. Unlike a pause, this outlasts the run that has set it.
+/// The two settings with which a master refuses writes while it has too few replicas. A takeover fences a server by
+/// requiring more replicas than any server has. Unlike CLIENT PAUSE, the fence outlasts the run that has set it.
 /// </summary>
 /// <param name="Replicas">min-replicas-to-write.</param>
-/// <param name="Lag">min-replicas-max-lag. Each takeover has another one, so none lifts the fence of another.</param>
+/// <param name="Lag">
+/// min-replicas-max-lag. Its random value identifies a takeover's fence, so that no takeover lifts the fence of another
+/// takeover.
+/// </param>
 public sealed record WriteFence(int Replicas, int Lag)
 {
     /// <summary>The value of <see cref="Replicas"/> that stops all writes.</summary>
@@ -26,7 +29,10 @@ public sealed record WriteFence(int Replicas, int Lag)
     /// <summary>Its lines in redis.conf.</summary>
     public string Config => $"{ReplicasSetting} {Replicas}\n{LagSetting} {Lag}\n";
 
-    /// <summary>The fence in the settings of a server, or null. Only its takeover may revert them.</summary>
+    /// <summary>
+    /// The takeover's fence in the settings of a server; null if the server isn't fenced. Only the takeover that has
+    /// set the fence may revert these settings.
+    /// </summary>
     public static WriteFence? In(IReadOnlyDictionary<string, string> settings)
     {
         if (settings.GetValueOrDefault(ReplicasSetting) != $"{Closed}")

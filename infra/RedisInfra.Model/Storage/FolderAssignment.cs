@@ -4,8 +4,10 @@ namespace RedisInfra.Model.Storage;
 
 /// <summary>Tells the agents of a group of servers which data folders are theirs. The provider writes it.</summary>
 /// <param name="Owner">The deployment.</param>
-/// <param name="Installation">Identifies the data since the servers last began with empty folders. It starts with the
-/// time of that moment, as in "20261229-1432-3f9a12", so later ones sort last.</param>
+/// <param name="Installation">
+/// Identifies the installation, which lasts from the time when the servers last began with empty folders. The id starts
+/// with that time, as in "20261229-1432-3f9a12", so later installations sort last.
+/// </param>
 public sealed record FolderAssignment(FolderOwner Owner, string Installation)
 {
     /// <summary>The declared members.</summary>
@@ -22,7 +24,7 @@ public sealed record FolderAssignment(FolderOwner Owner, string Installation)
     /// </summary>
     public IReadOnlyList<long> CheckedMaxMemory { get; init; } = [];
 
-    /// <summary>Null if the string is null, or isn't an assignment.</summary>
+    /// <summary>Parses the JSON; null if the string is null, or isn't a complete assignment.</summary>
     public static FolderAssignment? Parse(string? json)
     {
         try

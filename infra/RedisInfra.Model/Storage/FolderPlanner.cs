@@ -73,7 +73,10 @@ public static class FolderPlanner
         };
     }
 
-    /// <summary>The installation of the members that serve, or else the latest one that has left data.</summary>
+    /// <summary>
+    /// The installation of the members that are serving, or else the latest installation that has left data; null if
+    /// there is neither.
+    /// </summary>
     private static string? FindInstallation(FolderSurvey survey, FolderAssignment assignment) => survey.Folders
         .Where(folder => folder.IsAccepted || folder.DataFiles is not null)
         .Where(folder => folder.Record is { } record && assignment.Owns(record))
@@ -173,13 +176,16 @@ public static class FolderPlanner
     /// <param name="Misfit">The misfit of the first folder.</param>
     private sealed record MisfitGroup(FolderOwner Owner, Misfit Misfit, IReadOnlyList<FolderReport> Folders)
     {
-        /// <summary>A former pod of the member itself may still be stopping. Its successor waits for that.</summary>
+        /// <summary>
+        /// Whether a server of another owner uses one of the folders. The member's own previous pod doesn't count: it
+        /// may still be stopping, and the new pod waits for it.
+        /// </summary>
         public bool IsInUse =>
             Misfit.Kind is MisfitKind.OtherOwner or MisfitKind.NoRecord && Folders.Any(folder => folder.IsInUse);
 
         public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct());
 
-        /// <summary>Null unless all folders have recorded their number.</summary>
+        /// <summary>The number of keys in all folders; null unless every folder has recorded its number.</summary>
         public long? Keys => Folders.All(folder => folder.Record?.Needs is not null)
             ? Folders.Sum(folder => folder.Record!.Needs!.Keys)
             : null;

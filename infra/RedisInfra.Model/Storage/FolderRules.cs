@@ -33,7 +33,10 @@ public static class FolderRules
         return [.. Misfits(folder, assignment, server).Where(misfit => !permitted.Contains(misfit.Kind))];
     }
 
-    /// <summary>The needs that stay in the record of an adopted folder: none that the user has overruled.</summary>
+    /// <summary>
+    /// The needs that stay in the record of an adopted folder. Null if the folder has no data, or if the user has
+    /// overruled one of its needs.
+    /// </summary>
     public static DataNeeds? NeedsAfterAdoption(
         FolderReport folder, FolderAssignment assignment, DeclaredServers server) =>
         folder.DataFiles is not null && Shortages(folder, assignment, server).Count == 0 ? folder.Record?.Needs : null;
@@ -62,7 +65,8 @@ public static class FolderRules
         if (folder.Record is not { } record)
             return hasData ? new(MisfitKind.NoRecord, "the folder has data, and no record of its owner") : null;
 
-        // Even without data: the owner may run without persistence, or be stopped for a moment.
+        // This also applies to a folder without data: its owner may run without persistence, or be stopped for a
+        // moment.
         if (!assignment.Owns(record) || record.Member != folder.Member)
         {
             return new(
@@ -99,7 +103,7 @@ public static class FolderRules
         return shortages;
     }
 
-    /// <summary>A server that was full already may start with the same room again.</summary>
+    /// <summary>A server that was already full may start again, as long as its maxmemory isn't lower.</summary>
     private static bool IsAboveMaxMemory(DataNeeds needs, DeclaredServers server)
     {
         var hasLessRoom = server.MaxMemory > 0 && (needs.MaxMemory == 0 || server.MaxMemory < needs.MaxMemory);

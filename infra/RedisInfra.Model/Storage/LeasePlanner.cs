@@ -43,7 +43,7 @@ public static class LeasePlanner
         if (HolderOf(lease) == pod)
             return LeaseStep.Renew;
 
-        // Also if the lease is free again: the other server has changed the files in between.
+        // The server also stops if the lease is free again, because the other server has changed the files in between.
         if (isFolderInUse)
             return LeaseStep.StopServer;
         return HolderOf(lease) == Nobody || hasExpired ? LeaseStep.Take : LeaseStep.Wait;

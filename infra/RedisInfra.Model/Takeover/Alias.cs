@@ -3,8 +3,8 @@ namespace RedisInfra.Model.Takeover;
 /// <summary>A declared alias, and what exists under its name.</summary>
 /// <param name="Namespace">Its namespace.</param>
 /// <param name="Service">The Service; null if there is none.</param>
-/// <param name="IsForeign">Whether that belongs to somebody else.</param>
-/// <param name="Plan">How it comes to lead to the deployment.</param>
+/// <param name="IsForeign">Whether the Service belongs to something other than this deployment.</param>
+/// <param name="Plan">The changes that make the Service lead to the deployment.</param>
 public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, bool IsForeign, AliasPlan Plan)
 {
     /// <summary>"namespace/name".</summary>

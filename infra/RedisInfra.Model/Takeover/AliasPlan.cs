@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>How a Service comes to lead to a deployment. It keeps its address and its ports.</summary>
+/// <summary>
+/// Plans how a Service is changed or created so that it leads to a deployment. The Service keeps its address and its
+/// ports.
+/// </summary>
 public sealed class AliasPlan
 {
     private readonly AliasRoutes _routes;
@@ -12,10 +15,12 @@ public sealed class AliasPlan
     private readonly List<(ServicePort Old, AliasRoute Route, ServicePort New)> _ports = [];
     private readonly List<string> _changes = [];
 
-    /// <param name="routes">The deployment.</param>
+    /// <param name="routes">The Services of the deployment to which the alias can lead.</param>
     /// <param name="place">The namespace and the name of the Service.</param>
     /// <param name="service">The Service; null if it doesn't exist.</param>
-    /// <param name="isTls">Whether its clients use TLS; null if it already leads to this deployment.</param>
+    /// <param name="isTls">
+    /// Whether the Service's clients use TLS; null if the Service already leads to this deployment.
+    /// </param>
     public AliasPlan(AliasRoutes routes, (string Namespace, string Name) place, ServiceInfo? service, bool? isTls)
     {
         _routes = routes;
@@ -34,10 +39,10 @@ public sealed class AliasPlan
         Refusal = FindRefusal(ports);
     }
 
-    /// <summary>Why a takeover can't switch it; null if it can.</summary>
+    /// <summary>Why a takeover can't switch the Service; null if it can.</summary>
     public string? Refusal { get; }
 
-    /// <summary>What its clients must change, each as a clause.</summary>
+    /// <summary>What the Service's clients must change, each as a clause.</summary>
     public IReadOnlyList<string> Changes => _changes;
 
     /// <summary>Whether the Service already is as planned.</summary>
@@ -54,12 +59,15 @@ public sealed class AliasPlan
         }
     }
 
-    /// <summary>One Service for proxies and Sentinels selects both. Each port has a name that only one has.</summary>
+    /// <summary>
+    /// Whether the Service leads to both proxies and Sentinels. It then selects both kinds of pods, and each of its
+    /// ports targets a port name that only one kind has.
+    /// </summary>
     private bool IsMixed => _ports.DistinctBy(port => port.Route).Count() > 1;
 
     private string ExternalName => $"{_ports[0].Route.Service}.{_routes.Namespace}.svc.{_routes.Domain}";
 
-    /// <summary>The spec of a new Service, or a merge patch for that of the existing one.</summary>
+    /// <summary>The spec of a new Service, or a merge patch for the spec of the existing Service.</summary>
     public JsonObject Spec()
     {
         var selector = new JsonObject();
@@ -144,7 +152,8 @@ public sealed class AliasPlan
         }
     }
 
-    // A DNS alias has only one target. Two routes need named ports, and ports with TLS have no names in the pods.
+    // Whether a port can be added beside ports of another route. An ExternalName Service leads to only one DNS name.
+    // Two routes need named target ports, and TLS ports have no names in the pods.
     private bool CanAdd(AliasRoute route, ServicePort port) => _ports.Where(other => other.Route != route)
         .All(other => !_isFar && !other.New.IsTls && !port.IsTls);
 
@@ -160,7 +169,10 @@ public sealed class AliasPlan
         return selector;
     }
 
-    /// <summary>An existing port keeps all else, such as its node port.</summary>
+    /// <summary>
+    /// Builds the manifest of a port. An existing port only gets a new targetPort, and keeps its other fields, such as
+    /// its node port.
+    /// </summary>
     private JsonObject Port(ServicePort old, string target)
     {
         var existing = _service?.PortManifests.FirstOrDefault(manifest => (int?)manifest["port"] == old.Number);

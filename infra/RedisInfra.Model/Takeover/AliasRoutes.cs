@@ -1,11 +1,13 @@
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>The other names of a deployment, and where they can lead.</summary>
+/// <summary>The aliases of a deployment, and the Services of the deployment to which they can lead.</summary>
 /// <param name="Aliases">The names of Services: "name", or "namespace/name".</param>
 /// <param name="Namespace">The namespace of the deployment.</param>
 /// <param name="Domain">The DNS domain of the Kubernetes cluster.</param>
-/// <param name="Data">The way to its keys; null for a Sentinel set without proxies.</param>
-/// <param name="Sentinels">The way to its Sentinels; null if it has none.</param>
+/// <param name="Data">
+/// The Service at which clients read and write keys; null for a Sentinel set without proxies.
+/// </param>
+/// <param name="Sentinels">The Service of the Sentinels; null if the deployment has none.</param>
 public sealed record AliasRoutes(
     IReadOnlyList<string> Aliases, string Namespace, string Domain, AliasRoute? Data = null,
     AliasRoute? Sentinels = null)
@@ -16,7 +18,9 @@ public sealed record AliasRoutes(
     /// <summary>The namespace and the name of each alias.</summary>
     public IEnumerable<(string Namespace, string Name)> Places => Aliases.Select(alias => PlaceOf(alias, Namespace));
 
-    /// <summary>The same for one alias of a deployment in this namespace.</summary>
+    /// <summary>
+    /// The namespace and the name of one alias. An alias without a namespace is in the given namespace.
+    /// </summary>
     public static (string Namespace, string Name) PlaceOf(string alias, string @namespace) =>
         alias.Split('/') is [var other, var name] ? (other, name) : (@namespace, alias);
 }

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>What a takeover means for the way on which clients reach the servers.</summary>
+/// <summary>How a takeover affects the way in which clients reach the servers.</summary>
 /// <param name="Refusals">Why Services can't be switched.</param>
 /// <param name="Changes">What clients must change, each as a clause.</param>
 /// <param name="Notes">What else the user should know, each as a clause.</param>

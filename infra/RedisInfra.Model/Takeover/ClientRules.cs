@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Takeover;
 /// <summary>Decides what a takeover means for the Services of the source.</summary>
 /// <param name="Request">The declared takeover.</param>
 /// <param name="Source">The source.</param>
-/// <param name="Directory">Its namespace.</param>
+/// <param name="Directory">The pods and Services in the namespace of the source.</param>
 /// <param name="Aliases">The declared aliases, each with its Service if that exists.</param>
 public sealed record ClientRules(
     TakeoverRequest Request, Installation Source, PodDirectory Directory, IReadOnlyList<Alias> Aliases)

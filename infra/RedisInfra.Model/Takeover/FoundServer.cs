@@ -9,16 +9,19 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Info">The server's reply to INFO.</param>
 public sealed record FoundServer(ServerLocation Location, string Shard, InfoText Info)
 {
-    /// <summary>What the server says of itself in a Redis Cluster; null elsewhere.</summary>
+    /// <summary>The server's own line of CLUSTER NODES; null outside of a Redis Cluster.</summary>
     public NodeRecord? Node { get; init; }
 
-    /// <summary>The name of the master, if it is a Sentinel.</summary>
+    /// <summary>For a Sentinel, the name of the master that it monitors; null for a Redis server.</summary>
     public string? Watches { get; init; }
 
     /// <summary>The source that the server has taken over; "" if none.</summary>
     public string Marker { get; init; } = "";
 
-    /// <summary>The same at each address of one process.</summary>
+    /// <summary>
+    /// Identifies the process, whichever address it was reached at: its run_id, or its location if it reports no
+    /// run_id.
+    /// </summary>
     public string Id => Info.Text("run_id") is { Length: > 0 } id ? id : $"{Location}";
 
     /// <summary>standalone, cluster or sentinel.</summary>

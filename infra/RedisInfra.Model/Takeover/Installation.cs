@@ -7,8 +7,8 @@ namespace RedisInfra.Model.Takeover;
 
 /// <summary>The servers that share a set of keys, as they are now: the source or the target of a takeover.</summary>
 /// <param name="Servers">The servers that have answered.</param>
-/// <param name="Unreachable">The others, each with the reason.</param>
-/// <param name="Ring">Their ring, if they are the servers of twemproxy.</param>
+/// <param name="Unreachable">The servers that haven't answered, each with the reason.</param>
+/// <param name="Ring">The ring, if the servers are the shards of a twemproxy pool; otherwise null.</param>
 public sealed record Installation(
     IReadOnlyList<FoundServer> Servers, IReadOnlyList<UnreachableServer> Unreachable, RingPool? Ring = null)
 {

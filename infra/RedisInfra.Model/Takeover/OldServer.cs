@@ -4,10 +4,14 @@ namespace RedisInfra.Model.Takeover;
 
 /// <summary>A server or a Sentinel of the source, as it was before the fence.</summary>
 /// <param name="Location">Where the server is.</param>
-/// <param name="Settings">The server's own settings; null if it gets no fence.</param>
-/// <param name="Watches">The name of the master, if it is a Sentinel.</param>
-/// <param name="Owner">The uid of the workload of its pod. A pod of the same name may later belong to another.</param>
-/// <param name="Marker">The source that the server had taken over itself, if any.</param>
+/// <param name="Settings">
+/// The server's original min-replicas-to-write and min-replicas-max-lag; null if it gets no fence.
+/// </param>
+/// <param name="Watches">For a Sentinel, the name of the master that it monitors; null for a Redis server.</param>
+/// <param name="Owner">
+/// The UID of the workload that owns the server's pod. A pod of the same name may later belong to another workload.
+/// </param>
+/// <param name="Marker">The source that this server had itself taken over earlier; "" if there is none.</param>
 public sealed record OldServer(
     ServerLocation Location, WriteFence? Settings = null, string? Watches = null, string? Owner = null,
     string Marker = "")
@@ -18,6 +22,8 @@ public sealed record OldServer(
     /// <summary>Whether clients wrote keys there.</summary>
     public bool IsMaster { get; set; }
 
-    /// <summary>Whether the server closes its port after the switch, so that clients keep asking Sentinels.</summary>
+    /// <summary>
+    /// Whether the server only listens on 127.0.0.1 after the switch, so that its clients keep asking the Sentinels.
+    /// </summary>
     public bool Hides { get; set; }
 }

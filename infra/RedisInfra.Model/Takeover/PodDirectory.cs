@@ -53,7 +53,10 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
             .Concat(services.SelectMany(service => Behind(service, address.Port)));
     }
 
-    /// <summary>Whether a server is in a pod that Kubernetes doesn't restart when its port is closed.</summary>
+    /// <summary>
+    /// Whether a server may close its port: it runs in a pod without a TCP liveness probe, so Kubernetes doesn't
+    /// restart it.
+    /// </summary>
     public bool MayClose(ServerLocation location) => Pod(location) is { HasTcpLivenessProbe: false };
 
     /// <summary>The UID of the workload that has the pod of a server; null if there is none.</summary>
@@ -76,8 +79,8 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
     }
 
     /// <summary>
-    /// The StatefulSets of others that only run servers and Sentinels of an installation. The pods of other workloads
-    /// come back with new names, which no client knows.
+    /// The StatefulSets that RedisInfra doesn't manage, and that only run servers and Sentinels of an installation.
+    /// Other kinds of workloads are left out: their pods come back with new names, which no client knows.
     /// </summary>
     public IEnumerable<string> StatefulSetsOf(Installation source)
     {

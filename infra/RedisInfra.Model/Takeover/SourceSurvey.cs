@@ -2,7 +2,7 @@ using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Model.Takeover;
 
-/// <summary>What a short look at the masters of a source has shown. It changes nothing there.</summary>
+/// <summary>The result of a short, read-only survey of a source's masters.</summary>
 public sealed record SourceSurvey
 {
     /// <summary>The commands that a switch needs while clients write.</summary>

@@ -17,7 +17,10 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     private const double KeysPerSecond = 25_000;
     private const double BytesPerSecond = 30 << 20;
 
-    /// <summary>The keys in a part of the copy, and the round trips of the last round and of what follows.</summary>
+    /// <summary>
+    /// The number of keys in one batch of the copy, the round trips in the last copy round, and the round trips after
+    /// that round.
+    /// </summary>
     private const int PartKeys = 1000;
     private const int TripsInRound = 8;
     private const int TripsAfter = 12;
@@ -38,13 +41,15 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         + WaitForNodes(source.Topology == BackupTopology.Sentinel);
 
     /// <summary>
-    /// The time that kube-proxy gets for new endpoints. It applies changes once a second at most. A Service with
-    /// Sentinels changes twice, and a client that comes too early stays at an old Sentinel.
+    /// The time that kube-proxy gets to apply new endpoints. It applies changes at most once a second. A Service with
+    /// Sentinels changes twice, and a client that reconnects too early stays at an old Sentinel.
     /// </summary>
     public static TimeSpan WaitForNodes(bool hasSentinels) => TimeSpan.FromSeconds(hasSentinels ? 1.05 : 0.25);
 
     /// <param name="clients">What was found about the Services and passwords.</param>
-    /// <param name="ownFence">The fence of an earlier run of this takeover.</param>
+    /// <param name="ownFence">
+    /// The fence that an earlier run of this takeover has set; null if there was no such run.
+    /// </param>
     public TakeoverPlan Plan(ClientFindings clients, WriteFence? ownFence)
     {
         string[] changes = [.. ClientChanges(), .. clients.Changes];

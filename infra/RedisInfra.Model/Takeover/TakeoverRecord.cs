@@ -12,23 +12,28 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>How to remove the old installation, but not the Services that clients still use.</summary>
     public string Advice { get; set; } = "";
 
-    /// <summary>The counters that the target's masters have as long as only the copy has written to them.</summary>
+    /// <summary>
+    /// The write counters that the target's masters have as long as only the copy has written to them.
+    /// </summary>
     public IReadOnlyList<WriteCounters> TargetWrites { get; set; } = [];
 
     /// <summary>
-    /// How often a run has cleaned up after another. A new count keeps that other run from writing again.
+    /// How often a run has cleaned up after an interrupted run. If the interrupted run is still alive, it sees that
+    /// the count has changed, and doesn't overwrite this record.
     /// </summary>
     public int Recoveries { get; set; }
 
-    /// <summary>The label selectors of the old twemproxy pods. Their clients stay connected until they end.</summary>
+    /// <summary>
+    /// The label selectors of the old twemproxy pods. Their clients stay connected until these pods stop.
+    /// </summary>
     public IReadOnlyList<string> Proxies { get; set; } = [];
 
     /// <summary>The old StatefulSets that start no pods after the switch. A new pod would have no fence.</summary>
     public IReadOnlyList<string> StatefulSets { get; set; } = [];
 
     /// <summary>
-    /// The next <see cref="Old"/>: the servers that were just found, and those whose fence an earlier attempt couldn't
-    /// lift. Only this record has their original settings.
+    /// The next value of <see cref="Old"/>: the servers that were just found, and the servers whose fence an earlier
+    /// attempt couldn't lift. Only this record has the original settings of the latter.
     /// </summary>
     public IReadOnlyList<OldServer> IncludeStillFenced(IReadOnlyList<OldServer> found)
     {

@@ -46,7 +46,10 @@ public sealed record TakeoverRequest(string Namespace)
     /// <summary>The longest time for which writers may wait.</summary>
     public TimeSpan MaxPause { get; set; } = UsualPause;
 
-    /// <summary>The part of the pause for copying. The rest is for the record and the Services.</summary>
+    /// <summary>
+    /// The part of the pause that is for copying keys. The rest is for saving the takeover's record and switching the
+    /// Services.
+    /// </summary>
     public TimeSpan CopyTime => MaxPause / 2;
 
     /// <summary>The deployment that gets the keys.</summary>

@@ -6,7 +6,7 @@ public enum TakeoverStage
     /// <summary>The keys of the target are only copies. Clients use the source, which may be fenced.</summary>
     Copying,
 
-    /// <summary>The target has all keys, and they are the valid ones. Nothing is ever copied again.</summary>
+    /// <summary>The target has all keys, and its keys are now the valid data. Nothing is ever copied again.</summary>
     Switching,
 
     /// <summary>Clients use the target.</summary>

@@ -7,14 +7,19 @@ namespace RedisInfra.Model.Takeover;
 /// The write commands that a master of a takeover's target has run. The counters are the only proof that its keys are
 /// copies, which may be deleted. They start at 0 after a restart, and another master has counters of its own.
 /// </summary>
-/// <param name="Master">Changes when the server restarts, and when it is promoted.</param>
+/// <param name="Master">
+/// Identifies the master. The value changes when the server restarts, and when it is promoted.
+/// </param>
 /// <param name="Calls">The successful calls of each command, by its name in lowercase.</param>
 public sealed record WriteCounters(string Master, IReadOnlyDictionary<string, long> Calls)
 {
     /// <summary>Each copy begins with this command, so its counter is only missing after CONFIG RESETSTAT.</summary>
     private const string FirstCommand = "flushall";
 
-    /// <summary>A copy sends these all the time, and a run that is killed can't record how often.</summary>
+    /// <summary>
+    /// The commands that aren't counted. The copy sends them all the time, and a run that is killed can't record how
+    /// often it has sent them.
+    /// </summary>
     private static readonly string[] s_uncounted = ["restore", "unlink", "function"];
 
     /// <summary>Reads the counters of a master.</summary>

@@ -14,7 +14,7 @@ public sealed record ZookeeperConfiguration(long Version, ImmutableArray<Zookeep
     /// <summary>The servers that vote.</summary>
     public IEnumerable<ZookeeperServer> Voters => Servers.Where(server => server.Votes);
 
-    /// <summary>Reads the node's text; null if it contains no server.</summary>
+    /// <summary>Parses the content of the znode; null if it contains no server.</summary>
     public static ZookeeperConfiguration? Read(string text)
     {
         long version = 0;

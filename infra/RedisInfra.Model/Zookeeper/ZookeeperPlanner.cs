@@ -13,7 +13,9 @@ public static class ZookeeperPlanner
 {
     /// <param name="where">The ensemble, for messages.</param>
     /// <param name="current">The current voters.</param>
-    /// <param name="roles">The role that each server reports; a missing one doesn't answer.</param>
+    /// <param name="roles">
+    /// The role that each server reports, by its id. A server that is missing here is unreachable.
+    /// </param>
     /// <param name="desired">The declared voters.</param>
     public static ZookeeperPlan Plan(
         string where, ZookeeperConfiguration current, IReadOnlyDictionary<int, ZookeeperRole> roles,

@@ -12,8 +12,12 @@ namespace RedisInfra.Model.Cluster.Formation;
 /// </summary>
 public static class DeadReplicas
 {
-    /// <summary>The members that don't answer, if all of them are failed replicas.</summary>
-    /// <returns>Null while this isn't known: not every master has marked them as failed.</returns>
+    /// <summary>The unreachable members, if all of them are failed replicas.</summary>
+    /// <returns>
+    /// Empty if no member is unreachable, if no master with slots answers, or if a member has another problem, such as
+    /// loading. Null while it isn't certain that the unreachable members are failed replicas, for example because not
+    /// every master has marked them as failed.
+    /// </returns>
     public static IReadOnlyList<Member>? Find(ObservedCluster observed)
     {
         var unreachable = observed.Unreachable.ToList();

@@ -21,7 +21,7 @@ internal static class FormationChecks
             .Select(view => Denied(desired, view)),
     ];
 
-    /// <summary>Returns what gossip must still settle, or null.</summary>
+    /// <summary>Returns what gossip must still settle; null if there is nothing to wait for.</summary>
     public static string? Unsettled(FormationInput input) =>
         Contested(input) ?? Vanishing(input) ?? UndeclaredHandshake(input);
 
@@ -42,8 +42,8 @@ internal static class FormationChecks
     }
 
     /// <summary>
-    /// Waits for the old id of a node that lost its disk: it has a new id now, and the others mark the old one as
-    /// failed only after a while.
+    /// Waits until the old id of a member that lost its disk is marked as failed. The member has a new id now, and the
+    /// other members only mark the old id after a while.
     /// </summary>
     private static string? Vanishing(FormationInput input)
     {
@@ -76,8 +76,8 @@ internal static class FormationChecks
     }
 
     /// <summary>
-    /// Waits while a member meets an undeclared address. The node has no id yet, so its address is compared; if nothing
-    /// answers there, the record expires.
+    /// Waits while a member is in a handshake with an undeclared address. The other node has no id yet, so its address
+    /// is compared. If nothing answers there, the handshake expires.
     /// </summary>
     private static string? UndeclaredHandshake(FormationInput input)
     {

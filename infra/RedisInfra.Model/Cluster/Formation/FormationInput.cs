@@ -55,7 +55,9 @@ internal sealed record FormationInput(ObservedCluster Observed, DesiredCluster D
         };
     }
 
-    /// <summary>Whether a member is the master of a new shard, which owns nothing yet, and stays it.</summary>
+    /// <summary>
+    /// Whether a member is the master of a new shard. Such a master owns no slots yet, but stays a master.
+    /// </summary>
     public bool IsNewMaster(NodeView.Live view) => NewShards.Contains(view.Member.Shard) && IsMaster(view);
 
     /// <summary>Whether a member is the present or future master of its shard.</summary>

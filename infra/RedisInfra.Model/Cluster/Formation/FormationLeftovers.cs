@@ -4,7 +4,8 @@ namespace RedisInfra.Model.Cluster.Formation;
 
 /// <summary>
 /// Finds members that join an existing cluster with an old nodes.conf, for example on a volume that was kept. A member
-/// that has no data, owns no slot and knows only dead nodes has nothing to lose and is reset. Any other is refused.
+/// that has no data, owns no slot and only knows dead nodes has nothing to lose, and is reset. Any other member with an
+/// old nodes.conf is refused.
 /// </summary>
 internal static class FormationLeftovers
 {

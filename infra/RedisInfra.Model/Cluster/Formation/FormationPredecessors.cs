@@ -9,8 +9,8 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Formation;
 
 /// <summary>
-/// Finds the old ids of declared members. A member that lost its disk has a new id, and nodes don't forget the old one
-/// by themselves. The old one can't return: a member now answers at its name or address.
+/// Finds the old node ids of declared members. A member that lost its disk has a new id, and the other members don't
+/// forget its old id by themselves. The old id can't return, because a member now answers at its name or address.
 /// </summary>
 internal static class FormationPredecessors
 {
@@ -37,8 +37,8 @@ internal static class FormationPredecessors
     }
 
     /// <summary>
-    /// Decides about slots whose owner lost its disk; null if there are none. A replica is promoted. Without a
-    /// replica the keys are lost, and only the user may decide to give them up.
+    /// Decides about slots whose owner lost its disk; null if there are none. A replica is promoted. Without a replica,
+    /// the keys are lost, and only the user may decide to give them up.
     /// </summary>
     public static FormationResult? Inherit(FormationInput input)
     {
@@ -64,7 +64,8 @@ internal static class FormationPredecessors
     }
 
     /// <summary>
-    /// A master's replicas with keys, or all if none has any. After a restart, offsets don't show which.
+    /// The replicas of a master that may be promoted: those with keys, or all if none has keys. After a restart,
+    /// offsets don't show which replica has the data.
     /// </summary>
     private static ImmutableArray<Member> Heirs(FormationInput input, NodeRecord record)
     {
@@ -97,7 +98,8 @@ internal static class FormationPredecessors
     }
 
     /// <summary>
-    /// Whether a node is marked as failed and owns nothing. Before that, nodes would tell each other about it again.
+    /// Whether a node is marked as failed or has no address, and owns no slots. If it were forgotten earlier, gossip
+    /// would bring it back.
     /// </summary>
     public static bool IsGone(NodeRecord record) =>
         record.Slots.IsEmpty && (record.Flags & (NodeFlags.Failed | NodeFlags.NoAddress)) != 0;

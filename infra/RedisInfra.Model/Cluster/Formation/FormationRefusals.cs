@@ -76,8 +76,9 @@ internal static class FormationRefusals
     }
 
     /// <summary>
-    /// A former master may not know its successor yet. But a member that only knows the others from an old nodes.conf
-    /// is no member: if it met them, its epoch could take their slots.
+    /// A former master may not know its successor yet, so it is enough that one of the two knows the other. But a
+    /// server that only knows the others from an old nodes.conf isn't part of their cluster: if it met them, it could
+    /// take their slots with its epoch.
     /// </summary>
     private static bool AreOfOneCluster(FormationInput input, NodeView.Live first, NodeView.Live second)
     {
@@ -155,7 +156,8 @@ internal static class FormationRefusals
     }
 
     /// <summary>
-    /// Compares the number of shards. Missing owners can join as new shards; surplus ones must first move their slots.
+    /// Compares the declared number of shards with the number of masters that own slots; null if they fit. Missing
+    /// masters can join as new shards. The slots of surplus masters must be migrated first.
     /// </summary>
     private static Diagnostic? CheckShardCount(FormationInput input, List<NodeView.Live> owners)
     {

@@ -14,8 +14,9 @@ internal static class FormationSettings
     private const int MaxMembersForShortTimeout = 32;
 
     /// <summary>
-    /// Sets the fast values. An existing cluster keeps its timeout: with data under load, 500 ms could cause failovers.
-    /// Of its masters, only those of new shards, which hold nothing, send to new replicas without delay.
+    /// Lowers cluster-node-timeout and repl-diskless-sync-delay. An existing cluster keeps its timeout, because 500 ms
+    /// could cause failovers under load. In an existing cluster, the sync delay is only lowered on the masters of new
+    /// shards, which hold no data.
     /// </summary>
     public static IEnumerable<FormationStep> Lower(FormationInput input)
     {
@@ -38,8 +39,8 @@ internal static class FormationSettings
             .Where(value => value != FormingTimeout);
         // Without a declared timeout, 500 ms must come from an interrupted run.
         var usual = timeouts.DefaultIfEmpty(FormationDefaults.NodeTimeoutMs).Max();
-        // Only masters had it lowered. All members share one configuration, so a replica still has the value that an
-        // interrupted run changed.
+        // The sync delay is only lowered on masters. All members share one configuration, so after an interrupted run a
+        // replica still has the original value.
         var delay = input.Observed.Live.Max(view => view.SyncDelaySec);
         foreach (var view in input.Observed.Live)
         {

@@ -16,7 +16,7 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     /// <summary><c>CONFIG SET</c>.</summary>
     /// <param name="Parameter">The name of the parameter.</param>
     /// <param name="Value">Its value.</param>
-    /// <param name="Phase">Prepare for the temporary value, Restore for the lasting one.</param>
+    /// <param name="Phase">Prepare for the temporary value, Restore for the permanent value.</param>
     public sealed record SetConfig(Member Member, string Parameter, int Value, FormationPhase Phase, string Reason)
         : FormationStep(Phase, Reason)
     {
@@ -49,7 +49,7 @@ public abstract record FormationStep(FormationPhase Phase, string Reason)
     }
 
     /// <summary><c>CLUSTER RESET HARD</c>: the member becomes a fresh node with another id.</summary>
-    /// <param name="Member">An empty member that remembers dead nodes, or one that has left.</param>
+    /// <param name="Member">An empty member that remembers dead nodes, or a member that has left the cluster.</param>
     public sealed record Reset(Member Member)
         : FormationStep(FormationPhase.Prepare, "it is empty and remembers a cluster that no longer exists")
     {

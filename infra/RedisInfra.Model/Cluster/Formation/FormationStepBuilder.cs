@@ -126,7 +126,8 @@ internal static class FormationStepBuilder
                 && (!input.IsCovered || !master.Self.Slots.IsEmpty || input.IsNewMaster(master));
             if (!hasShardMaster)
             {
-                // Adopted with differently grouped shards: the master with the fewest replicas gets it.
+                // An adopted cluster may group its shards differently. The member then replicates the master with the
+                // fewest replicas.
                 master = input.Owners.OrderBy(owner => replicaCounts.GetValueOrDefault(owner.Self.Id))
                     .ThenBy(owner => owner.Member.Name, StringComparer.Ordinal).First();
             }

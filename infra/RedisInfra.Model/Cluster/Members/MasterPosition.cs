@@ -3,7 +3,7 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>How much data a master had when its agent last queried it.</summary>
-/// <param name="ReplicationId">The history of the master's data.</param>
+/// <param name="ReplicationId">The master's replication id.</param>
 /// <param name="Offset">The master's replication offset.</param>
 /// <param name="AofBytes">The size of the AOF at this offset; null without an AOF, and during a rewrite.</param>
 public sealed record MasterPosition(string ReplicationId, long Offset, long? AofBytes)

@@ -25,7 +25,9 @@ public static partial class MemberLists
     public static IReadOnlyList<ExternalAddress> ReadAddresses(string json) =>
         json == "" ? [] : Read(json, ListJson.Default.ExternalAddressArray);
 
-    /// <summary>A malformed list counts as unreadable. If it counted as empty, a member would ask no peer.</summary>
+    /// <summary>
+    /// A malformed list counts as unreadable. If it counted as empty, a member wouldn't ask any of its peers.
+    /// </summary>
     private static T[] Read<T>(string json, JsonTypeInfo<T[]> type)
     {
         try

@@ -3,16 +3,18 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Members;
 
-/// <summary>The DNS names of the pods of a cluster, as one of them sees them.</summary>
-/// <param name="Host">The pod's own name.</param>
-/// <param name="ShardPeers">The other declared members of its shard.</param>
-/// <param name="Others">The declared members of other shards.</param>
+/// <summary>The DNS names of a cluster's pods, grouped from the point of view of one pod.</summary>
+/// <param name="Host">The DNS name of this pod.</param>
+/// <param name="ShardPeers">The DNS names of the other declared members of this pod's shard.</param>
+/// <param name="Others">The DNS names of the declared members of other shards.</param>
 public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, IReadOnlyList<string> Others)
 {
-    /// <summary>What follows the name of a pod in its DNS name, with the first dot.</summary>
+    /// <summary>The part of a pod's DNS name after the pod's name, including the leading dot.</summary>
     public string Domain { get; init; } = "";
 
-    /// <summary>The members that report another name than that of their pod.</summary>
+    /// <summary>
+    /// The addresses of the members that announce an external host name instead of their pod's DNS name.
+    /// </summary>
     public IReadOnlyList<ExternalAddress> External { get; init; } = [];
 
     /// <summary>Groups the declared members as the pod with the name <paramref name="host"/> sees them.</summary>
@@ -24,14 +26,19 @@ public sealed record MemberNames(string Host, IReadOnlyList<string> ShardPeers, 
         return new(host, [.. peers.Select(member => member.Host)], [.. others.Select(member => member.Host)]);
     }
 
-    /// <summary>The name of a node's pod, or its IP if it reports no name.</summary>
+    /// <summary>
+    /// The DNS name of the pod behind a line of CLUSTER NODES, or the IP if the line has no host name.
+    /// </summary>
     public string HostOf(NodeRecord node)
     {
         var external = External.FirstOrDefault(address => address.IsOf(node));
         return external is null ? node.Hostname ?? node.Ip : external.Pod + Domain;
     }
 
-    /// <summary>A node with its port for TLS. Redis lists the other port for a client without TLS.</summary>
+    /// <summary>
+    /// Returns the record with the member's TLS port. CLUSTER NODES lists the plain-text port if the client that asks
+    /// doesn't use TLS.
+    /// </summary>
     public NodeRecord WithTlsPort(NodeRecord node)
     {
         var nodePorts = External.FirstOrDefault(address => address.Ip is not null && address.IsOf(node));

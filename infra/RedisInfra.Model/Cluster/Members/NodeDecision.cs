@@ -1,9 +1,9 @@
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>A step and the reason for it, which is logged and answers probes.</summary>
-/// <param name="Replica">The host of the replica that is told to take over; else null.</param>
+/// <param name="Replica">The host of the replica that is told to promote itself; null for other steps.</param>
 public sealed record NodeDecision(NodeStep Step, string Reason, string? Replica = null)
 {
-    /// <summary>What <see cref="NodeStep.RecoverIdentity"/> writes.</summary>
+    /// <summary>The nodes.conf that <see cref="NodeStep.RecoverIdentity"/> writes; null for other steps.</summary>
     public NodeTable? Nodes { get; init; }
 }

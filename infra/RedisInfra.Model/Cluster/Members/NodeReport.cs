@@ -3,7 +3,9 @@ using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Cluster.Members;
 
-/// <summary>What a member says about itself. One that doesn't answer, or loads its data, has no report.</summary>
+/// <summary>
+/// What a member reports about itself. A member that is unreachable or is loading its data has no report.
+/// </summary>
 /// <param name="Nodes">What the member's server knows; null if no server runs, and there is no data for one.</param>
 public sealed record NodeReport(NodeTable? Nodes)
 {
@@ -13,13 +15,15 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <inheritdoc cref="ServerContents.HasData"/>
     public bool HasData { get; init; }
 
-    /// <summary>The history of the member's data.</summary>
+    /// <summary>The member's replication id.</summary>
     public string ReplicationId { get; init; } = "";
 
-    /// <summary>How much of this history it has.</summary>
+    /// <summary>The member's replication offset.</summary>
     public long Offset { get; init; }
 
-    /// <summary>The history that its own one continues, and how much of that it has.</summary>
+    /// <summary>
+    /// The member's previous replication id (master_replid2), and the offset up to which it has that history.
+    /// </summary>
     public (string Id, long Offset) Previous { get; init; }
 
     /// <summary>Whether the member is a replica whose link to its master is up.</summary>
@@ -28,7 +32,10 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>Whether the member is a replica that hasn't had a link since its start.</summary>
     public bool HasRestarted { get; init; }
 
-    /// <summary>Whether the member is about to stop, has left the cluster, or is declared never to take over.</summary>
+    /// <summary>
+    /// Whether the member declines a promotion: it is about to stop, has left the cluster, or is declared never to be
+    /// promoted.
+    /// </summary>
     public bool Declines { get; init; }
 
     /// <summary>Whether the member refuses writes because it can't write its files.</summary>
@@ -48,7 +55,10 @@ public sealed record NodeReport(NodeTable? Nodes)
             HasRestarted = info.Number("master_link_down_since_seconds") < 0,
         };
 
-    /// <summary>How much the member has of a history; 0 of one that isn't its own.</summary>
+    /// <summary>
+    /// The member's offset in the history with this replication id; 0 if the id is neither its current nor its previous
+    /// id.
+    /// </summary>
     public long OffsetIn(string? id)
     {
         if (id == ReplicationId)

@@ -13,7 +13,7 @@ public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoc
     /// <summary>Whether the member knows another member.</summary>
     public bool IsMember => Self is not null && Lines.Count > 1;
 
-    /// <summary>The master and the replicas of its shard, without itself.</summary>
+    /// <summary>The master and the replicas of the member's shard, without the member itself.</summary>
     public IEnumerable<NodeRecord> ShardPeers
     {
         get
@@ -30,10 +30,12 @@ public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoc
     public static NodeTable Parse(string text, long currentEpoch = 0) =>
         new([.. ClusterNodesText.ParseConfig(text).Where(line => !line.IsHandshake)], currentEpoch);
 
-    /// <summary>Null if it doesn't know this node.</summary>
+    /// <summary>The line with this node id; null if the member doesn't know the node.</summary>
     public NodeRecord? Find(NodeId? id) => Lines.FirstOrDefault(line => line.Id == id);
 
-    /// <summary>The same knowledge for another member.</summary>
+    /// <summary>
+    /// Rewrites this table from the point of view of another member, so that it can be that member's nodes.conf.
+    /// </summary>
     /// <param name="member">The member's line.</param>
     /// <param name="owner">The master that the member follows if it has neither slots nor a master.</param>
     public NodeTable For(NodeRecord member, NodeRecord? owner)
@@ -47,7 +49,10 @@ public sealed record NodeTable(IReadOnlyList<NodeRecord> Lines, long CurrentEpoc
             line with { Flags = line.Flags & ~NodeFlags.Myself, OpenSlots = [] };
     }
 
-    /// <summary>The content of nodes.conf. Its member may have voted in the current epoch.</summary>
+    /// <summary>
+    /// The content of nodes.conf. The member may have voted in the current epoch, so lastVoteEpoch is set to that
+    /// epoch.
+    /// </summary>
     public override string ToString()
     {
         var nodes = string.Join('\n', Lines.Select(ClusterNodesText.FormatConfigLine));

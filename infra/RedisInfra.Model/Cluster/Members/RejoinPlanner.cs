@@ -22,8 +22,8 @@ public static class RejoinPlanner
     }
 
     /// <summary>
-    /// The IP for CLUSTER MEET; null unless the answer is from this member, and it knows this node. So clusters never
-    /// merge, and a node that was removed while it was away stays removed.
+    /// The IP for CLUSTER MEET. Null unless the answer comes from the lost member, and that member still knows the
+    /// asking member. So two clusters never merge, and a member that was removed while it was away stays removed.
     /// </summary>
     public static string? AddressOf(NodeRecord lost, NodeTable known, NodeTable answer)
     {
@@ -34,7 +34,9 @@ public static class RejoinPlanner
         return knowsThisMember ? author.Ip : null;
     }
 
-    /// <summary>The id for CLUSTER REPLICATE if a replica still connects to an old address of its master.</summary>
+    /// <summary>
+    /// The id for CLUSTER REPLICATE if a replica still connects to an old address of its master; otherwise null.
+    /// </summary>
     /// <param name="known">What the member knows.</param>
     /// <param name="replication">The member's answer to INFO replication.</param>
     public static string? MovedMaster(NodeTable known, InfoText replication)

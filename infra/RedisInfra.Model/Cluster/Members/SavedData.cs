@@ -9,7 +9,7 @@ public abstract record SavedData
     {
     }
 
-    /// <summary>Whether it would have no keys.</summary>
+    /// <summary>Whether the server would start without keys.</summary>
     public bool IsEmpty => this is None or Snapshot { Offset: < 0 };
 
     /// <summary>The snapshot with this head.</summary>
@@ -21,7 +21,9 @@ public abstract record SavedData
 
     /// <summary>A snapshot, which is outdated after a crash.</summary>
     /// <param name="Offset">Its replication offset; 0 if it has none, and -1 if it has no keys.</param>
-    /// <param name="ReplicationId">The history that this offset is in; null if it has none.</param>
+    /// <param name="ReplicationId">
+    /// The replication id to which this offset belongs; null if the snapshot has none.
+    /// </param>
     public sealed record Snapshot(long Offset, string? ReplicationId = null) : SavedData;
 
     /// <summary>An append-only file. It may have acknowledged writes that no replica has.</summary>

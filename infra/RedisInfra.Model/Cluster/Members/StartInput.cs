@@ -14,7 +14,10 @@ public sealed record StartInput(
     /// <summary>Counts the decisions, so that each one queries different members of other shards.</summary>
     public int Round { get; init; }
 
-    /// <summary>Null unless the last server was a master, and this agent has seen it.</summary>
+    /// <summary>
+    /// The last known replication position; null unless the last server was a master and this agent has seen it
+    /// running.
+    /// </summary>
     public MasterPosition? LastPosition { get; init; }
 
     /// <summary>The replication id of the last server. The snapshot may have an earlier id.</summary>
@@ -27,8 +30,8 @@ public sealed record StartInput(
     public bool IsElectionOver => Waited >= (2 * NodeTimeout) + TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// The lines of the other members of its shard. A former master only counts as a replica in nodes.conf once it has
-    /// said so, but it has data all along.
+    /// The lines of the other members of this member's shard. A former master is only listed as a replica in nodes.conf
+    /// after it has announced its new role, but it has data all along, so declared peers are included too.
     /// </summary>
     public IEnumerable<NodeRecord> ShardPeers =>
         Known.ShardPeers.Union(

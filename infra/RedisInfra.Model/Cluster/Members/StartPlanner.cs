@@ -44,7 +44,10 @@ public static class StartPlanner
         _ => new(NodeStep.Start, "no replica can lose data by it"),
     };
 
-    /// <summary>The host of the shard's master, if that has data. A replica doesn't count: it may be behind.</summary>
+    /// <summary>
+    /// The host of the shard's master if that master has data; otherwise null. A replica doesn't count as a copy,
+    /// because it may be behind.
+    /// </summary>
     public static string? CopyOf(NodeTable known, Answers answers)
     {
         foreach (var (host, report) in answers)
@@ -67,8 +70,9 @@ public static class StartPlanner
     }
 
     /// <summary>
-    /// If a member has lost its disk, the others still know it by its name. It is only new if its whole shard has
-    /// answered. Until then it isn't ready, or an update would go on with a pod that may have the last copy.
+    /// Decides for a member without nodes.conf and data. If the member has lost its disk, the others still know it by
+    /// its name. It only counts as new after its whole shard has answered. Until then it isn't ready, because a rollout
+    /// would otherwise continue with a pod that may have the last copy of the data.
     /// </summary>
     private static NodeDecision PlanMemberWithoutDisk(MemberNames names, Answers answers)
     {
@@ -106,8 +110,9 @@ public static class StartPlanner
     }
 
     /// <summary>
-    /// An empty replica may have its nodes.conf from a member that has missed this replica's election. The others would
-    /// then tell it that it is the master. The wait has no limit, because without its master it has nothing to do.
+    /// Decides for a replica without data. Its nodes.conf may come from a member that has missed this replica's
+    /// election, and the other members would then tell the empty replica that it is the master. The wait has no limit,
+    /// because the replica has nothing to do without its master.
     /// </summary>
     private static NodeDecision PlanEmptyReplica(StartInput input, NodeRecord self, Answers answers)
     {
@@ -127,11 +132,14 @@ public static class StartPlanner
             : Wait($"this replica has no data. No answer from {string.Join(' ', unreachable)}");
     }
 
-    /// <summary>Null unless another member of this former master's shard has its slots now.</summary>
+    /// <summary>
+    /// Makes this former master a replica of the member of its shard that has its slots now; null if there is no such
+    /// member.
+    /// </summary>
     private static NodeDecision? FollowSuccessor(StartInput input, NodeRecord self, Answers answers)
     {
-        // An empty master whose election nobody knows must give up its claim, although its epoch is higher. Otherwise
-        // the previous master would learn of that election, and copy the empty member.
+        // An empty master whose election no other member knows of must give up its slots, although its epoch is higher.
+        // If it kept them, the previous master would learn of that election, and replicate the empty member.
         var hasOtherShardAnswered =
             answers.Any(answer => !input.Shard.Contains(answer.Key) && answer.Value.Nodes is not null);
         var isClaimKnown = TablesOf(answers).Any(nodes => nodes.Find(self.Id) is { HasSlots: true });
@@ -174,7 +182,8 @@ public static class StartPlanner
         if (input.Order is { } order && order.Age <= s_orderTimeout)
             return Wait($"{order.Replica} may still take over");
 
-        // A snapshot is better than waiting for ever. But without any data, a replica that returns would lose its own.
+        // Starting from a snapshot is better than waiting forever. But a master without any data keeps waiting, because
+        // a replica that returns would copy the empty master and lose its own data.
         var awaited = input.Saved.IsEmpty || !input.IsElectionOver ? unreachable : [];
         if (best is not null)
             awaited.Insert(0, best);
@@ -236,7 +245,10 @@ public static class StartPlanner
         return report.HasData && !report.Follows(self) && report.Nodes?.Find(self.Id) is { HasSlots: false };
     }
 
-    /// <summary>Finds it by the id if possible, because nodes.conf may lack the name, or have an old address.</summary>
+    /// <summary>
+    /// Finds a peer's report, by node id if possible, because nodes.conf may lack the peer's name or have an old
+    /// address. Null if the peer hasn't answered.
+    /// </summary>
     private static NodeReport? AnswerOf(MemberNames names, NodeRecord peer, Answers answers) =>
         answers.Values.FirstOrDefault(report => report.Nodes?.Self?.Id == peer.Id)
         ?? answers.GetValueOrDefault(names.HostOf(peer));

@@ -12,7 +12,9 @@ public static class SwitchoverPlanner
     /// <summary>The part of that time in which open slots can finish their migration.</summary>
     private static readonly TimeSpan s_migrationTimeout = StopTimeout / 2;
 
-    /// <summary>In this time, other members notice that they stop too, and clients learn of the new master.</summary>
+    /// <summary>
+    /// During this time, other members notice that they are stopping too, and clients learn of the new master.
+    /// </summary>
     private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(1);
 
     /// <summary>The next step.</summary>

@@ -4,7 +4,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>Slots whose keys a destination may have received, and its replicas not yet (hazard 19).</summary>
-/// <param name="To">The destination, before it received them.</param>
+/// <param name="To">The view of the destination before it received the slots.</param>
 /// <param name="Keys">The number of their keys at the source, before they moved.</param>
 public sealed record Arrival(NodeView.Live To, SlotSet Slots, long Keys)
 {

@@ -3,15 +3,18 @@ using RedisInfra.Model.Cluster.Observation;
 namespace RedisInfra.Model.Cluster.Migration;
 
 /// <summary>
-/// Notices a move that kills a server, so that it isn't repeated again and again. One restart may have any cause. A
-/// second one before another slot has moved counts as the move's.
+/// Detects a slot migration that kills a server, so that the migration isn't retried forever. One restart may have any
+/// cause. A second restart before another slot has moved is blamed on the migration.
 /// </summary>
 public sealed class MoveKills
 {
     private readonly Dictionary<string, string> _runIds = [];
     private readonly HashSet<(string Name, int SlotsDone)> _restarts = [];
 
-    /// <summary>The name of a master that the move has killed; null to go on.</summary>
+    /// <summary>
+    /// Records an observation. Returns the name of a master that the migration has killed; null if the migration may
+    /// continue.
+    /// </summary>
     /// <param name="observed">The cluster now.</param>
     /// <param name="slotsDone">The number of slots that this run has moved.</param>
     public string? See(ObservedCluster observed, int slotsDone)

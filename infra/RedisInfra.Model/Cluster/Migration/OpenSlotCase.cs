@@ -11,8 +11,9 @@ internal sealed record OpenSlotCase(
     int Slot, ImmutableArray<NodeView.Live> Claimants, ImmutableArray<OpenSlotCase.End> Ends)
 {
     /// <summary>
-    /// Whether a master may only import the slot because of its restart. Redis 7 does that with each slot of which it
-    /// loads keys, such as a source that has lost its last second (hazard 18).
+    /// Whether a master may be importing the slot only because it has restarted. Redis 7 marks a slot as importing if
+    /// it loads keys of the slot without owning it, as a source does that has lost its last second of writes (hazard
+    /// 18).
     /// </summary>
     public bool IsOpenedByStart(NodeView.Live view, OpenSlotCounts counts)
     {

@@ -11,8 +11,8 @@ public sealed record OpenSlotCounts(ImmutableDictionary<(string Member, int Slot
     public static OpenSlotCounts None { get; } = new(ImmutableDictionary<(string, int), long>.Empty);
 
     /// <summary>
-    /// The masters that haven't received a key by MIGRATE since they started: their keys of others' slots come from
-    /// their disks.
+    /// The masters that haven't received a key by MIGRATE since they started. Any keys that they have in slots of other
+    /// masters were loaded from disk.
     /// </summary>
     public ImmutableHashSet<string> FromDisk { get; init; } = [];
 

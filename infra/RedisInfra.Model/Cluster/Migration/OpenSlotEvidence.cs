@@ -47,8 +47,8 @@ internal static class OpenSlotEvidence
     }
 
     /// <summary>
-    /// Handles a move that the destination has committed but the source doesn't know of. Once told, the source deletes
-    /// the keys it still has.
+    /// Handles a migration that the destination has committed without the source knowing. Once the source is told, it
+    /// deletes the keys of the slot that it still has.
     /// </summary>
     private static void JudgeCommitted(
         CountedSlot slot, NodeView.Live owner, NodeView.Live source, OpenSlotVerdicts verdicts)

@@ -45,7 +45,10 @@ internal sealed class OpenSlotInput
         }
     }
 
-    /// <summary>Finds the node's master if it has become a replica by a failover: that one has its keys.</summary>
+    /// <summary>
+    /// The member with this id if it is a master. If a failover has made it a replica, its new master, which has its
+    /// keys. Null if no such master has answered.
+    /// </summary>
     private NodeView.Live? PresentMaster(NodeId id)
     {
         if (!_byId.TryGetValue(id, out var view))

@@ -24,7 +24,8 @@ public abstract record OpenSlotStep(int Slot, string Reason)
     public sealed record Close(int Slot, Member At, string Reason) : OpenSlotStep(Slot, Reason);
 
     /// <summary>
-    /// Tell the others about a move that is committed at its destination; the source (which has no keys left) first.
+    /// Announces a migration that the destination has committed to the other masters. The source, which has no keys
+    /// left, is told first.
     /// </summary>
     /// <param name="Owner">The master that owns it now.</param>
     /// <param name="Tell">The nodes that don't know of it.</param>

@@ -17,7 +17,7 @@ internal sealed class OpenSlotVerdicts(OpenSlotInput input)
 
     public void Announce(OpenSlotCase open, NodeView.Live owner, NodeView.Live source)
     {
-        // The source first: redis #7116.
+        // The source is told first: see redis #7116.
         var others = input.Masters.Where(view => view != owner && view != source && !Knows(view, owner, open.Slot));
         _steps.Add(new OpenSlotStep.Announce(open.Slot, owner.Member,
             [source.Member, .. others.Select(view => view.Member)],

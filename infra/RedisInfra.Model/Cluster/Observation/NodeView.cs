@@ -24,8 +24,8 @@ public abstract record NodeView(Member Member)
         string Version, int NodeTimeoutMs, int SyncDelaySec, string FunctionsDigest = "") : NodeView(Member)
     {
         /// <summary>
-        /// The cluster-node-timeout that marks a member that has left. With it, the member neither marks the others as
-        /// failed nor meets them again, as Valkey would. It is about 11 days.
+        /// The cluster-node-timeout that marks a member that has left, about 11 days. With this timeout, the member
+        /// neither marks the others as failed nor meets them again, which Valkey would otherwise do.
         /// </summary>
         /// <remarks>
         /// This value is a signal, and it deletes data: an agent whose server has it erases the data files when its pod
@@ -42,13 +42,14 @@ public abstract record NodeView(Member Member)
         public bool IsRetired => NodeTimeoutMs == RetiredTimeoutMs;
 
         /// <summary>
-        /// cluster-allow-replica-migration. With yes, a master that loses its last slot becomes a replica. True also if
-        /// only a running or killed run of ours has set it to no.
+        /// The value of cluster-allow-replica-migration. With yes, a master that loses its last slot becomes a replica.
+        /// Also true if the value is only no because a running or killed run of RedisInfra has changed it.
         /// </summary>
         public bool AllowsReplicaMigration { get; init; }
 
         /// <summary>
-        /// Whether a running or killed run of ours has set this to no, and recorded at the member that it was yes.
+        /// Whether a running or killed run of RedisInfra has set cluster-allow-replica-migration to no, and has
+        /// recorded on the member that it was yes.
         /// </summary>
         public bool IsRoleKept { get; init; }
 
@@ -90,8 +91,8 @@ public abstract record NodeView(Member Member)
         public bool Knows(NodeId id) => Records.Any(record => record.Id == id && !record.IsHandshake);
 
         /// <summary>
-        /// Whether it considers a node dead that has answered us: it looks for it at its old address. If all nodes have
-        /// moved at once, none finds any other.
+        /// Whether this member considers another member failed although that member has answered, because it looks for
+        /// that member at an old address. If all members have changed their addresses at once, none finds any other.
         /// </summary>
         public bool HasLost(Live other) =>
             Records.Any(record => record.Id == other.Self.Id && record is { IsFailing: true, IsMyself: false });
@@ -99,7 +100,8 @@ public abstract record NodeView(Member Member)
         /// <summary>Whether the member knows the node and its address.</summary>
         public bool Finds(Live other) => Knows(other.Self.Id) && !HasLost(other);
 
-        // Stored, because it is read a thousand times while a view may have a thousand records.
+        // The result is stored in a property, because it is read a thousand times, and a view may have a thousand
+        // records.
         private static NodeRecord SelfOf(ImmutableArray<NodeRecord> records) =>
             records.Single(record => record.IsMyself);
     }

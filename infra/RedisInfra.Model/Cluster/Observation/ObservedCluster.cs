@@ -15,7 +15,7 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     /// <summary>The members that didn't answer usefully.</summary>
     public IEnumerable<NodeView.Unreachable> Unreachable => Views.OfType<NodeView.Unreachable>();
 
-    /// <summary>The view of the member with this id, or null.</summary>
+    /// <summary>The view of the member with this id; null if no member that answered has the id.</summary>
     public NodeView.Live? ById(NodeId id) => Live.FirstOrDefault(view => view.Self.Id == id);
 
     /// <summary>The view of a member, or null if it didn't answer.</summary>
@@ -46,7 +46,10 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
         ? $"{member.KeyCount} key(s) and functions of its own"
         : $"{member.KeyCount} key(s)";
 
-    /// <summary>The owners that other nodes report for slots that no member claims, as a part of a sentence.</summary>
+    /// <summary>
+    /// The owners that other members report for slots that no member claims, as a part of a sentence; "" if they report
+    /// none.
+    /// </summary>
     public string Hearsay(SlotSet slots)
     {
         var reports = Live.SelectMany(view => view.Peers.Where(record => record.Slots.Overlaps(slots))

@@ -18,7 +18,9 @@ internal static class FunctionChecks
             draft.Input.Where, $"{sets[0].First().Name} and {sets[1].First().Name} have different functions.");
     }
 
-    /// <summary>Lists the staying masters without functions, which get those of the others.</summary>
+    /// <summary>
+    /// Lists the staying masters that have no functions, each with the master from which it gets them.
+    /// </summary>
     public static ImmutableArray<FunctionCopy> Copies(RebalanceDraft draft)
     {
         var from = Loaded(draft).FirstOrDefault();

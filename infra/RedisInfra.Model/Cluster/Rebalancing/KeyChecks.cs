@@ -53,7 +53,7 @@ internal static class KeyChecks
     private static string Describe(BigKey key) =>
         $"The key {key.Name} of slot {key.Slot} at {key.Member} takes {Amounts.Bytes(key.Bytes)} and must move.";
 
-    /// <summary>The biggest key that may be moved with MIGRATE, in bytes.</summary>
+    /// <summary>The size in bytes of the biggest key that may be moved with MIGRATE.</summary>
     private static long Limit(RebalanceInput input)
     {
         var limits = input.Request.Limits;

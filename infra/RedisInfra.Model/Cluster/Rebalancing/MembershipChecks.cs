@@ -67,9 +67,9 @@ internal static class MembershipChecks
     }
 
     /// <summary>
-    /// Explains how to separate two shards that Redis' own replica migration has mixed: a member of one was elected
-    /// master in the other. Neither step loses data: master and replica agree on the failover while their link is up,
-    /// and a replica of a living master has only a copy.
+    /// Explains how to separate two shards that Redis' own replica migration has mixed, so that a member of one shard
+    /// was elected master in the other; null if that isn't the case. Neither step loses data: master and replica agree
+    /// on the switchover while their link is up, and the replica of a running master only has a copy.
     /// </summary>
     private static string? AdviseUnmixing(RebalanceInput input, Shard shard)
     {
@@ -78,7 +78,8 @@ internal static class MembershipChecks
         {
             if (replica.Self.Master is not { } id || !input.ById.TryGetValue(id, out var master))
                 continue;
-            // The shard that its master belongs to must have another one, which keeps that shard's slots.
+            // The shard to which the replica's master belongs must have a second master, which keeps that shard's
+            // slots.
             var home = input.Live.FirstOrDefault(view => view.Member.Shard == master.Member.Shard
                 && view.Self is { IsMaster: true, Slots.IsEmpty: false } && view.Self.Id != master.Self.Id);
             var isMixed = master is { Self: { IsMaster: true, Slots.IsEmpty: false } }

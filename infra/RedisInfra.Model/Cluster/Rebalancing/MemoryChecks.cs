@@ -4,8 +4,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
-/// Checks whether destinations have enough memory (hazard 10). Slots that a destination gives away don't count, because
-/// it isn't certain when their memory becomes free.
+/// Checks whether the masters that receive slots have enough memory for the keys (hazard 10). Slots that such a master
+/// also gives away aren't subtracted, because it isn't certain when their memory becomes free.
 /// </summary>
 internal static class MemoryChecks
 {

@@ -22,7 +22,7 @@ internal static class MoveOrder
         var got = toGet.Keys.ToDictionary(name => name, _ => 0, StringComparer.Ordinal);
         foreach (var round in rounds)
         {
-            // A stable sort: equal ones keep the order above.
+            // The sort is stable, so equal moves keep the order from above.
             var neediestFirst = round.OrderBy(move => got[move.To.Name] * SlotRange.SlotCount / toGet[move.To.Name]);
             foreach (var move in neediestFirst.ToList())
             {

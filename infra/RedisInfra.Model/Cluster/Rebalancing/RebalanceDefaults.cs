@@ -11,8 +11,8 @@ internal static class RebalanceDefaults
     public const long RangePriceBytes = 64 * 1024;
 
     /// <summary>
-    /// With much data the differences are larger: a range costs at least this fraction of the bytes that a source
-    /// gives.
+    /// With much data, the differences between slots are larger. So a range costs at least the bytes that a source
+    /// gives away, divided by this number.
     /// </summary>
     public const int RangePriceParts = 64;
 
@@ -20,7 +20,8 @@ internal static class RebalanceDefaults
     public const long TooBigBytes = 1L << 50;
 
     /// <summary>
-    /// A node that is blocked for its whole node timeout is failed over; one key may take this fraction of it.
+    /// A member that is blocked for its whole node timeout is failed over. So moving one key may only take the timeout
+    /// divided by this number.
     /// </summary>
     public const int NodeTimeoutParts = 4;
 }

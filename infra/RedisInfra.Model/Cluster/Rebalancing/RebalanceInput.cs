@@ -10,10 +10,12 @@ internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest
     /// <summary>The views of members that are part of the cluster.</summary>
     public required ImmutableArray<NodeView.Live> Live { get; init; }
 
-    /// <summary>The same by node id. Two members that are the same process are listed once.</summary>
+    /// <summary>The same views by node id. Two members that are the same process are listed once.</summary>
     public required Dictionary<NodeId, NodeView.Live> ById { get; init; }
 
-    /// <summary>Members that aren't part of the cluster yet and are assumed to be new and empty.</summary>
+    /// <summary>
+    /// The names of members that aren't part of the cluster yet, and are assumed to be new and empty.
+    /// </summary>
     public required ImmutableHashSet<string> Assumed { get; init; }
 
     /// <summary>All masters that give, take or keep slots; a shard without a master has none.</summary>

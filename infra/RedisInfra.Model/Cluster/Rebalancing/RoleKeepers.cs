@@ -12,7 +12,9 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// </summary>
 internal static class RoleKeepers
 {
-    /// <summary>Members that need the setting no: emptied masters and their replicas.</summary>
+    /// <summary>
+    /// The members that need cluster-allow-replica-migration no: masters that give up all slots, and their replicas.
+    /// </summary>
     public static ImmutableArray<Member> Find(RebalanceInput input, IEnumerable<Member> emptied)
     {
         var names = emptied.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);

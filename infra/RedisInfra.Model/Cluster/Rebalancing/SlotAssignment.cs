@@ -66,8 +66,9 @@ internal sealed class SlotAssignment
     }
 
     /// <summary>
-    /// Starts with gaps that only one neighbour can take, because that decides what else it can take. A gap is examined
-    /// again only when a neighbour has become full: twice at most.
+    /// Gives gaps to the owners of neighbouring slots. Gaps that only one neighbour can take come first, because they
+    /// limit what else that neighbour can take. A gap is only examined again when a neighbour has reached its quota, so
+    /// twice at most.
     /// </summary>
     private void ToNeighbours()
     {

@@ -3,8 +3,9 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
-/// Chooses the slots that leave a source: a window over its slots, in order and around the end. One pass finds the
-/// window with the fewest bytes, where each additional range adds a cost and each range less saves it.
+/// Chooses the slots that leave a source, as a window over the source's slots that may wrap around the end. One pass
+/// finds the cheapest window. The cost is the bytes in the window, plus a price for each slot range that the move adds,
+/// minus that price for each range that it removes.
 /// </summary>
 internal sealed class SlotChoice
 {

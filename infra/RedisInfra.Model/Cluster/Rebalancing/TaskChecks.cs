@@ -11,8 +11,8 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class TaskChecks
 {
     /// <summary>
-    /// Returns null if there are none. Waits for migrations that the plan would need, too, even with other slots;
-    /// refuses if there are any others.
+    /// Returns null if no atomic migration is running. Waits for migrations that bring masters closer to their quotas,
+    /// even if the plan would choose other slots. Refuses if there is any other migration.
     /// </summary>
     public static RebalanceResult? UnderWay(RebalanceDraft draft)
     {
@@ -43,7 +43,8 @@ internal static class TaskChecks
         if (!input.ById.TryGetValue(source, out var from) || !input.ById.TryGetValue(destination, out var to))
             return false;
         var left = task.Slots.Except(to.Self.Slots);
-        // All slots have arrived, so it is about to end. Its source may have given its last one and be a replica now.
+        // All slots have arrived, so the migration is about to end. Its source may have given away its last slot and be
+        // a replica by now.
         if (left.IsEmpty)
             return true;
         if (!left.Except(from.Self.Slots).IsEmpty)

@@ -60,7 +60,7 @@ internal static class RemovalChecks
                 input.Where,
                 $"{string.Join(", ", group.Select(view => view.Member.Name))} are the same server {group.Key.Short}."));
 
-    /// <summary>Reports slots whose owner doesn't answer and that for which no replica can be promoted.</summary>
+    /// <summary>Reports slots whose owner is unreachable and has no replica that can be promoted.</summary>
     private static IEnumerable<Diagnostic> Uncovered(RemovalInput input)
     {
         var uncovered = SlotSet.All.Except(input.Covered);

@@ -64,8 +64,8 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
         Staying.Any(view => ShardOf(view) == shard && !view.Self.Slots.IsEmpty);
 
     /// <summary>
-    /// The shard whose slots a member owns, if it owns any. A member that changes its shard counts as part of the old
-    /// one until another member owns the slots of that.
+    /// The shard whose slots a member owns, if it owns any. A member that changes its shard counts as part of its old
+    /// shard until another member owns that shard's slots.
     /// </summary>
     public int ShardOf(NodeView.Live view)
     {
@@ -111,8 +111,8 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
         view => string.IsNullOrEmpty(record.Hostname) || ReportOtherNames || IsNameOf(record.Hostname, view.Member));
 
     /// <summary>
-    /// Whether members report other names than their own, such as those of load balancers. Then a name doesn't show
-    /// whose it is.
+    /// Whether members announce other host names than their own, such as the names of load balancers. A host name then
+    /// doesn't show which member it belongs to.
     /// </summary>
     private bool ReportOtherNames => Staying.Any(
         view => !string.IsNullOrEmpty(view.Self.Hostname) && !IsNameOf(view.Self.Hostname, view.Member));

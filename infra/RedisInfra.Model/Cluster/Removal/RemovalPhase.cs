@@ -20,11 +20,15 @@ public enum RemovalPhase
     /// <summary>Staying replicas of leaving members follow another master.</summary>
     Follow,
 
-    /// <summary>All staying members forget those that own nothing any more, within the ban of 60 s.</summary>
+    /// <summary>
+    /// All staying members forget the leaving members that own no slots any more, within the 60 s for which CLUSTER
+    /// FORGET bans a node.
+    /// </summary>
     Forget,
 
     /// <summary>
-    /// Members that no node knows any more become fresh nodes, so that their disks can't bring the old ones back.
+    /// Leaving members that all others have forgotten are retired, or are reset so that their disks can't bring their
+    /// old node ids back.
     /// </summary>
     Reset,
 }

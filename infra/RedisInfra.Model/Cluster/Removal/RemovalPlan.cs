@@ -14,8 +14,10 @@ public static class RemovalPlan
     /// <summary>Plans the next steps.</summary>
     /// <param name="observed">One view for each of the request's members, in their order.</param>
     /// <param name="request">The members that stay and leave.</param>
-    /// <param name="cleared">Names of members that were reset in this run. A node doesn't report what its files hold,
-    /// so a new run resets it once more.</param>
+    /// <param name="cleared">
+    /// The names of members that were reset in this run; null for none. A member doesn't report what its files hold, so
+    /// a new run resets it once more.
+    /// </param>
     /// <exception cref="InvalidOperationException">The views aren't the request's members' (a bug in the
     /// caller).</exception>
     public static RemovalResult Plan(

@@ -5,8 +5,10 @@ namespace RedisInfra.Model.Cluster.Removal;
 
 /// <summary>A request to remove members from an existing cluster.</summary>
 /// <param name="Staying">The members that stay: at least 3 shards.</param>
-/// <param name="Leaving">The members that leave, even if they don't run any more. If the shard of one is among the
-/// staying ones, the shard continues without it; otherwise the shard leaves, too.</param>
+/// <param name="Leaving">
+/// The members that leave, even if they don't run any more. If a leaving member's shard has staying members, the shard
+/// continues without that member. Otherwise the whole shard is removed.
+/// </param>
 public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Member> Leaving)
 {
     /// <summary>
@@ -16,8 +18,8 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
     public ImmutableDictionary<string, int> Changing { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>
-    /// The names of leaving members whose pods are deleted afterwards, and empty their disks then. They aren't reset,
-    /// so they redirect clients until the end. Empty by default.
+    /// The names of leaving members whose pods are deleted afterwards, and whose data files are erased when the pods
+    /// stop. These members aren't reset, so they redirect clients until the end. Empty by default.
     /// </summary>
     public ImmutableHashSet<string> Retiring { get; init; } = [];
 

@@ -13,7 +13,8 @@ public abstract record RemovalResult
     }
 
     /// <summary>
-    /// The members have left: no node knows them, they own nothing, and those that answer are fresh nodes.
+    /// The members have left: no staying member knows them, they own nothing, and those that answer have been reset or
+    /// retired.
     /// </summary>
     /// <param name="Unreached">Members that don't answer, so the data on their disks couldn't be deleted.</param>
     public sealed record Gone(ImmutableArray<Member> Unreached) : RemovalResult;

@@ -10,8 +10,13 @@ namespace RedisInfra.Model.Cluster.Removal;
 public abstract record RemovalStep(RemovalPhase Phase, string Reason)
 {
     /// <summary><c>CLUSTER FAILOVER</c> at the candidate with the most data.</summary>
-    /// <param name="From">The leaving master.</param>
-    /// <param name="Candidates">Its staying replicas whose link is up, by name.</param>
+    /// <param name="From">
+    /// The master that gives up its role, because it leaves the cluster or changes its shard.
+    /// </param>
+    /// <param name="Candidates">
+    /// The members that may be promoted: the master's staying replicas whose link is up, sorted by name, or else a
+    /// member that is about to become its replica. Empty while there is no candidate.
+    /// </param>
     public sealed record Switchover(Member From, ImmutableArray<Member> Candidates)
         : RemovalStep(RemovalPhase.Switchover, $"{From.Name} leaves and shard {From.Shard} stays");
 
@@ -24,27 +29,32 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
 
     /// <summary><c>CLUSTER REPLICATE</c>.</summary>
     /// <param name="Member">The staying replica.</param>
-    /// <param name="Master">The new master of it.</param>
-    /// <param name="From">The leaving master, which is empty.</param>
+    /// <param name="Master">The replica's new master.</param>
+    /// <param name="From">
+    /// The replica's current master, which is leaving. For a member that changes its shard, this is that member itself.
+    /// </param>
     public sealed record Follow(Member Member, Member Master, Member From)
         : RemovalStep(RemovalPhase.Follow, $"{From.Name} leaves, and a replica can't forget its master");
 
     /// <summary><c>CLUSTER FORGET</c>.</summary>
-    /// <param name="At">The node that forgets.</param>
+    /// <param name="At">The member that runs the command.</param>
     /// <param name="Ids">The nodes to forget.</param>
     /// <param name="Phase">ForgetGone for nodes that are gone already, otherwise Forget.</param>
     public sealed record Forget(Member At, ImmutableArray<NodeId> Ids, RemovalPhase Phase, string Reason)
         : RemovalStep(Phase, Reason);
 
     /// <summary>
-    /// <c>CLUSTER RESET HARD</c>, and once the node is alone and empty, <c>FLUSHALL</c>, which also empties the files
-    /// on its disk.
+    /// Runs <c>CLUSTER RESET HARD</c>. Once the member is alone and empty, runs <c>FLUSHALL</c>, which also empties the
+    /// files on its disk.
     /// </summary>
     /// <param name="Member">A leaving member.</param>
     public sealed record Reset(Member Member)
         : RemovalStep(RemovalPhase.Reset, "its disk must not bring the old node back");
 
-    /// <summary>Marks a member that all others have forgotten. It still knows them, and answers with MOVED.</summary>
+    /// <summary>
+    /// Marks a leaving member as retired, after all other members have forgotten it. The member isn't reset: it still
+    /// knows the cluster, and keeps answering clients with MOVED until its pod is deleted.
+    /// </summary>
     /// <param name="Member">A leaving member.</param>
     public sealed record Retire(Member Member)
         : RemovalStep(RemovalPhase.Reset, "clients may use it until its pod is deleted");

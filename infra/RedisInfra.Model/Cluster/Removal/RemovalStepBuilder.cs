@@ -5,7 +5,7 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Removal;
 
-/// <summary>Builds the remaining steps, by phase.</summary>
+/// <summary>Builds the steps that remain of a removal, in the order of their phases.</summary>
 internal static class RemovalStepBuilder
 {
     public static ImmutableArray<RemovalStep> Build(RemovalInput input, IReadOnlySet<string> cleared) =>
@@ -14,7 +14,7 @@ internal static class RemovalStepBuilder
         .. Follows(input), .. Forgets(input), .. Resets(input, cleared),
     ];
 
-    /// <summary>Returns why the first step can't be taken yet, or null.</summary>
+    /// <summary>Returns why the first step can't be taken yet; null if it can.</summary>
     public static string? Waiting(RemovalInput input, ImmutableArray<RemovalStep> steps)
     {
         if (steps[0].Phase is RemovalPhase.ChangeShard or RemovalPhase.Switchover)
@@ -23,7 +23,7 @@ internal static class RemovalStepBuilder
                 .FirstOrDefault(step => step.Candidates.IsEmpty);
             return stuck is null ? null : $"no staying replica of {stuck.From.Name} is connected to it at the moment";
         }
-        // A node is forgotten or reset only while the staying members own all slots.
+        // A member is only forgotten or reset while the staying members own all slots.
         var mustWait = steps[0].Phase >= RemovalPhase.Forget && !input.IsCarriedByStaying;
         return mustWait ? "the staying members don't own all slots yet" : null;
     }
@@ -50,7 +50,10 @@ internal static class RemovalStepBuilder
         input.Leaving.Where(input.NeedsSwitchover).OrderBy(view => view.Member.Name, StringComparer.Ordinal)
             .Select(view => new RemovalStep.Switchover(view.Member, Candidates(input, view)));
 
-    /// <summary>Staying replicas whose link is up; if there are none, a member that is about to follow.</summary>
+    /// <summary>
+    /// The members that may replace a master: its staying replicas whose link is up. If there are none, one member that
+    /// is about to change to the master's shard.
+    /// </summary>
     private static ImmutableArray<Member> Candidates(RemovalInput input, NodeView.Live master)
     {
         var linked = LinkedReplicas(input, master);
@@ -69,8 +72,8 @@ internal static class RemovalStepBuilder
     ];
 
     /// <summary>
-    /// Steps for members that change their shard: a replica follows the master of the new shard, and a master first
-    /// switches over in the old shard.
+    /// The steps for members that change their shard. A replica starts to replicate the master of its new shard. A
+    /// master first does a switchover in its old shard.
     /// </summary>
     private static IEnumerable<RemovalStep> Changes(RemovalInput input)
     {
@@ -113,8 +116,8 @@ internal static class RemovalStepBuilder
     }
 
     /// <summary>
-    /// Steps for staying replicas of a leaving master. They exist in an adopted cluster whose replicas are distributed
-    /// differently from the declaration.
+    /// The steps that give staying replicas of a leaving master another master. Such replicas exist in an adopted
+    /// cluster whose replicas are distributed differently from the declaration.
     /// </summary>
     private static IEnumerable<RemovalStep> Follows(RemovalInput input)
     {

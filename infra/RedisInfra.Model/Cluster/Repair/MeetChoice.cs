@@ -36,7 +36,8 @@ internal static class MeetChoice
                 if (IsContested(contested, view) || IsContested(contested, other))
                     continue;
                 var ip = IpOf(live, view, other);
-                // It already has the right address: the link needs time, or the network is at fault.
+                // The member already has the right address of the other member: the link needs time, or the network is
+                // at fault.
                 if (ip is null && view.Knows(other.Self.Id))
                     continue;
                 if (ip is null)
@@ -56,8 +57,8 @@ internal static class MeetChoice
         contested.TryGetValue(view.Self.Id, out var slots) && !slots.IsEmpty;
 
     /// <summary>
-    /// Finds the node's slots that another node has, too: one that answers and claims them itself, or one that doesn't
-    /// answer but has them according to others.
+    /// Finds the slots of this member that another node also has: either a node that answers and claims them, or an
+    /// unreachable node that owns them according to other members.
     /// </summary>
     private static SlotSet ContestedSlots(ObservedCluster observed, NodeView.Live view)
     {
@@ -70,8 +71,9 @@ internal static class MeetChoice
     }
 
     /// <summary>
-    /// Finds the node's IP: as connected nodes have it, else as it reports it, else the one at which it was reached.
-    /// Skips the address at which <paramref name="at"/> already fails to reach it.
+    /// Finds a member's IP. In order of preference: the IP that connected members have for it, its known gossip IP, the
+    /// IP that it reports, and the IP at which it was reached. Skips the IP at which <paramref name="at"/> already
+    /// fails to reach it. Null if no IP is left.
     /// </summary>
     private static string? IpOf(IEnumerable<NodeView.Live> live, NodeView.Live at, NodeView.Live node)
     {

@@ -7,13 +7,13 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Cluster.Repair;
 
 /// <summary>
-/// Plans the repairs that are safe, one phase at a time: nodes meet, open slots are finished or closed, a setting that
-/// a killed run changed is restored, replicas are reassigned. Problems whose repair could lose a key are only reported.
-/// Pure.
+/// Plans the safe repairs, one phase at a time: members meet each other, open slots are finished or closed,
+/// cluster-allow-replica-migration is restored where a killed run left it at no, and replicas are reassigned. A problem
+/// whose repair could lose a key is only reported. Pure.
 /// </summary>
 public static class RepairPlanner
 {
-    /// <summary>Problems that the nodes usually settle among themselves within seconds.</summary>
+    /// <summary>Problems that the members usually resolve among themselves within seconds.</summary>
     private static readonly HealthCode[] s_settling =
     [
         HealthCode.StateNotOk, HealthCode.NodeUnknown, HealthCode.NodeFailing, HealthCode.LinkDown,
@@ -23,7 +23,7 @@ public static class RepairPlanner
 
     /// <summary>Plans the next phase.</summary>
     /// <param name="where">The cluster, for messages.</param>
-    /// <param name="observed">The views of all of its nodes.</param>
+    /// <param name="observed">The views of all members of the cluster.</param>
     /// <param name="counts">The number of keys that every master holds of each open slot.</param>
     public static RepairPlan Plan(string where, ObservedCluster observed, OpenSlotCounts counts)
     {
@@ -49,14 +49,18 @@ public static class RepairPlanner
     private static RepairPlan OpenSlots(ObservedCluster observed, OpenSlotCounts counts)
     {
         var resolution = OpenSlotPlan.Resolve(observed, counts);
-        // No slot is moved while another one is undecided: the mover needs to know the state of all.
+        // No slot is migrated while another open slot is undecided, because the migration needs to know the state of
+        // all open slots.
         ImmutableArray<RepairStep> steps = resolution.Refusals.IsEmpty && !resolution.Steps.IsEmpty
             ? [new RepairStep.FinishOpenSlots(resolution.Steps)]
             : [];
         return new RepairPlan(steps, resolution.Refusals, steps.IsEmpty ? resolution.Waiting : null);
     }
 
-    /// <summary>Restores the setting, but not during a move: its run may still be active and need it.</summary>
+    /// <summary>
+    /// The steps that set cluster-allow-replica-migration back to yes. There are none during an atomic slot migration,
+    /// because the run that changed the setting may still be active and need it.
+    /// </summary>
     private static ImmutableArray<RepairStep> KeptRoles(ObservedCluster observed)
     {
         if (observed.Live.Any(view => !view.SlotTasks.IsEmpty))

@@ -7,7 +7,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Cluster.Repair;
 
 /// <summary>
-/// Chooses replicas that follow another master. Such a replica discards its data, so that must not be needed.
+/// Chooses replicas that get another master. Such a replica discards its data, so it is only chosen if that data isn't
+/// needed.
 /// </summary>
 internal static class ReplicaChoice
 {
@@ -51,7 +52,10 @@ internal static class ReplicaChoice
         return ([.. steps], unrepaired.ToImmutable());
     }
 
-    /// <summary>Gives a master without a replica one from a master that keeps another whose link is up.</summary>
+    /// <summary>
+    /// Gives each master without a replica a spare replica of another master. That other master keeps at least one
+    /// replica whose link is up.
+    /// </summary>
     private static void ShareReplicas(
         string where, List<NodeView.Live> owners, Dictionary<NodeId, List<NodeView.Live>> followers,
         List<RepairStep.Replicate> steps, ImmutableArray<Diagnostic>.Builder unrepaired)

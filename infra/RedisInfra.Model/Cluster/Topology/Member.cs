@@ -12,8 +12,8 @@ namespace RedisInfra.Model.Cluster.Topology;
 public sealed record Member(string Name, int Shard, int Index, string Host, int Port)
 {
     /// <summary>
-    /// The IP at which other members reach it, if the caller knows it (a pod's IP); else the node is asked or the host
-    /// name resolved.
+    /// The IP at which other members reach this member, such as its pod's IP. If it is null, the member is asked for
+    /// its IP, or its host name is resolved.
     /// </summary>
     public string? GossipIp { get; init; }
 

@@ -3,9 +3,9 @@ using System.Collections.Immutable;
 namespace RedisInfra.Model.Cluster.Topology;
 
 /// <summary>
-/// Assigns members to shards if their names don't say it. The pods of one StatefulSet are numbered consecutively, and
-/// no rule based on the number keeps every pod in its shard when the number of shards or of replicas changes. So
-/// existing members keep their shards, and new ones fill the free places. Pure.
+/// Assigns members to shards where their names don't show their shards. The pods of one StatefulSet are numbered
+/// consecutively, and no rule based on the number keeps every pod in its shard when the number of shards or of replicas
+/// changes. So existing members keep their shards, and new members fill the free places. Pure.
 /// </summary>
 internal static class ShardPositions
 {

@@ -3,7 +3,9 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Sentinel.Declared;
 
-/// <summary>Refuses to change a set that is another one, or whose keys could be lost.</summary>
+/// <summary>
+/// Refuses to change a set if its servers or Sentinels belong to another set, or if keys could be lost.
+/// </summary>
 internal static class SentinelSetRefusals
 {
     public static IEnumerable<Diagnostic> Find(SentinelSetView view) =>

@@ -32,8 +32,8 @@ public abstract record SentinelSetStep
     public sealed record Switchover(string Master) : SentinelSetStep;
 
     /// <summary>
-    /// Make a Sentinel forget the replicas that are gone, with SENTINEL RESET. Its agent only does that for Sentinels
-    /// that are gone.
+    /// Make a Sentinel forget the replicas that are gone, with SENTINEL RESET. The Sentinel's agent resets it when
+    /// other Sentinels are gone, but not when replicas are.
     /// </summary>
     /// <param name="Sentinel">The Sentinel: "host:port".</param>
     public sealed record ForgetReplicas(string Sentinel) : SentinelSetStep;

@@ -27,8 +27,9 @@ internal static class MasterElection
         if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
             return Hold("no master answers, and another member is about to become it");
 
-        // Sentinels whose votes are split take 10 seconds to give up, which is too long after a certain crash. If a
-        // Sentinel has won meanwhile, its term is earlier than the term of this member's promotion.
+        // Sentinels whose votes are split take 10 seconds to give up, which is too long to wait if the master has
+        // certainly crashed. If a Sentinel has won its election meanwhile, its term is earlier than the term of this
+        // member's promotion.
         if (set.IsPromoting && !HasSeenMasterEnd(self, set))
             return Hold(s_missing);
 
@@ -58,7 +59,7 @@ internal static class MasterElection
         if (isNamedMasterUp && MayBeMaster(named.Master, set))
             return Hold($"{named.Master} doesn't answer, but a Sentinel considers it up");
 
-        // Only an AOF has all of a master's writes. Its snapshot may be older than the data of a replica.
+        // Only an AOF has all of a master's writes. The master's RDB file may be older than the data of a replica.
         var hasAllWrites = set.Latest.Master == self.Host && self.IsFromAof;
         var supporters = set.Sentinels.Count(sentinel => sentinel.Term.Master == self.Host);
         if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
@@ -88,7 +89,7 @@ internal static class MasterElection
             && master.InSync?.Contains(self.Host) is true);
     }
 
-    /// <summary>Whether nobody can say what this member's server is doing.</summary>
+    /// <summary>Whether this member may still be the master, because no report says what its server is doing.</summary>
     private static bool MayBeMaster(string host, SentinelObservation set) =>
         !set.Members.Any(member => member.Host == host && member.Phase != MemberPhase.Unreachable);
 

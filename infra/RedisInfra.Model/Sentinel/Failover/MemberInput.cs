@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <param name="Set">What the others have answered.</param>
 /// <param name="Port">The port at which members replicate.</param>
 /// <param name="Last">The previous decision.</param>
-/// <param name="Since">For how long that has been the same.</param>
+/// <param name="Since">For how long the agent has been making that same decision.</param>
 public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {
@@ -15,7 +15,10 @@ public sealed record MemberInput(
     /// <summary>A new term with this member as the master.</summary>
     public Term NextTerm => Set.NextTerm(Self.Host, Now);
 
-    /// <summary>Waits with the reason, and decides <paramref name="then"/> when the wait is over.</summary>
+    /// <summary>
+    /// Decides to wait with this reason, and returns <paramref name="then"/> once the agent has waited for so many
+    /// seconds.
+    /// </summary>
     public MemberDecision After(int seconds, string reason, MemberDecision then)
     {
         var wait = MemberDecision.Hold(reason);

@@ -26,7 +26,10 @@ public static class MemberPlanner
         return isTermCurrent && self.IsLinkUp && self.UpstreamPort == port;
     }
 
-    /// <summary>Another member that has the set's keys, so that this member's files aren't needed; else null.</summary>
+    /// <summary>
+    /// The host of the master, if it is another member and has keys, so that this member's files aren't needed;
+    /// otherwise null.
+    /// </summary>
     public static string? CopyOf(MemberReport self, SentinelObservation set) =>
         set.Master is { Contents: Contents.Keys } master && master.Host != self.Host ? master.Host : null;
 
@@ -67,7 +70,10 @@ public static class MemberPlanner
         return PlanPromoted(input);
     }
 
-    /// <summary>Whether some member stays, and this member is the master or is still taken for the master.</summary>
+    /// <summary>
+    /// Whether a leaving member must keep running: it is the master or is still regarded as the master, and some other
+    /// member isn't leaving.
+    /// </summary>
     private static bool IsNeeded(MemberInput input)
     {
         var self = input.Self;
@@ -112,7 +118,9 @@ public static class MemberPlanner
         return new(MemberStep.SwitchOver, $"{cause}, so {successor.Host} takes over") { Other = successor.Host };
     }
 
-    /// <summary>A master without a term: a switchover, a Sentinel or a person has just promoted it.</summary>
+    /// <summary>
+    /// Decides for a master that has no term yet, because a switchover, a Sentinel or a person has just promoted it.
+    /// </summary>
     private static MemberDecision PlanPromoted(MemberInput input)
     {
         const string Unnamed = "it was promoted, but the Sentinels don't name it yet";
@@ -205,7 +213,10 @@ public static class MemberPlanner
         return isMasterDoubted ? input.After(15, $"{reason}, but a Sentinel doubts that master", join) : join;
     }
 
-    /// <summary>A master may only have less if it once had this member's data, and clients have deleted it.</summary>
+    /// <summary>
+    /// Whether copying the master would lose data. A master may only hold less than this member if it once had this
+    /// member's data, and clients have deleted that data since.
+    /// </summary>
     private static bool WouldLoseData(MemberReport self, MemberReport master, Term term)
     {
         var hasMissedFailover = term.IsAfter(self.Term) && !(term.CompleteSince <= self.Term.Number);

@@ -4,14 +4,19 @@ namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>What agents tell each other about a member. Names in JSON never change.</summary>
 /// <param name="Host">The member's host name.</param>
-/// <param name="Phase">Unless it is running, the rest is from the last time it was.</param>
+/// <param name="Phase">
+/// The state of the member's server. Unless the server is running, the other properties describe the last time that it
+/// ran.
+/// </param>
 /// <param name="Term">The term of the member's data.</param>
 public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
 {
     /// <summary>A replica confirms its offset every second.</summary>
     private const int MaxLagSeconds = 2;
 
-    /// <summary>The numbers of the last terms that its data has been in; null if its agent didn't answer.</summary>
+    /// <summary>
+    /// The numbers of the last terms that the member's data has been in; null if its agent didn't answer.
+    /// </summary>
     public IReadOnlyList<long>? PastTerms { get; init; }
 
     /// <summary>Whether the member is a master.</summary>
@@ -26,22 +31,22 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>Whether a replica has all data of <see cref="Upstream"/>, and gets its writes.</summary>
     public bool IsLinkUp { get; init; }
 
-    /// <summary>Whether the member's command FAILOVER is at work. Writes wait meanwhile.</summary>
+    /// <summary>Whether a FAILOVER command is in progress on the member. Writes are paused meanwhile.</summary>
     public bool IsSwitchingOver { get; init; }
 
     /// <summary>What the member holds.</summary>
     public Contents Contents { get; init; }
 
-    /// <summary>The stream of writes that its data is from.</summary>
+    /// <summary>The member's replication id.</summary>
     public string? ReplicationId { get; init; }
 
-    /// <summary>How much of that stream it has. It starts at 0 after an append-only file was loaded.</summary>
+    /// <summary>The member's replication offset. It starts at 0 after an AOF was loaded.</summary>
     public long Offset { get; init; }
 
-    /// <summary>The stream that a master has copied before its promotion.</summary>
+    /// <summary>The replication id that a master had before its promotion (master_replid2).</summary>
     public string? PreviousId { get; init; }
 
-    /// <summary>How much of that stream it has.</summary>
+    /// <summary>The offset up to which the member has the history of that previous replication id.</summary>
     public long PreviousOffset { get; init; }
 
     /// <summary>The replicas that are connected to it.</summary>
@@ -96,7 +101,10 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             IsPromotable = info.Number("slave_priority") > 0,
         };
 
-    /// <summary>The rank also proves that a member is a copy, so loading is left to <see cref="Phase"/>.</summary>
+    /// <summary>
+    /// Ranks what a server holds. The rank is also used to prove that a member has a copy of the data, so a server that
+    /// is loading gets no higher rank: <see cref="Phase"/> reports that it is loading.
+    /// </summary>
     private static Contents Rank(ServerContents contents) => contents switch
     {
         { Keys: > 0 } => Contents.Keys,

@@ -3,12 +3,13 @@ using System.Globalization;
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>
-/// A question of HAProxy to the agent of a member: <c>/master/HOST/TERM</c> or <c>/replica/HOST/TERM</c>. The agent
-/// holds its answer back until it has news, so that proxies follow a new master at once, and still ask seldom.
+/// A health check that HAProxy sends to the agent of a member: <c>/master/HOST/TERM</c> or <c>/replica/HOST/TERM</c>.
+/// The agent delays its answer until something changes (long polling), so proxies follow a new master at once although
+/// they ask seldom.
 /// </summary>
 /// <param name="IsForMaster">Whether the proxy asks for a master of a later term, and not for a replica.</param>
 /// <param name="Host">The member that the proxy means. Its address may belong to another pod by now.</param>
-/// <param name="KnownTerm">The number of the term whose master it uses; 0 if it knows none.</param>
+/// <param name="KnownTerm">The number of the term whose master the proxy uses; 0 if the proxy knows no master.</param>
 public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
 {
     /// <summary>The first part of the path.</summary>
@@ -26,7 +27,7 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
     /// <summary>The longest time that an answer is held back.</summary>
     public static readonly TimeSpan Hold = TimeSpan.FromSeconds(2);
 
-    /// <summary>Null if the path is none of these.</summary>
+    /// <summary>Parses the path of a request; null if it isn't the path of such a check.</summary>
     public static ProxyCheck? Parse(string path)
     {
         if (path.Split('/') is not ["", Master or Replica, var host, var term] parts)

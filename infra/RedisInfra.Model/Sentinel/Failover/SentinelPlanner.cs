@@ -1,8 +1,9 @@
 namespace RedisInfra.Model.Sentinel.Failover;
 
 /// <summary>
-/// Keeps a Sentinel informed about the master and the other Sentinels. Sentinels usually learn this from a channel on
-/// the members. Ours aren't allowed to subscribe to that channel, because applications can publish there.
+/// Keeps a Sentinel informed about the master and the other Sentinels. Sentinels usually learn this from the channel
+/// __sentinel__:hello on the members. RedisInfra's Sentinels aren't allowed to subscribe to that channel, because
+/// applications can publish there.
 /// </summary>
 public static class SentinelPlanner
 {
@@ -23,7 +24,8 @@ public static class SentinelPlanner
         var term = ToMonitor(set);
         if (term.Number > self.Term.Number)
         {
-            // A Sentinel only accepts a new master in the name of another Sentinel, or from its configuration.
+            // A Sentinel only accepts a new master from the hello message of another Sentinel, or from its
+            // configuration file.
             var reason = $"{term.Master} is the master in term {term.Number}";
             return others is [var sender, ..]
                 ? new(SentinelStep.Tell, reason, sender, term)
@@ -38,7 +40,8 @@ public static class SentinelPlanner
         if (others.Except(known.Select(sentinel => sentinel.Address)).FirstOrDefault() is { } unknown)
             return new(SentinelStep.Tell, $"it doesn't know the Sentinel {unknown.Host}", unknown, self.Term);
 
-        // Removed Sentinels still count for the majority. After a reset, only a running master names the replicas.
+        // Removed Sentinels still count for the majority. The reset waits for a running master, because afterwards the
+        // Sentinel can only learn of the replicas from the master.
         var removed = known.Where(sentinel => sentinel.IsDown).Select(sentinel => sentinel.Address.Host)
             .Except(set.DeclaredSentinels).FirstOrDefault();
         if (isMasterRunning && removed is not null)

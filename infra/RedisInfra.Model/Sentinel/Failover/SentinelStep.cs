@@ -7,8 +7,8 @@ public enum SentinelStep
     Stay,
 
     /// <summary>
-    /// Gives it the message with which Sentinels tell each other that they exist, and who the master is. It is in the
-    /// name of <see cref="SentinelDecision.Sender"/>.
+    /// Sends the Sentinel a hello message, with which Sentinels tell each other that they exist and who the master is.
+    /// The message is sent in the name of <see cref="SentinelDecision.Sender"/>.
     /// </summary>
     Tell,
 
@@ -18,6 +18,6 @@ public enum SentinelStep
     /// </summary>
     Reset,
 
-    /// <summary>Ends it, so that it starts with a new configuration.</summary>
+    /// <summary>Stops the Sentinel, so that it starts again with a new configuration.</summary>
     Restart,
 }

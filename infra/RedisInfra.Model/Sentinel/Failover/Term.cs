@@ -6,16 +6,19 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <param name="ReplicationId">The replication id of its data; "" if it isn't known.</param>
 public sealed record Term(long Number, string Master, string ReplicationId = "")
 {
-    /// <summary>Of data that no agent has seen with a master.</summary>
+    /// <summary>The term of data that no agent has seen under a master.</summary>
     public static Term None { get; } = new(-1, "");
 
     /// <summary>
-    /// The number of an earlier term from which on masters have only changed by switchovers, so that no write was left
-    /// behind; null if this one didn't begin with a switchover.
+    /// The number of an earlier term since which the master has only changed by switchovers, so that no write was lost;
+    /// null if this term didn't begin with a switchover.
     /// </summary>
     public long? CompleteSince { get; init; }
 
-    /// <summary>Names break a tie, so that everybody comes to the same result.</summary>
+    /// <summary>
+    /// Whether this term is later than another. The masters' names break a tie, so that all agents come to the same
+    /// result.
+    /// </summary>
     public bool IsAfter(Term other) =>
         Number != other.Number ? Number > other.Number : string.CompareOrdinal(Master, other.Master) > 0;
 

@@ -1,13 +1,17 @@
 namespace RedisInfra.Model.Sentinel.Failover;
 
-/// <summary>The last terms of a member's data. They are in a file beside it, where no client can write.</summary>
+/// <summary>
+/// The last terms of a member's data. They are stored in a file beside the data, where no client can write.
+/// </summary>
 /// <param name="Terms">The latest first.</param>
 public sealed record TermHistory(IReadOnlyList<Term> Terms)
 {
     private const int MaxTerms = 16;
 
     /// <summary>The term of the data in a server.</summary>
-    /// <param name="replicationId">Its replication id. A snapshot has that of the term in which it was saved.</param>
+    /// <param name="replicationId">
+    /// The server's replication id. A snapshot has the replication id of the term in which it was saved.
+    /// </param>
     public Term TermOf(string? replicationId) =>
         Terms.FirstOrDefault(term => term.ReplicationId == replicationId)
         ?? (Terms is [var last, ..] ? last : Term.None);

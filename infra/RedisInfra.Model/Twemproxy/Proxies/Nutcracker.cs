@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 /// <param name="Password">The process's password; "" for none.</param>
 public sealed record Nutcracker(int Number, string Password)
 {
-    /// <summary>Since when its password isn't accepted any more; null while it is.</summary>
+    /// <summary>The time since which the process's password is no longer accepted; null while it is accepted.</summary>
     public DateTimeOffset? RetiredAt { get; init; }
 
     /// <summary>The process's number, never the password.</summary>

@@ -9,7 +9,9 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 public sealed record ProxyAccess(
     IReadOnlyList<string> Passwords, IReadOnlyList<string> Ports, Certificates? Certificates)
 {
-    /// <summary>Whether HAProxy runs in front of nutcracker, which neither has TLS nor a second password.</summary>
+    /// <summary>
+    /// Whether HAProxy runs in front of nutcracker, which supports neither TLS nor a second password.
+    /// </summary>
     public bool HasFront => Ports.Contains("haproxy");
 
     /// <summary>The ports, never a password.</summary>

@@ -8,7 +8,9 @@ namespace RedisInfra.Model.Twemproxy.Proxies;
 /// <param name="Access">What the pod mounts.</param>
 /// <param name="Folder">The folder of these files.</param>
 /// <param name="StatsPort">The port of nutcracker's metrics.</param>
-/// <param name="PodIps">Where clients in other pods connect. At 127.0.0.1, for the agent, there is no TLS.</param>
+/// <param name="PodIps">
+/// The IPs at which clients in other pods connect. The agent connects at 127.0.0.1, which has no TLS.
+/// </param>
 public sealed record ProxyConfiguration(
     ProxyState State, ProxyAccess Access, string Folder, int StatsPort, IReadOnlyList<string> PodIps)
 {
@@ -16,7 +18,7 @@ public sealed record ProxyConfiguration(
     public const string FrontFile = "haproxy.cfg";
     public const string FrontSocket = "haproxy.sock";
 
-    /// <summary>The address that includes all others.</summary>
+    /// <summary>The wildcard address, which listens on all interfaces.</summary>
     public string Any { get; init; } = "::";
 
     /// <summary>The passwords that need a nutcracker.</summary>
@@ -36,7 +38,9 @@ public sealed record ProxyConfiguration(
     private List<Nutcracker> Accepted =>
         [.. Passwords.Select(password => State.Nutcrackers.First(process => process.Password == password))];
 
-    /// <summary>While TLS is switched on, the certificate arrives later.</summary>
+    /// <summary>
+    /// Whether HAProxy accepts TLS. While TLS is being switched on, the certificate may arrive after the port setting.
+    /// </summary>
     private bool HasTls =>
         Access.Ports.Contains("tls") && (Access.Certificates is not null || !Access.Ports.Contains("plain"));
 
@@ -75,7 +79,7 @@ public sealed record ProxyConfiguration(
             pool => $"{pool.Name}:\n  listen: {AddressOf(nutcracker)}:{pool.Port}\n{pool.Settings}{auth}{pool.Ring}"));
     }
 
-    /// <summary>Never a password.</summary>
+    /// <summary>Returns the folder, so that no password is printed.</summary>
     public override string ToString() => Folder;
 
     private IEnumerable<string> Binds(int port, string options) =>
@@ -83,8 +87,9 @@ public sealed record ProxyConfiguration(
             .Prepend($"    bind 127.0.0.1:{port}");
 
     /// <summary>
-    /// With several passwords, the first command of a client decides. The first bytes also show whether it uses TLS.
-    /// If it may use both, a connection with TLS goes to the same frontend once more.
+    /// The HAProxy frontend and backends of a pool. With several passwords, the password in a client's first command
+    /// selects the nutcracker. The first bytes also show whether the client uses TLS. If both TLS and plain text are
+    /// allowed, a TLS connection is passed to a second bind of the same frontend, which decrypts it.
     /// </summary>
     private List<string> Frontend(ProxyPool pool)
     {

@@ -12,7 +12,10 @@ public sealed record ProxyObservation(bool IsUp, ILookup<int, int> Nutcrackers, 
     /// <summary>Whether the proxy hasn't answered PING for the hang timeout.</summary>
     public bool Hangs { get; init; }
 
-    /// <summary>The files with which HAProxy hasn't started, although one with other files runs.</summary>
+    /// <summary>
+    /// The content of the files with which a new HAProxy has failed to start, while an HAProxy with other files still
+    /// runs; null if no start has failed.
+    /// </summary>
     public string? RefusedFront { get; init; }
 
     /// <summary>The ids of all these processes.</summary>

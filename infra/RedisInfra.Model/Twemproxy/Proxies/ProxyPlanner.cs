@@ -26,7 +26,8 @@ public static class ProxyPlanner
                 : new(ProxyStep.Wait, "the proxy's container doesn't run");
         }
 
-        // An update only tells proxies that run. So the answers of the shards are outdated once nothing has run.
+        // An update only notifies proxies that are running. So the stored answers of the shards may be outdated after a
+        // time in which no nutcracker ran.
         var haveAllEnded = state.Nutcrackers.Count > 0 && observed.Nutcrackers.Count == 0;
         if (!observed.IsUp || haveAllEnded)
             return new(ProxyStep.Stop, "nutcracker has ended: see the log of its container");
@@ -48,9 +49,10 @@ public static class ProxyPlanner
     }
 
     /// <summary>
-    /// The master of a shard, if more than half of its Sentinels name it. So one that is cut off changes nothing.
+    /// The master of a shard, if more than half of its Sentinels name it; otherwise null. So a single Sentinel that is
+    /// cut off changes nothing.
     /// </summary>
-    /// <param name="answers">For each Sentinel; null if it names none.</param>
+    /// <param name="answers">The master that each Sentinel names; null for a Sentinel that names none.</param>
     public static string? MasterBy(IReadOnlyList<string?> answers) =>
         answers.OfType<string>().CountBy(host => host).FirstOrDefault(votes => votes.Value * 2 > answers.Count).Key;
 

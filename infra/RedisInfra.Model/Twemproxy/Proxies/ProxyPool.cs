@@ -25,8 +25,9 @@ public sealed record ProxyPool(string Name, int Port, string Settings, string Ri
     public IReadOnlyList<RingServer> Shards() => RingFenceText.ReadLines(Name, Ring.Split('\n'))?.Servers ?? [];
 
     /// <summary>
-    /// The pool as its shards allow it. The highest generation counts, because a shard may have been restored from an
-    /// old snapshot. At least half of them must answer, so that a single outdated one doesn't decide.
+    /// Returns the pool with the ring that its shards allow, or closed. The fence with the highest generation counts,
+    /// because a shard may have been restored from an old snapshot. At least half of the shards must answer, so that a
+    /// single outdated shard doesn't decide.
     /// </summary>
     /// <param name="answers">For each shard, its <see cref="RingFenceText"/>; "" for none, null if unreachable.</param>
     public ProxyPool AllowedBy(IReadOnlyList<string?> answers)

@@ -12,7 +12,9 @@ public enum ProxyStep
     /// <summary>Start a nutcracker.</summary>
     Start,
 
-    /// <summary>Start HAProxy. It takes the ports over from the one before, without closing a connection.</summary>
+    /// <summary>
+    /// Start HAProxy. It inherits the listening sockets of the previous HAProxy, without closing a connection.
+    /// </summary>
     StartFront,
 
     /// <summary>Record whether the password of a nutcracker is accepted.</summary>

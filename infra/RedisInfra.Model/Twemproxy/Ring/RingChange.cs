@@ -5,8 +5,8 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>
 /// A change of a pool's ring: all servers of both rings, and the owner of each key before and after. Servers are
-/// identified by name: one that keeps its name is the same at any address. One that keeps only its address is the same
-/// server with another place in the ring.
+/// identified by name, so a server that keeps its name is the same server at any address. A server that only keeps its
+/// address is the same server with another position in the ring.
 /// </summary>
 public sealed class RingChange
 {

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 
 /// <summary>
 /// Separates the shards that serve a pool from the shards that join it. Volumes outlive pools, so a joining shard may
-/// bring the fence and the keys of another time. Only the serving shards say which ring is in use.
+/// bring the fence and the keys of an earlier installation. Only the serving shards say which ring is in use.
 /// </summary>
 public sealed class RingMembership
 {
@@ -39,8 +39,8 @@ public sealed class RingMembership
         .Select(shard => shard.Mark).OfType<RingMoveMarker>().MaxBy(mark => mark.Phase);
 
     /// <summary>
-    /// Whether only the places of the keys can show that <see cref="Fence"/> is right, because some shards of its ring
-    /// don't confirm it. During a move, the records of the move do that.
+    /// Whether some shards of the ring don't confirm <see cref="Fence"/>, so that only the placement of the keys can
+    /// show that it is right. Always false during a move, because the move's records confirm the fence.
     /// </summary>
     public bool IsDisputed
     {
@@ -68,7 +68,7 @@ public sealed class RingMembership
         var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
         foreach (var shard in _shards.Where(shard => Includes(_target, shard) && !Includes(fence, shard)))
         {
-            // A random distribution moves no keys, so its shards keep theirs when they leave.
+            // A random distribution moves no keys, so its shards keep their keys when they leave.
             if (shard.Keys > 0 && _target.IsCertain)
                 refusals.Add(HasKeys(where, shard));
             else if (shard.Mark is not null || HasForeignFence(shard, fence))
@@ -117,7 +117,10 @@ public sealed class RingMembership
     private static bool RecordsMoveOf(RingPool ring, ShardState shard) =>
         shard.Fence is { Other: not null } stored && Rings(stored).Any(other => RingChangePlanner.Same(other, ring));
 
-    /// <summary>A shard that has left this pool has an older fence, which is simply replaced.</summary>
+    /// <summary>
+    /// Whether a shard has a newer fence with an unrelated ring. A shard that has left this pool earlier has an older
+    /// fence, which is simply replaced.
+    /// </summary>
     private static bool HasForeignFence(ShardState shard, RingFence valid)
     {
         var isValidStored = valid.Generation > 0;

@@ -47,7 +47,9 @@ public static class RingMoveStart
         return new RingMoveBegun(phase, ids.Count == 1 && !hasLostKeys ? ids[0] : null);
     }
 
-    /// <summary>The error for markers that disagree, so that a key may be a copy or the only one.</summary>
+    /// <summary>
+    /// The error for markers that disagree, so that it isn't known whether a key is a duplicate or the only copy.
+    /// </summary>
     public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks)
     {
         var servers = marks.Where(entry => entry.Mark is not null)

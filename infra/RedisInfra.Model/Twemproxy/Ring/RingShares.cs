@@ -56,7 +56,7 @@ public static class RingShares
     {
         var maxHash = KeyHash.MaxOf(old.Pool.Hash);
         var whole = maxHash + 1.0;
-        // A ring with one server has no points.
+        // The last arc ends at the largest hash, whether or not a point is there.
         var ends = old.Points.Concat(desired.Points).Select(point => point.Value)
             .Where(value => value < maxHash).Append(maxHash).Distinct().Order();
         long before = -1;

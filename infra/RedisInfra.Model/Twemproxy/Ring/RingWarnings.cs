@@ -29,7 +29,7 @@ internal static class RingWarnings
         return warnings.ToImmutable();
     }
 
-    /// <summary>"33.3%".</summary>
+    /// <summary>Formats a fraction as a percentage: "33.3%".</summary>
     public static string Percent(double part) => (part * 100).ToString("0.0", CultureInfo.InvariantCulture) + "%";
 
     private static void AddChanged(

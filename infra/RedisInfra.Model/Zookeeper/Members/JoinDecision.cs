@@ -5,11 +5,12 @@ namespace RedisInfra.Model.Zookeeper.Members;
 /// <param name="Reason">Why, for people.</param>
 public sealed record JoinDecision(bool Starts, string Reason)
 {
-    /// <summary>The server's first list of servers; null if it keeps the one on its volume.</summary>
+    /// <summary>The list of servers that the server starts with; null if it keeps the list on its volume.</summary>
     public string? Servers { get; init; }
 
     /// <summary>
-    /// Whether the server may vote without data. Otherwise such servers could outvote those with data.
+    /// Whether the server may vote although it has no data. That is normally forbidden, because empty servers could
+    /// outvote the servers with data.
     /// </summary>
     public bool VotesEmpty { get; init; }
 
@@ -19,6 +20,8 @@ public sealed record JoinDecision(bool Starts, string Reason)
     /// <summary>Whether the server waits because its files are newer than those of the ensemble that serves.</summary>
     public bool IsAhead { get; init; }
 
-    /// <summary>Whether the others accept TLS. Those that haven't restarted since it was switched on don't.</summary>
+    /// <summary>
+    /// Whether the other servers accept TLS. Servers that haven't restarted since TLS was switched on don't.
+    /// </summary>
     public bool MayUseTls { get; init; }
 }

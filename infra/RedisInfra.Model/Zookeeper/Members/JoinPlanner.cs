@@ -40,7 +40,8 @@ public static class JoinPlanner
         var list = string.Concat(Lines(serving, ServerPrefix).Select(line => $"{line}\n"));
         if (!members.Contains(saved.Id))
         {
-            // A leader only compares zxids, so it could take the data of another ensemble for a part of its own.
+            // A leader only compares zxids, so it could mistake the data of another ensemble for a part of its own
+            // data.
             return Start("it joins the running ensemble, and copies its data") with
             {
                 Servers = list + LineOf(input, "observer"),
@@ -56,7 +57,7 @@ public static class JoinPlanner
     private static JoinDecision PlanWithoutLeader(JoinInput input)
     {
         var saved = input.Own;
-        // It would win the election that the others are holding.
+        // A server with newer files would win the election that the other servers are holding.
         if (input.WasAhead)
             return Ahead();
         if (!saved.HasData)
@@ -87,8 +88,8 @@ public static class JoinPlanner
     }
 
     /// <summary>
-    /// Decides for a server whose list may be from another time than those of the others, as after a destroy. Two
-    /// lists can each have a majority of their own, so all lists are compared first.
+    /// Decides for a server whose list of servers may be older or newer than the lists of the others, as after a
+    /// destroy. Two lists can each have a majority of their own, so all lists are compared first.
     /// </summary>
     private static JoinDecision PlanWithUnconfirmedList(JoinInput input)
     {
@@ -110,8 +111,9 @@ public static class JoinPlanner
     }
 
     /// <summary>
-    /// Whether a server claims a vote in a newer configuration than that of a server which doesn't know it. Votes only
-    /// change while all voters are up, so a voter of the same ensemble misses one change at most.
+    /// Whether two servers have the files of different ensembles: the newer configuration has several voters that the
+    /// older configuration lacks, including the newer server itself. Voters only change while all of them are up, so a
+    /// voter of the same ensemble misses at most one change.
     /// </summary>
     private static bool Contradicts(SavedState newer, SavedState older) =>
         newer.Version > older.Version && !Voters(older).Contains(newer.Id)
@@ -145,7 +147,10 @@ public static class JoinPlanner
     private static string LineOf(JoinInput input, string role) =>
         $"{ServerPrefix}{input.Own.Id}={input.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
 
-    /// <summary>Null if no leader has answered. A follower shows the previous epoch until the next write.</summary>
+    /// <summary>
+    /// The epoch of the leader; null if no leader has answered. Followers aren't used, because they show the previous
+    /// epoch until the next write.
+    /// </summary>
     private static long? LeaderEpoch(JoinInput input) => input.Statuses
         .Where(status => Lines(status, "Mode: leader").Length > 0)
         .Max(status => HexNumber(status, "Zxid: 0x") >> CounterBits);

@@ -14,7 +14,10 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 public sealed record MoveSpeed(
     TimeSpan PerMove, TimeSpan PerSlot, long KeysPerSecond, long BytesPerSecond, int AtOnce)
 {
-    /// <summary>A gentle move works a quarter of the time, in small steps.</summary>
+    /// <summary>
+    /// A gentle migration works for a quarter of the time, in small steps. Its estimated speed is the normal speed
+    /// divided by this number.
+    /// </summary>
     private const int GentleParts = 6;
 
     /// <summary>The speed of a method.</summary>

@@ -36,7 +36,7 @@ public static class PlanFormatter
     public static string Functions(FunctionCopy copy) =>
         $"functions are copied from {copy.From.Name} to {copy.To.Name} first";
 
-    /// <summary>The setting that is changed while slots move.</summary>
+    /// <summary>The text which says that cluster-allow-replica-migration is no while slots move.</summary>
     public static string KeepRole(IEnumerable<Member> members) =>
         "cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: "
             + Amounts.List(members.Select(member => member.Name));
