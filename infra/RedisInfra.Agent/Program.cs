@@ -52,7 +52,7 @@ static async Task<int> RunAsync(Pod pod, Supervisor supervisor)
     return 1;
 }
 
-// Otherwise the runtime would keep the memory that it needed for a burst of calls or a failover.
+// Without these collections, the runtime would keep the memory that it needed for a burst of calls or a failover.
 static async Task ReturnMemoryAsync()
 {
     using var timer = new PeriodicTimer(TimeSpan.FromSeconds(30));

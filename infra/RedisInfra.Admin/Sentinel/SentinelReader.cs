@@ -98,7 +98,9 @@ internal static class SentinelReader
         }
     }
 
-    /// <summary>The addresses of the Sentinels that these know, and that haven't answered at any address.</summary>
+    /// <summary>
+    /// The addresses of the further Sentinels that the given Sentinels know, and that haven't answered at any address.
+    /// </summary>
     internal static IEnumerable<string> OtherSentinels(IReadOnlyCollection<ObservedSentinel> sentinels)
     {
         var answering = sentinels.Where(sentinel => sentinel.Problem is null);

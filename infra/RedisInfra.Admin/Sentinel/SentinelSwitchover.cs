@@ -10,10 +10,10 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Sentinel;
 
 /// <summary>
-/// Performs a failover without losing acknowledged writes. SENTINEL FAILOVER alone loses writes that the new master
-/// hasn't received, and leaves two masters for about 8 s, until Sentinel makes the old one a replica. Here writes are
-/// paused first, every replica that Sentinel may choose receives all of them, and the old master becomes a replica as
-/// soon as another is promoted.
+/// Switches to another master without losing acknowledged writes. SENTINEL FAILOVER alone loses writes that the new
+/// master hasn't received, and leaves two masters for about 8 s, until Sentinel makes the old master a replica. Here
+/// writes are paused first, every replica that Sentinel may choose receives all writes, and the old master becomes a
+/// replica as soon as a replica is promoted.
 /// </summary>
 internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions? options = null)
 {
@@ -48,8 +48,8 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
         }
         catch (Exception exception) when (exception.IsRequestFailure() || exception is OperationCanceledException)
         {
-            // After a failover was requested, a replica may still be promoted, so the pause must continue without this
-            // process.
+            // Once a failover was requested, a replica may still be promoted, so the write pause must stay after this
+            // process ends.
             var isLifted = !mayFailOver && await TryResumeAsync(oldMaster);
             throw Stopped(set, exception, DescribeState(isLifted, promoted));
         }
@@ -79,7 +79,9 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
             + $"{_options.Pause.TotalSeconds:0} s.";
     }
 
-    /// <summary>Pauses writes; needs Redis 6.2 or later. The longest pause applies: each call restarts it.</summary>
+    /// <summary>
+    /// Pauses writes; needs Redis 6.2 or later. Redis applies the pause that ends last, so each call renews the pause.
+    /// </summary>
     private Task PauseAsync(ObservedServer oldMaster, CancellationToken cancellationToken) =>
         nodes.AskServerAsync(oldMaster.Endpoint, cancellationToken, "CLIENT", "PAUSE",
             ((long)_options.Pause.TotalMilliseconds).ToString(CultureInfo.InvariantCulture), "WRITE");

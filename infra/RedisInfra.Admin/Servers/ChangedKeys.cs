@@ -3,8 +3,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>
-/// Collects keys that clients have changed. A key must be read at its server only after it was taken from here: a later
-/// change is reported again, so none is missed.
+/// Collects the names of keys that clients have changed. A key must only be read at its server after its name was taken
+/// from this collection: a later change is then reported again, so no change is missed.
 /// </summary>
 internal sealed class ChangedKeys(Func<ReadOnlyMemory<byte>, bool> isWanted)
 {

@@ -11,7 +11,10 @@ public sealed record ClusterAccess
     /// <summary>The password; null for none.</summary>
     public string? Password { get; init; }
 
-    /// <summary>Another login, which servers have before or after a change; null for none.</summary>
+    /// <summary>
+    /// The login that is tried if a server refuses the password, because servers have another login before or after a
+    /// change; null for none.
+    /// </summary>
     public Login? Other { get; init; }
 
     /// <summary>TLS, or null for none.</summary>

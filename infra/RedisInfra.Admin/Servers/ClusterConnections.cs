@@ -20,7 +20,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     /// <summary>The clock for timeouts.</summary>
     public TimeProvider Time { get; } = time ?? TimeProvider.System;
 
-    /// <summary>The member's connection; a new one if there is none or it was lost.</summary>
+    /// <summary>The member's open connection. A new connection is opened if there is none, or if it was lost.</summary>
     /// <exception cref="RedisConnectionException">The member can't be reached.</exception>
     /// <exception cref="RedisErrorException">The member refused the password or the user.</exception>
     public Task<RespConnection> GetAsync(Member member, CancellationToken cancellationToken) =>
@@ -122,7 +122,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
         return entry.Connection;
     }
 
-    /// <summary>The connection with this number, if it is still the member's present one.</summary>
+    /// <summary>The connection with this number. Throws if it is no longer the member's current connection.</summary>
     private RespConnection GetByNumber(Member member, long number)
     {
         var entry = EntryFor(member, aside: false);
@@ -154,7 +154,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
 
         public RespConnection? Connection { get; set; }
 
-        /// <summary>The connection's unique number, which tells it from earlier ones.</summary>
+        /// <summary>The connection's unique number, which tells it apart from earlier connections.</summary>
         public long Number { get; set; }
 
         /// <summary>The connection's name at the server; "" for none.</summary>

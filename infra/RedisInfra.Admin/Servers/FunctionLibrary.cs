@@ -24,8 +24,8 @@ internal sealed record FunctionLibrary(RespValue Name, RespValue Engine, RespVal
     }
 
     /// <summary>
-    /// Copies all libraries of a member to another that has none. Doesn't use FUNCTION DUMP and RESTORE, because an
-    /// older server always refuses the dump of a newer one. Loads all libraries or none: a part of them would look like
+    /// Copies all libraries of a member to another member that has none. Doesn't use FUNCTION DUMP and RESTORE, because
+    /// an older server always refuses the dump of a newer server. Loads all libraries or none: a subset would look like
     /// a different set of functions to the next run.
     /// </summary>
     /// <exception cref="RedisErrorException">A library was refused; the member has none of them.</exception>

@@ -5,8 +5,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>
-/// A digest of a server's functions, equal at all servers with the same functions. FUNCTION DUMP isn't: its footer
-/// contains the server's RDB version, and the order of its libraries depends on a hash table.
+/// A digest of a server's functions, equal at all servers with the same functions. The output of FUNCTION DUMP can't be
+/// compared: its footer contains the server's RDB version, and the order of its libraries depends on a hash table.
 /// </summary>
 internal static class FunctionsDigest
 {
@@ -29,7 +29,7 @@ internal static class FunctionsDigest
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>Adds a text with its length, so that the boundaries of texts affect the digest.</summary>
+    /// <summary>Adds a string with its length, so that the boundaries between strings affect the digest.</summary>
     private static void Append(IncrementalHash hash, RespValue text)
     {
         Span<byte> length = stackalloc byte[sizeof(int)];

@@ -12,6 +12,8 @@ public interface IMemberConnector
     /// <exception cref="IOException">The member can't be reached now.</exception>
     ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken);
 
-    /// <summary>The IP at which other members reach it, or null if only the member knows it.</summary>
+    /// <summary>
+    /// The IP at which other members reach this member; null if only the member itself knows that IP.
+    /// </summary>
     ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken);
 }

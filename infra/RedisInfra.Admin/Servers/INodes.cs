@@ -4,8 +4,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>
-/// Sends commands to the nodes of a cluster. The real implementation uses connections; the tests' simulator answers by
-/// itself.
+/// Sends commands to Redis servers, such as the members of a cluster. The real implementation uses connections; the
+/// tests' simulator answers by itself.
 /// </summary>
 public interface INodes
 {
@@ -13,7 +13,7 @@ public interface INodes
     TimeProvider Time { get; }
 
     /// <summary>
-    /// Credentials and timeouts; nodes that connect to each other (MIGRATE) need the credentials, too.
+    /// Credentials and timeouts. Servers that connect to each other (MIGRATE) need the credentials too.
     /// </summary>
     ClusterAccess Access { get; }
 
@@ -27,15 +27,22 @@ public interface INodes
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Names the member's main connection, which is opened if there is none. An existing name is kept.
+    /// Names the main connection to the member with CLIENT SETNAME, and opens that connection if necessary. A
+    /// connection that already has a name keeps it. The locks for moving slots and keys rely on these names: runs find
+    /// each other in CLIENT LIST.
     /// </summary>
     /// <exception cref="RedisConnectionException">The member can't be reached.</exception>
     /// <exception cref="RedisErrorException">Authentication failed.</exception>
     Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken);
 
-    /// <summary>Removes the name of the member's connection, if it has this one.</summary>
+    /// <summary>
+    /// Removes the name of the main connection to the member, if it has the given name. This is how a run releases its
+    /// lock.
+    /// </summary>
     Task UnnameAsync(Member member, string name, CancellationToken cancellationToken);
 
-    /// <summary>The IP at which other nodes reach it, or null if only the node knows it.</summary>
+    /// <summary>
+    /// The IP at which other members reach this member; null if only the member itself knows that IP.
+    /// </summary>
     ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken);
 }

@@ -3,8 +3,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>
-/// Receives the names of all keys that clients change at a server. If its connection is lost, changes may be missed, so
-/// it isn't opened again in the same run.
+/// Receives the names of all keys that clients change at a server (CLIENT TRACKING). If the connection is lost, changes
+/// may be missed, so the connection isn't reopened in the same run.
 /// </summary>
 internal sealed class KeyTracker : IAsyncDisposable
 {

@@ -11,7 +11,8 @@ namespace RedisInfra.Admin.Servers;
 internal static class NodeObserver
 {
     /// <summary>
-    /// Number of commands that every server must answer; the later ones only exist in newer versions.
+    /// The number of commands, at the start of the list, that every server must answer. The other commands only exist
+    /// in newer versions.
     /// </summary>
     private const int RequiredCount = 5;
 
@@ -88,7 +89,7 @@ internal static class NodeObserver
         var syncDelay = Setting(replies[4]);
         var functions = FunctionsDigest.Compute(replies[5]);
 
-        // Before version 7.0 there is no such setting, and replicas may always migrate.
+        // Before version 7.0, cluster-allow-replica-migration isn't reported, and replicas may always migrate.
         var isMigrationOn = replies[6].Items.Count < 2 || replies[6].Items[1].Text == "yes";
         return new NodeView.Live(
             member, records, isClusterOk, info.KeyCount, isMasterLinkUp, version, nodeTimeout, syncDelay, functions)

@@ -16,7 +16,7 @@ public static class NodesExtensions
         this INodes nodes, Member member, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken) =>
         nodes.At(member).ExecuteAsync(commands, cancellationToken);
 
-    /// <summary>One member, for code that doesn't know of others.</summary>
+    /// <summary>Wraps one member as a single server, for code that doesn't deal with several members.</summary>
     internal static KeyServer At(this INodes nodes, Member member) => new(
         member.Name, (commands, cancellationToken) => nodes.SendAsync(member, commands, default, cancellationToken));
 
@@ -34,8 +34,8 @@ public static class NodesExtensions
     }
 
     /// <summary>
-    /// Makes a member forget nodes. An unknown node isn't an error: since Redis 7.2 nodes tell each other whom to
-    /// forget.
+    /// Sends CLUSTER FORGET for these node ids to a member. An unknown id isn't an error: since Redis 7.2, members tell
+    /// each other whom to forget.
     /// </summary>
     public static async Task ForgetAsync(
         this INodes nodes, Member member, IEnumerable<NodeId> ids, CancellationToken cancellationToken)

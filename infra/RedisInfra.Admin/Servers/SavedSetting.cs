@@ -4,9 +4,9 @@ namespace RedisInfra.Admin.Servers;
 
 /// <summary>
 /// A marker at a member which says that one of our runs has set cluster-allow-replica-migration to no, so that the next
-/// run can restore the setting after a kill. The member is the only place that outlives a run, and it loses the marker
-/// exactly when it loses the setting: a restart resets both, CONFIG REWRITE keeps both. The marker is appended to
-/// proc-title-template, which only affects the title in process lists. Pure.
+/// run can set it to yes again after a kill. The member is the only place that outlives a run, and it loses the marker
+/// exactly when it loses the changed value: a restart resets both, and CONFIG REWRITE keeps both. The marker is
+/// appended to proc-title-template, which only affects the title in process lists. Pure.
 /// </summary>
 internal static class SavedSetting
 {
@@ -21,7 +21,7 @@ internal static class SavedSetting
     /// <summary>The command that reads the template with the marker.</summary>
     public static RespCommand ReadCommand { get; } = RespCommand.Create("CONFIG", "GET", Holder);
 
-    /// <summary>The template in a reply; null if the server doesn't have or report the setting.</summary>
+    /// <summary>The value of proc-title-template in a reply; null if the server doesn't have or report it.</summary>
     public static string? Template(RespValue reply) => reply.Items.Count > 1 ? reply.Items[1].Text : null;
 
     /// <summary>Whether a template contains the marker.</summary>

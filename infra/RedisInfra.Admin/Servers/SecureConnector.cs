@@ -4,8 +4,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Servers;
 
 /// <summary>
-/// Connects with TLS, at the port after the one for plain text. Members that don't have TLS yet, or don't have it any
-/// more, are reached without it, but only through a tunnel, which is encrypted itself.
+/// Connects with TLS, at the plain-text port plus 1. Members that don't have TLS yet, or don't have it any more, are
+/// reached in plain text, but only through a tunnel, which is encrypted itself.
 /// </summary>
 public sealed class SecureConnector(IMemberConnector inner, TlsSettings tls) : IMemberConnector
 {

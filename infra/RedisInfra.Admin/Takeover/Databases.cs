@@ -17,7 +17,9 @@ internal static class Databases
         };
     }
 
-    /// <summary>Each pipeline ends in database 0 again, which the other users of the connection rely on.</summary>
+    /// <summary>
+    /// Each pipeline ends by selecting database 0 again, which the other users of the connection rely on.
+    /// </summary>
     private static async Task<RespValue[]> SendAsync(
         KeyServer server, int database, IReadOnlyList<RespCommand> commands, CancellationToken cancellationToken)
     {

@@ -3,8 +3,8 @@ using RedisInfra.Model.Takeover;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// All that a takeover needs apart from Redis commands: the way to the servers, a place for its record, and the routes
-/// of the clients.
+/// Everything that a takeover needs apart from Redis commands: access to the servers, storage for its record, and the
+/// routing of clients. The source is the existing Redis, and the target is the deployment that gets its keys.
 /// </summary>
 public interface ITakeoverSite
 {
@@ -25,7 +25,9 @@ public interface ITakeoverSite
     Task<ClientFindings> CheckClientsAsync(
         ServerAccess access, Installation source, CancellationToken cancellationToken);
 
-    /// <summary>Leads new connections to the target, and closes those to proxies. It can be repeated.</summary>
+    /// <summary>
+    /// Routes new connections to the target, and closes the connections to the old proxies. It can be repeated.
+    /// </summary>
     Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
     /// <summary>Keeps an old StatefulSet from starting pods. It can be repeated.</summary>

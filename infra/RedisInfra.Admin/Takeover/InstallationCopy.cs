@@ -10,7 +10,9 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
 
     private readonly List<MasterCopy> _masters = [];
 
-    /// <summary>The code of all libraries that the target has got, to notice when the source changes them.</summary>
+    /// <summary>
+    /// The code of all libraries that were loaded into the target, to notice when the source's libraries change.
+    /// </summary>
     private string _loadedCode = "";
 
     /// <summary>The number of keys that were copied or compared so far.</summary>
@@ -44,7 +46,7 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
     public Task CopyAllAsync(Action progress, CancellationToken cancellationToken) =>
         RunAtEachMasterAsync((master, stop) => master.CopyAllAsync(stop), progress, cancellationToken);
 
-    /// <summary>Keeps up with the clients until the target has saved and replicated what it has.</summary>
+    /// <summary>Keeps copying the clients' changes until the target has saved and replicated its keys.</summary>
     public Task WaitUntilDurableAsync(int replicas, Action<string> report, CancellationToken cancellationToken)
     {
         var durable = target.WaitUntilDurableAsync(replicas, report, cancellationToken);
@@ -120,8 +122,8 @@ internal sealed class InstallationCopy(Installation source, TargetServers target
     }
 
     /// <summary>
-    /// Runs work at all masters in parallel. A master that has finished keeps up with its clients until all work is
-    /// done. The first failure stops all masters.
+    /// Runs work at all masters in parallel. A master that has finished keeps copying its clients' changes until all
+    /// work is done. The first failure stops the work at all masters.
     /// </summary>
     private async Task RunAtEachMasterAsync(
         Func<MasterCopy, CancellationToken, Task> work, Action progress, CancellationToken cancellationToken,

@@ -37,7 +37,8 @@ public sealed class InstallationReader
 
     private async Task<Installation> SearchAsync(CancellationToken cancellationToken)
     {
-        // A Service also selects pods that don't run, but all of our own pods are expected.
+        // A Service also selects pods that don't run, so its seeds are optional. The pods of our own deployments are
+        // required.
         _candidates.AddRange(
             _seeds.Places.Select(seed => new Candidate(seed.Place, seed.Shard, IsNeeded: _seeds.IsOwn)));
         while (true)
@@ -97,7 +98,7 @@ public sealed class InstallationReader
 
     private async Task<Answer> QueryAsync(Candidate candidate, CancellationToken cancellationToken)
     {
-        // An address that a pod names means nothing on this machine: 127.0.0.1 would be another server here.
+        // An address that a pod reports means nothing on this machine: 127.0.0.1 would be another server here.
         if (candidate.IsNamedByPod && !candidate.Location.IsPod)
         {
             var problem = $"no pod in the namespace {_access.Directory.Namespace} has this address";
@@ -123,7 +124,8 @@ public sealed class InstallationReader
             throw new RedisErrorException("INFO", replies.Info.Text);
         var server = new FoundServer(candidate.Location, candidate.Shard, InfoText.Parse(replies.Info.Text));
 
-        // A tunnel ends at loopback. The server behind a proxy sees the address of the proxy.
+        // A server sees a tunnel's connection come from loopback. A server behind a proxy sees the proxy's address
+        // instead.
         var isProxy = candidate.Location.IsPod
             && ClientAddresses(replies.ClientInfo.Text).Any(address => !IPAddress.IsLoopback(address));
         if (isProxy)
@@ -222,7 +224,9 @@ public sealed class InstallationReader
         }
     }
 
-    /// <summary>The replies that tell what a server is. Each kind of server answers some with an error.</summary>
+    /// <summary>
+    /// The replies that identify the kind of a server. Every kind of server answers some of the commands with an error.
+    /// </summary>
     private sealed record Replies(
         RespValue Info, RespValue ClientInfo, RespValue ClusterNodes, RespValue SentinelMasters,
         RespValue TakeoverMarker, RespValue FenceMarker, RespValue SentinelChannel)

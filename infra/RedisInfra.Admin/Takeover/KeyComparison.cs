@@ -7,7 +7,9 @@ using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>Compares keys with their copies by content, because versions and settings encode it differently.</summary>
+/// <summary>
+/// Compares keys with their copies by content, because versions and settings encode the same content differently.
+/// </summary>
 internal static class KeyComparison
 {
     /// <summary>The end of a dump: the version of its format, and a checksum that includes the version.</summary>
@@ -16,7 +18,7 @@ internal static class KeyComparison
     private const int PageElements = 1000;
     private const int PageBytes = 1 << 20;
 
-    /// <summary>A copy expires a little later than its original, by the time that it was on its way.</summary>
+    /// <summary>A copy expires a little later than its original, by the time that it spent in transit.</summary>
     private const long ExpiryToleranceMs = 60_000;
 
     public static async Task<List<ReadOnlyMemory<byte>>> FindDifferentKeysAsync(
@@ -152,7 +154,10 @@ internal static class KeyComparison
         }
     }
 
-    /// <summary>Returns an error as a reply. A client may replace the key meanwhile, and it then differs.</summary>
+    /// <summary>
+    /// Sends a command, and returns an error as a reply instead of throwing: a client may replace the key meanwhile,
+    /// and the key then counts as different.
+    /// </summary>
     private static async Task<RespValue> QueryAsync(
         KeyServer server, RespCommand command, CancellationToken cancellationToken) =>
         (await server.SendAsync([command], cancellationToken))[0];

@@ -11,8 +11,8 @@ using static RedisInfra.Redis.Resp.RespCommand;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Copies the keys of one master of the source, and then those that clients have changed. It does one thing at a time,
-/// so an older value never replaces a newer one.
+/// Copies the keys of one master of the source, and then the keys that clients have changed. It does one thing at a
+/// time, so an older value never replaces a newer value.
 /// </summary>
 internal sealed class MasterCopy : IAsyncDisposable
 {
@@ -62,7 +62,10 @@ internal sealed class MasterCopy : IAsyncDisposable
     /// <summary>The largest key that was copied again in the last round.</summary>
     public (string Name, long Bytes) LargestChangedKey { get; private set; }
 
-    /// <summary>A key that a client has written since the start. A key that is gone may only have expired.</summary>
+    /// <summary>
+    /// A key that a client has written since the start; null if none is known. Deleted keys don't count, because they
+    /// may only have expired.
+    /// </summary>
     public string? WrittenKey { get; private set; }
 
     /// <summary>The master's libraries of functions in the last round.</summary>
@@ -73,7 +76,9 @@ internal sealed class MasterCopy : IAsyncDisposable
 
     public bool IsBehind => _changed.Count > MaxWaitingKeys;
 
-    /// <summary>How often commands of consumer groups have run. If it changes, any stream may have changed.</summary>
+    /// <summary>
+    /// How often commands of consumer groups have run. If this number changes, any stream may have changed.
+    /// </summary>
     public static long CountGroupCalls(InfoText info) => s_groupCommands.Sum(info.Calls);
 
     /// <returns>Null if the server doesn't allow tracking.</returns>
@@ -151,7 +156,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         var countsCommands = info.Calls("info") > 0;
         var mayHaveChangedStreams = !countsCommands || CountGroupCalls(info) != CountGroupCalls(previousInfo);
         var keys = changed.Union(mayHaveChangedStreams ? _streams : [], KeyBytes.Instance).ToList();
-        // The tracking doesn't name the database.
+        // CLIENT TRACKING doesn't name a key's database, so each changed key is copied in every database.
         _databases.UnionWith(info.Databases);
         LargestChangedKey = ("none", 0);
         foreach (var database in _databases)
@@ -217,7 +222,9 @@ internal sealed class MasterCopy : IAsyncDisposable
         }
     }
 
-    /// <summary>Goes through the keys of all databases, and copies changes between two parts if many wait.</summary>
+    /// <summary>
+    /// Goes through the keys of all databases. Between two parts, it copies the changed keys if many are waiting.
+    /// </summary>
     private async Task ForEachPartAsync(
         KeyRouter route, Func<int, KeyPart, CancellationToken, Task> process, CancellationToken cancellationToken)
     {
@@ -249,7 +256,7 @@ internal sealed class MasterCopy : IAsyncDisposable
             await CopyPartAsync(database, part, cancellationToken);
     }
 
-    /// <summary>Reads a part while the target still writes the one before.</summary>
+    /// <summary>Copies a part. It is read from the source while the target still writes the previous part.</summary>
     private async Task CopyPartAsync(int database, KeyPart part, CancellationToken cancellationToken)
     {
         var source = Server.In(database);

@@ -15,7 +15,9 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
 {
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Clients should have reached the new Sentinels when they lose the master.</summary>
+    /// <summary>
+    /// The time for clients to reach the new Sentinels before they lose their connection to the old master.
+    /// </summary>
     private static readonly TimeSpan s_reconnectTime = TimeSpan.FromMilliseconds(100);
 
     private static readonly RespCommand s_unpause = Create("CLIENT", "UNPAUSE");
@@ -33,7 +35,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
 
     private readonly Dictionary<ServerLocation, Task<RespConnection>> _connections = [];
 
-    /// <returns>The settings of a server; null if it blocks CONFIG.</returns>
+    /// <returns>The server's min-replicas-to-write and min-replicas-max-lag; null if it blocks CONFIG.</returns>
     public static async Task<WriteFence?> ReadFenceAsync(
         RespConnection connection, CancellationToken cancellationToken) =>
         ParseFence(await connection.ExecuteManyAsync(s_readFence, s_replyTimeout, cancellationToken));
@@ -42,7 +44,9 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     public async Task<IReadOnlyList<OldServer>> ReadAsync(Installation source, CancellationToken cancellationToken) =>
         await Task.WhenAll(source.Servers.Select(server => ReadServerAsync(source, server, cancellationToken)));
 
-    /// <summary>Makes writers wait. The fence would give them errors, also during a pause.</summary>
+    /// <summary>
+    /// Makes writers wait with CLIENT PAUSE. The fence would give them errors instead, even during a pause.
+    /// </summary>
     public Task PauseAsync(IEnumerable<FoundServer> masters, TimeSpan duration, CancellationToken cancellationToken)
     {
         var pause = Create("CLIENT", "PAUSE", $"{(long)duration.TotalMilliseconds}", "WRITE");
@@ -50,7 +54,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     }
 
     /// <summary>Fences servers, so that none of them takes writes as a master.</summary>
-    /// <exception cref="ChangedServersException">A server has another role than it had when it was found.</exception>
+    /// <exception cref="ChangedServersException">A server's role has changed since the server was found.</exception>
     public Task FenceAsync(IEnumerable<FoundServer> servers, CancellationToken cancellationToken) =>
         Task.WhenAll(servers.Select(server => FenceServerAsync(server, cancellationToken)));
 
@@ -158,7 +162,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             await (await connection).DisposeAsync();
     }
 
-    /// <summary>Reads replies that begin with those to <see cref="s_readFence"/>; null if CONFIG is blocked.</summary>
+    /// <summary>Parses replies whose first two answer <see cref="s_readFence"/>; null if CONFIG is blocked.</summary>
     private static WriteFence? ParseFence(RespValue[] replies)
     {
         if (replies is not [{ Items: [_, var replicas] }, { Items: [_, var lag] }, ..])
@@ -179,7 +183,8 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     {
         var settings = ParseFence(await SendAsync(server.Location, s_readFence, cancellationToken));
 
-        // The fence of another takeover was refused earlier. Our own is only still there if it couldn't be lifted.
+        // The fence of another takeover was refused earlier. This takeover's fence is only still there if it couldn't
+        // be lifted.
         if (settings == fence)
             settings = WriteFence.None;
         var owner = access.Directory.OwnerOf(server.Location);
@@ -209,7 +214,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         if (settings is null)
             return false;
 
-        // The lag marks the fence as ours. So it is set first and restored last.
+        // The value of min-replicas-max-lag identifies this takeover's fence, so it is set first and restored last.
         var commands = new List<RespCommand>();
         if (settings.Lag == fence.Lag)
             commands.AddRange(Enumerable.Reverse(SetCommands(server.Settings!)));
@@ -226,7 +231,8 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         if (ParseFence(replies) is not { IsClosed: false })
             return false;
 
-        // A server with another marker has taken over our keys in turn, so it is meant to take writes.
+        // A server with another marker has since become the target of a later takeover, so it is meant to accept
+        // writes.
         var isMaster = InfoText.Parse(replies[2].Text).Text("role") == "master";
         return isMaster && ServerMarker.TextOf(replies[3]) == server.Marker;
     }
@@ -243,14 +249,16 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         s_unpause,
     ];
 
-    /// <summary>Redis 6.2 takes one setting at a time.</summary>
+    /// <summary>One CONFIG SET for each setting, because Redis 6.2 accepts only one setting in a command.</summary>
     private static RespCommand[] SetCommands(WriteFence settings) =>
     [
         Create("CONFIG", "SET", LagSetting, settings.Lag.ToString(CultureInfo.InvariantCulture)),
         Create("CONFIG", "SET", ReplicasSetting, settings.Replicas.ToString(CultureInfo.InvariantCulture)),
     ];
 
-    /// <summary>Runs an action at all servers. Returns those where it gives false, or that are unreachable.</summary>
+    /// <summary>
+    /// Runs an action at all servers. Returns the servers for which it gives false, or that are unreachable.
+    /// </summary>
     private static async Task<List<OldServer>> FindFailuresAsync(
         IEnumerable<OldServer> servers, Func<OldServer, Task<bool>> action)
     {

@@ -6,16 +6,18 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>The locations at which the search for the servers of an installation begins.</summary>
-/// <param name="Places">Each location with the name of its shard in a ring, or with "".</param>
+/// <param name="Places">Each location with the name of its shard in a ring; the name is "" outside of a ring.</param>
 public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Place)> Places)
 {
     /// <summary>Whether the seeds are all pods of a deployment of RedisInfra, whose masters store their ring.</summary>
     public bool IsOwn { get; private init; }
 
-    /// <summary>The ring of a nutcracker.yml.</summary>
+    /// <summary>The ring of a nutcracker.yml; null if the seeds don't come from such a file.</summary>
     public RingPool? Ring { get; private init; }
 
-    /// <summary>The name of the master, if Sentinels watch several.</summary>
+    /// <summary>
+    /// The name of the master, for Sentinels that monitor several masters; null if no name was given.
+    /// </summary>
     public string? MasterName { get; private init; }
 
     /// <summary>The seeds for the source of a takeover.</summary>
@@ -33,7 +35,9 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Pla
         return new([.. locations.Select(location => ("", location))]) { MasterName = request.MasterName };
     }
 
-    /// <summary>The pods of a deployment of RedisInfra; none if it has several pools and none is named.</summary>
+    /// <summary>
+    /// The pods of a deployment of RedisInfra; empty if the deployment has several pools and no pool is named.
+    /// </summary>
     public static ServerSeeds OfDeployment(PodDirectory directory, string name, string? pool = null)
     {
         var pods = directory.OfDeployment(name).Where(pod => pool is null || pod.Pool == pool).ToList();

@@ -7,17 +7,21 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Leaves exactly one side writable, no matter where a run has ended: the source until the switch is recorded, and the
-/// target from then on.
+/// Leaves either the source or the target writable, never both, no matter where a run has ended: the source until the
+/// switch is recorded, and the target from then on.
 /// </summary>
 internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
     private const string RollbackGuide = "docs/how-to/take-over.md#back-to-the-old-servers";
 
-    /// <summary>The time until all nodes have the new endpoints: kube-proxy applies changes once a second.</summary>
+    /// <summary>
+    /// The time until all Kubernetes nodes have the new endpoints: kube-proxy applies changes once a second.
+    /// </summary>
     private static readonly TimeSpan s_endpointDelay = TimeSpan.FromSeconds(1.2);
 
-    /// <summary>A client needs this time to connect again. Less made StackExchange.Redis slower.</summary>
+    /// <summary>
+    /// A client needs this time to connect again. A shorter interval made StackExchange.Redis slower.
+    /// </summary>
     private static readonly TimeSpan s_disconnectInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The timestamp at which the clients of the source were disconnected.</summary>
@@ -31,7 +35,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         return (access, await InstallationReader.ReadAsync(access, seeds, cancellationToken));
     }
 
-    /// <exception cref="DiagnosticException">The deployment has taken over another source.</exception>
+    /// <exception cref="DiagnosticException">The deployment has already taken over another source.</exception>
     public async Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken)
     {
         var record = await ReadRecordOrMarkerAsync(cancellationToken);
@@ -44,8 +48,13 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             $"This deployment has already taken over {record.Source}, and takeOver now names {request.Source}."));
     }
 
-    /// <summary>Rolls an unrecorded switch back, finishes a recorded one, or renews the fence after it.</summary>
-    /// <returns>The record afterwards, and a message for the user if a switch was finished.</returns>
+    /// <summary>
+    /// Rolls back a switch that wasn't recorded, finishes a recorded switch, or renews the fence after a finished
+    /// switch.
+    /// </summary>
+    /// <returns>
+    /// The record afterwards (null if there is none), and a message for the user if a switch was finished.
+    /// </returns>
     public async Task<(TakeoverRecord? Record, string? Message)> RunAsync(CancellationToken cancellationToken)
     {
         if (await ReadAsync(cancellationToken) is not { } record)
@@ -147,7 +156,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         var record = await ReadRecordOrMarkerAsync(cancellationToken);
         var removed = $"The takeover of {record?.Source} is removed";
 
-        // If the target is destroyed, only the source is left to write to.
+        // If the target is destroyed, the switch can't be finished, and only the source can be made writable.
         if (record?.Stage == TakeoverStage.Switching && !await IsTargetDestroyedAsync(cancellationToken))
         {
             throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
@@ -159,7 +168,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         if (record is { Stage: not TakeoverStage.Done })
         {
             await using var oldServers = new OldServers(await site.SourceAsync(cancellationToken), record.Fence);
-            // If a fence stays, so does the record. It must not finish a switch to servers that were destroyed.
+            // If a fence can't be lifted, the record stays. It is reset to Copying, so that no later run finishes a
+            // switch to servers that were destroyed.
             var remaining = await UndoAsync(
                 record with { Stage = TakeoverStage.Copying }, oldServers, cancellationToken);
             var remedy = record.Stage == TakeoverStage.Copying
@@ -175,13 +185,15 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         await site.WriteAsync(null, cancellationToken);
     }
 
-    /// <summary>The refusal to drop a record that is the only way to lift a fence.</summary>
+    /// <summary>The refusal to delete a record that is still needed to lift a fence.</summary>
     public Diagnostic StillFenced(TakeoverRecord record) => TakeoverErrors.FenceNotLifted.At(
         request.Target.Name,
         $"The takeover of {record.Source} is given up, and {FormatNames(record.Old)} may still refuse writes, "
         + "because the fence couldn't be lifted.");
 
-    /// <summary>A server that is unreachable may come back, so only a target without any pods counts.</summary>
+    /// <summary>
+    /// Only a target without any pods counts as destroyed, because an unreachable server may come back.
+    /// </summary>
     private async Task<bool> IsTargetDestroyedAsync(CancellationToken cancellationToken)
     {
         var (_, target) = await ReadTargetAsync(cancellationToken);
@@ -189,8 +201,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     /// <summary>
-    /// Reads the record. After the switch, the target's servers also have a marker. It wins over a record that is lost
-    /// or outdated, which would otherwise cause another copy.
+    /// Reads the record; null if there is neither a record nor a marker. After the switch, the target's servers also
+    /// have a marker. The marker wins over a lost or outdated record, which would cause another copy.
     /// </summary>
     private async Task<TakeoverRecord?> ReadRecordOrMarkerAsync(CancellationToken cancellationToken)
     {
@@ -206,8 +218,8 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     /// <summary>
-    /// Lifts the fence of an earlier run. That run may only hang, so the record is changed first: the run then fails
-    /// if it wakes up and tries to record the switch.
+    /// Lifts the fence of an earlier run. That run may only be hanging, so the record is changed first: the earlier run
+    /// then fails if it wakes up and tries to record the switch.
     /// </summary>
     private async Task<TakeoverRecord> UndoAsync(
         TakeoverRecord record, OldServers oldServers, CancellationToken cancellationToken)
@@ -227,7 +239,10 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         return [.. pods.Where(pod => pod.Owner == access.Directory.OwnerOf(pod.Location))];
     }
 
-    /// <summary>Nothing else tells which slots the members of an old cluster have dropped.</summary>
+    /// <summary>
+    /// Lists the slots that the masters of an old cluster have dropped, because the user can't find them anywhere else.
+    /// Returns "" if the source is no cluster.
+    /// </summary>
     private static string FormatOldSlots(TakeoverRecord record)
     {
         var masters = record.Old.Where(server => !string.IsNullOrEmpty(server.Slots));
@@ -267,7 +282,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             await Task.Delay(s_disconnectInterval, time, cancellationToken);
         }
 
-        // A node that is late with the new endpoints may have led a client to an old server again.
+        // A Kubernetes node that is late with the new endpoints may have routed a client to an old server again.
         var notClosed = await oldServers.CloseAsync([.. servers.Except(unreachable)], cancellationToken);
         return [.. unreachable, .. notClosed];
     }

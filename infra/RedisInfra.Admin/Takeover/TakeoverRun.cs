@@ -9,8 +9,8 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Takes over the keys and the clients of an installation (docs/explanation/takeover.md). Each method first reads how
-/// far earlier runs have come.
+/// Takes over the keys and the clients of an existing Redis, the source, into a deployment, the target
+/// (docs/explanation/takeover.md). Each method first reads how far earlier runs have come.
 /// </summary>
 public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, TimeProvider time)
 {
@@ -30,7 +30,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
 
     private readonly TakeoverRecovery _recovery = new(site, request, time);
 
-    /// <summary>The time for which an update waits at first until the source is healthy.</summary>
+    /// <summary>The time that the first attempt of an update waits for the source to become healthy.</summary>
     public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Receives the progress, many times a second.</summary>
@@ -41,7 +41,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
 
     /// <summary>Plans the takeover, and changes nothing.</summary>
     /// <param name="timeout">The time to wait until the source is healthy.</param>
-    /// <returns>Null if the switch has happened.</returns>
+    /// <returns>The plan; null if the switch to the target has already begun or finished.</returns>
     /// <exception cref="DiagnosticException">The source is unhealthy, or is the target itself.</exception>
     public async Task<TakeoverPlan?> PlanAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
@@ -64,14 +64,16 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         return restarted.Count > 0;
     }
 
-    /// <summary>Gives clients a side to write to, if an earlier run has ended during the switch.</summary>
+    /// <summary>Makes the source or the target writable again, if an earlier run has ended during the switch.</summary>
     /// <returns>A message for the user if a switch was finished; otherwise null.</returns>
     public async Task<string?> RecoverAsync(CancellationToken cancellationToken) =>
         (await _recovery.RunAsync(cancellationToken)).Message;
 
-    /// <summary>Leaves the source as it was, unless the switch has happened, and deletes the record.</summary>
+    /// <summary>
+    /// Gives the takeover up: restores the source's settings, unless the switch has happened, and deletes the record.
+    /// </summary>
     /// <exception cref="DiagnosticException">
-    /// The switch was interrupted, and the target still exists; or a fence can't be lifted. The record stays.
+    /// The switch was interrupted and the target still exists, or a fence can't be lifted. The record is kept.
     /// </exception>
     public Task ForgetAsync(CancellationToken cancellationToken) => _recovery.ForgetAsync(cancellationToken);
 
@@ -159,13 +161,14 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             throw new DiagnosticException(observation.Plan.Refusals);
         var start = time.GetTimestamp();
         await using var target = await OpenTargetAsync(cancellationToken);
-        // A server may have been unreachable when the plan was made.
+        // Check again, because a server of the target may have been unreachable when the plan was made.
         if (await target.HasDataAsync(isCopy: record is not null, cancellationToken))
             throw new DiagnosticException(NotEmpty("they have keys or functions"));
         var earlierWrites = record?.TargetWrites ?? [];
         await RefuseClientsAsync(target, earlierWrites, cancellationToken);
 
-        // A fence that couldn't be lifted must still be recognized as ours. Otherwise a random lag makes a new one.
+        // The random value of min-replicas-max-lag identifies this takeover's fence. If an earlier fence couldn't be
+        // lifted, its value is reused, so that it is still recognized as ours.
         var fence = record is { Old.Count: > 0 }
             ? record.Fence
             : new WriteFence(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
@@ -257,7 +260,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             throw;
         }
 
-        // Nobody can write now, so a cancelled run goes on until somebody can.
+        // Neither the source nor the target is writable for clients now, so even a cancelled run finishes the switch.
         var message = await _recovery.FinishAsync(
             record with { Stage = TakeoverStage.Switching }, oldServers, target, CancellationToken.None);
         if (!isLive)
@@ -304,7 +307,10 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         }
     }
 
-    /// <summary>The target's own Service exists during the copy, and what clients write there would be lost.</summary>
+    /// <summary>
+    /// Refuses to go on if clients use the target, or may have written to it. The target's own Service exists during
+    /// the copy, and what clients write there would be lost.
+    /// </summary>
     private async Task RefuseClientsAsync(
         TargetServers target, IReadOnlyList<WriteCounters> expected, CancellationToken cancellationToken)
     {
@@ -315,13 +321,15 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             throw new DiagnosticException(NotOnlyCopies(doubt));
     }
 
-    /// <summary>Stores this attempt's writes, so that the next attempt doesn't take them for a client's.</summary>
+    /// <summary>
+    /// Stores the counts of this attempt's writes, so that the next attempt doesn't mistake them for writes of clients.
+    /// </summary>
     private async Task RecordOwnWritesAsync(TakeoverRecord record, TargetServers target)
     {
         using var deadline = new CancellationTokenSource(s_recordTimeout, time);
         try
         {
-            // A record with another fence or another recovery belongs to a newer run.
+            // A record with another fence or another count of recoveries belongs to a newer run, and is left alone.
             var stored = await site.ReadAsync(deadline.Token);
             if (stored is not { Stage: TakeoverStage.Copying })
                 return;

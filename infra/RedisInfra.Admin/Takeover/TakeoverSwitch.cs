@@ -4,8 +4,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// The end of a takeover: pause the writers, copy the rest, and fence the old servers. The caller lifts the fence after
-/// a failure.
+/// The end of a takeover: pauses the writers, copies the last changes, and fences the old servers. The caller lifts the
+/// fence after a failure.
 /// </summary>
 internal sealed class TakeoverSwitch(
     ITakeoverSite site, TakeoverRequest request, OldServers oldServers, InstallationCopy copy, TimeProvider time)
@@ -13,14 +13,18 @@ internal sealed class TakeoverSwitch(
     private const int MaxRounds = 10;
     private const int MaxPauses = 3;
 
-    /// <summary>In this time busy connections run into the pause. They then get no error from the fence.</summary>
+    /// <summary>
+    /// This time lets busy connections block on the write pause. They then get no error from the fence.
+    /// </summary>
     private static readonly TimeSpan s_minPause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The timestamp at which the last pause began.</summary>
     public long PausedAt { get; private set; }
 
-    /// <summary>Returns with a fenced source that equals the target.</summary>
-    /// <exception cref="DiagnosticException">The rest never fits into the pause.</exception>
+    /// <summary>
+    /// Stops writes at the source. On return, the source is fenced and has the same data as the target.
+    /// </summary>
+    /// <exception cref="DiagnosticException">The last changes can never be copied within the pause.</exception>
     public async Task StopWritesAsync(Installation source, TakeoverRecord record, CancellationToken cancellationToken)
     {
         await site.WriteAsync(record, cancellationToken);
@@ -35,7 +39,7 @@ internal sealed class TakeoverSwitch(
             if (took > request.CopyTime)
                 continue;
 
-            // A replica that becomes a master from now on takes no write.
+            // Replicas are fenced first, so that a replica that is promoted from now on accepts no write.
             var replicas = source.Servers.Where(server => !server.IsMaster && server.Watches is null);
             await oldServers.FenceAsync(replicas, cancellationToken);
             PausedAt = time.GetTimestamp();
@@ -49,13 +53,13 @@ internal sealed class TakeoverSwitch(
             {
                 await lastRound;
                 await oldServers.FenceAsync(source.Masters, cancellationToken);
-                // Only a pause that has ended early leaves anything for this round.
+                // This round only finds changes if the pause has ended before the fence was set.
                 await copy.CopyChangesAsync(cancellationToken);
                 await copy.CheckKeyCountAsync(cancellationToken);
                 return;
             }
 
-            // The rest takes too long, so writers may continue until the next try.
+            // Copying the last changes takes too long, so writers may continue until the next try.
             await oldServers.LiftAsync(record.Old, cancellationToken);
             await lastRound;
             took = time.GetElapsedTime(PausedAt);

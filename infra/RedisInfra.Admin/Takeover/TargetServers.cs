@@ -47,7 +47,9 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         .Append(8 * 1024 * 1024)
         .Min();
 
-    /// <summary>Held while a key is built in pieces, because all keys of a slot use the same name for that.</summary>
+    /// <summary>
+    /// Held while a key is built in pieces, because all keys of a slot are built under the same temporary name.
+    /// </summary>
     public SemaphoreSlim RebuildLock { get; } = new(1, 1);
 
     public async Task ConnectAsync(ServerAccess access, CancellationToken cancellationToken)
@@ -57,7 +59,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         Masters = [.. _connections.Select(KeyServer.From)];
         _ledgers = [.. Masters.Select(master => new WriteLedger(master))];
 
-        // A server with little memory would otherwise close the connection for a large stream.
+        // Without NO-EVICT, a server with little memory would close the connection when it receives a large stream.
         RespCommand[] setup = [Create("CLIENT", "NO-EVICT", "ON"), Create("CLIENT", "SETNAME", ClientName)];
         await AtEachMasterAsync(master => master.ExecuteAsync(setup, cancellationToken));
 
@@ -66,7 +68,9 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
         Format = DumpFormat.Parse(dump.Bytes.Span);
     }
 
-    /// <summary>The master of a key. Commands that it gets this way count for <see cref="ExpectedWrites"/>.</summary>
+    /// <summary>
+    /// The master of a key. Commands that are sent through the result count towards <see cref="ExpectedWrites"/>.
+    /// </summary>
     public KeyServer MasterOf(ReadOnlyMemory<byte> key) => _ledgers[_route(key.Span)].Counted;
 
     /// <summary>Sends each command to the master of its key, and gives the replies in the same order.</summary>
@@ -140,7 +144,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     public Task EmptyAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(Masters.Select(master => EmptyMasterAsync(master, cancellationToken)));
 
-    /// <summary>Makes these the only libraries of all masters.</summary>
+    /// <summary>Replaces the libraries of functions at all masters with the given libraries.</summary>
     public Task ReplaceLibrariesAsync(IReadOnlyList<FunctionLibrary> libraries, CancellationToken cancellationToken) =>
         Task.WhenAll(Masters.Select(master => ReplaceLibrariesAsync(master, libraries, cancellationToken)));
 
@@ -192,7 +196,10 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     public static IEnumerable<FunctionLibrary> UserLibraries(RespValue reply) =>
         FunctionLibrary.Read(reply).Where(library => !ServerMarker.IsMarker(library.Name.Text));
 
-    /// <summary>Markers don't count: they aren't deleted, and every shard of a new pool already has one.</summary>
+    /// <summary>
+    /// Reads what a master holds. Markers don't count as functions: they aren't deleted, and every shard of a new pool
+    /// already has a marker.
+    /// </summary>
     private static async Task<ServerContents> ReadContentsAsync(KeyServer master, CancellationToken cancellationToken)
     {
         var info = await master.InfoAsync("default", cancellationToken);
@@ -202,7 +209,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
 
     private async Task EmptyMasterAsync(KeyServer master, CancellationToken cancellationToken)
     {
-        // An earlier run that only hangs must not write when it wakes up.
+        // Close the connections of an earlier run, which may only be hanging and must not write when it wakes up.
         var clients = await ListClientsAsync(master, cancellationToken);
         var kills = clients.Where(client => client.Text("name") == ClientName)
             .Select(client => Create("CLIENT", "KILL", "ID", client.Text("id"), "SKIPME", "yes"));

@@ -6,8 +6,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Tells the writes of a copy from those of clients at one master. A copy rebuilds some keys with the same commands
-/// that clients use, such as HSET, so the ledger counts the commands of the copy.
+/// Tells the writes of a copy apart from the writes of clients at one master. A copy rebuilds some keys with the same
+/// commands that clients use, such as HSET, so the ledger counts the commands of the copy.
 /// </summary>
 internal sealed class WriteLedger(KeyServer master)
 {

@@ -76,7 +76,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
-            // It may have been done: a leader that loses its vote closes the connection.
+            // The step may have been done: a leader that loses its vote closes the connection.
             return null;
         }
     }
@@ -92,7 +92,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
     private static Member MemberOf(ZookeeperServer server) =>
         new(server.Pod, 0, server.Id - 1, server.Host, ZookeeperServer.ClientPort);
 
-    /// <summary>A cancellation that the caller didn't ask for is the time limit of the request.</summary>
+    /// <summary>A cancellation that the caller didn't ask for means that the request has timed out.</summary>
     private static bool GaveNoAnswer(Exception exception, CancellationToken cancellationToken) =>
         !cancellationToken.IsCancellationRequested
         && (exception.IsUnreachable() || exception is InvalidDataException or OperationCanceledException);

@@ -65,7 +65,9 @@ internal sealed class ZookeeperConnection : IAsyncDisposable
         return reply.Text();
     }
 
-    /// <summary>Changes the voters if the configuration still has the given version; returns the new one.</summary>
+    /// <summary>
+    /// Changes the voters if the configuration still has the given version; returns the new configuration.
+    /// </summary>
     public async Task<string> ReconfigureAsync(
         string? joining, string? leaving, long version, CancellationToken cancellationToken)
     {

@@ -6,22 +6,22 @@ public enum ZookeeperError
     /// <summary>Success.</summary>
     Ok = 0,
 
-    /// <summary>The new voters aren't all up with the data.</summary>
+    /// <summary>Too few voters of the new configuration are up and have the data.</summary>
     NewConfigNoQuorum = -13,
 
     /// <summary>Another change of the ensemble is still running.</summary>
     ReconfigInProgress = -14,
 
-    /// <summary>The node doesn't exist.</summary>
+    /// <summary>The znode doesn't exist.</summary>
     NoNode = -101,
 
     /// <summary>The user lacks the permission.</summary>
     NoAuth = -102,
 
-    /// <summary>The node has another version than given.</summary>
+    /// <summary>The znode's version differs from the given version.</summary>
     BadVersion = -103,
 
-    /// <summary>The node already exists.</summary>
+    /// <summary>The znode already exists.</summary>
     NodeExists = -110,
 
     /// <summary>The session has expired, and its ephemeral nodes are deleted.</summary>

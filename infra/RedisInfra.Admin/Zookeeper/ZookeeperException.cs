@@ -4,6 +4,5 @@ namespace RedisInfra.Admin.Zookeeper;
 internal sealed class ZookeeperException(string request, ZookeeperError error)
     : Exception($"ZooKeeper refused {request}: {error}")
 {
-    /// <summary>The server's error.</summary>
     public ZookeeperError Error { get; } = error;
 }

@@ -4,5 +4,5 @@ namespace RedisInfra.Admin.Zookeeper;
 /// <param name="Id">Its id.</param>
 /// <param name="Key">The secret that proves its ownership.</param>
 /// <param name="Timeout">The time without requests after which it expires.</param>
-/// <param name="LastZxid">The last change that the client has seen: servers with older data refuse it.</param>
+/// <param name="LastZxid">The last change that the client has seen. Servers with older data refuse the client.</param>
 internal sealed record ZookeeperSession(long Id, ReadOnlyMemory<byte> Key, TimeSpan Timeout, long LastZxid);

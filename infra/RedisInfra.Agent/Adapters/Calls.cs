@@ -60,8 +60,8 @@ internal sealed class Calls(Pod pod, Supervisor supervisor)
         [.. JsonSerializer.SerializeToUtf8Bytes(reply, AgentJson.Default.AgentReply), (byte)'\n'];
 
     /// <summary>
-    /// Takes the same time wherever the strings differ. FixedTimeEquals would load the cryptography library into the
-    /// agent of a standalone server, which has no other use for it.
+    /// Compares in constant time, wherever the strings differ. FixedTimeEquals would load the cryptography library into
+    /// the agent of a standalone server, which has no other use for that library.
     /// </summary>
     private static bool IsPassword(string given, string password)
     {

@@ -4,19 +4,24 @@ using System.Net.Sockets;
 namespace RedisInfra.Agent;
 
 /// <summary>
-/// A port at which each connection sends one request and gets one answer. Connections are limited in number, size and
-/// time. When there are too many, the address that has the most loses its oldest one, so a flood only hurts itself.
+/// Listens at a port at which each connection sends one request and gets one answer. Connections are limited in number,
+/// size and time. When there are too many, the client address with the most connections loses its oldest connection, so
+/// a flood only hurts its sender.
 /// </summary>
 /// <param name="maxBytes">The longest request.</param>
 /// <param name="end">The bytes with which a request ends.</param>
-/// <param name="answer">Creates the answer. Its token says when the connection has had to make room.</param>
+/// <param name="answer">
+/// Creates the answer. Its token is cancelled when the connection is dropped to make room for another.
+/// </param>
 internal sealed class LineServer(
     int maxBytes, byte[] end, Func<ReadOnlyMemory<byte>, CancellationToken, Task<byte[]>> answer)
 {
     private const int InitialBufferBytes = 512;
     private static readonly TimeSpan s_transferTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Each proxy of a set keeps two open. All requests together have at most 8 MiB.</summary>
+    /// <summary>
+    /// Each proxy of a Sentinel set keeps two connections open. All requests together take at most 8 MiB.
+    /// </summary>
     private readonly int _maxConnections = Math.Min(256, (8 << 20) / maxBytes);
 
     /// <summary>The open connections, the oldest first.</summary>

@@ -62,7 +62,7 @@ internal sealed class LinuxProcesses : IProcesses
         }
         catch (UnauthorizedAccessException exception)
         {
-            // Without its modules, a server refuses files that need them. So nothing is lost.
+            // A server without its modules refuses to load files that need them, so no data is lost.
             Pod.Log.Write("skip-modules", $"only declared modules are loaded: {exception.Message}");
             return [];
         }

@@ -3,7 +3,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Creates a server's folder on an NFS export, and says why it isn't writable.</summary>
+/// <summary>Creates a server's folder on an NFS export. If the folder isn't writable, it reports why.</summary>
 internal static class NfsFolder
 {
     /// <param name="mount">Where the export is mounted.</param>

@@ -24,7 +24,8 @@ internal static class BackupRun
         }
         catch (DiagnosticException failure)
         {
-            // The backup is good. A Job that failed would be repeated, and fill the target even faster.
+            // The new backup is good, so the Job must not fail: it would be repeated, and fill the backup storage even
+            // faster.
             JobPod.Log.Write("keep", failure.Message);
         }
 
@@ -74,7 +75,10 @@ internal static class BackupRun
         }
     }
 
-    /// <summary>Half of the keys would become the newest backup, and retention could delete a complete one.</summary>
+    /// <summary>
+    /// Refuses a backup during an unfinished restore: a part of the keys would become the newest backup, and retention
+    /// could delete a complete backup.
+    /// </summary>
     private static void RefuseUnfinishedRestore(ConsistentSnapshotPlan plan)
     {
         if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)

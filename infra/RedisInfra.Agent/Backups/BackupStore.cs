@@ -6,12 +6,12 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The backups in a target. The manifest is written last and deleted first.</summary>
+/// <summary>The backups in a backup storage. A backup's manifest is written last and deleted first.</summary>
 internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 {
     private const string Encrypted = "encrypted";
 
-    /// <summary>Null if no key is declared.</summary>
+    /// <summary>Signs and verifies manifests and test results; null if no encryption key is declared.</summary>
     private BackupSigner? Signer => field ??= settings.IsEncrypted ? new(ReadKey()) : null;
 
     /// <summary>All folders that have the name of a backup.</summary>
@@ -44,7 +44,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
                 id, Text($"{id}/{BackupManifest.FileName}"), Text($"{id}/{RestoreTest.FileName}"), Signer)),
         ];
 
-        // A file that is listed but wasn't copied must not look like one that doesn't exist.
+        // A file that is listed but wasn't copied gives "", because null would mean that the file doesn't exist.
         string? Text(string path) => JobPod.Files.Read($"{copy}/{path}") ?? (paths.Contains(path) ? "" : null);
     }
 
@@ -89,8 +89,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     }
 
     /// <summary>Copies a file to the scratch volume.</summary>
-    /// <param name="backup">The file's backup; null for a plain file in the target's folder.</param>
-    /// <param name="file">The file's name in the target.</param>
+    /// <param name="backup">The file's backup; null for a plain file in the folder of the backup storage.</param>
+    /// <param name="file">The file's name in the backup storage.</param>
     /// <param name="name">The name of the copy.</param>
     /// <returns>The path of the copy.</returns>
     public async Task<string> DownloadAsync(StoredBackup? backup, string file, string name)
@@ -108,7 +108,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         return JobPod.PathOf($"{BackupLayout.Scratch}/{name}");
     }
 
-    /// <summary>The bytes that <see cref="DownloadAsync"/> would give; null if there is no such file.</summary>
+    /// <summary>
+    /// The size in bytes of the file that <see cref="DownloadAsync"/> would give; null if there is no such file.
+    /// </summary>
     public async Task<long?> SizeAsync(StoredBackup? backup, string file)
     {
         var root = await RootAsync(backup?.Manifest!.IsEncrypted == true);
@@ -159,7 +161,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
             });
     }
 
-    /// <summary>The target for snapshots, as rclone names it.</summary>
+    /// <summary>The location of snapshots in the backup storage, as rclone names it.</summary>
     private async Task<string> RootAsync(bool isEncrypted)
     {
         if (!isEncrypted)

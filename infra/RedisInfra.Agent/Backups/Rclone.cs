@@ -9,7 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Agent;
 
 /// <summary>rclone in another container of the pod (rclone.org, "Remote Control").</summary>
-/// <param name="target">The name of the backup target in messages.</param>
+/// <param name="target">The name of the backup storage in messages.</param>
 internal sealed class Rclone(string target) : IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler
@@ -41,7 +41,8 @@ internal sealed class Rclone(string target) : IDisposable
                 return reply;
             if (response.StatusCode == HttpStatusCode.NotFound && missing is not null)
                 return missing;
-            // The other fields repeat the arguments, and one of them may be the key.
+            // Only the error is quoted: the reply's other fields repeat the arguments, which may include the encryption
+            // key.
             why = $"{reply["error"]}";
         }
         catch (HttpRequestException exception)

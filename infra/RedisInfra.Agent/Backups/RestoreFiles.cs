@@ -6,7 +6,7 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The files of a restore, as they were found in the target.</summary>
+/// <summary>The files of a restore, as they were found in the backup storage.</summary>
 /// <param name="Backup">Their backup; null for plain files.</param>
 /// <param name="Stored">All backups in the same folder.</param>
 /// <param name="All">The files. Plain files have only a name and a size.</param>
@@ -47,7 +47,7 @@ internal sealed record RestoreFiles(
     /// <summary>The copy of a file on the scratch volume.</summary>
     public static string PathOf(int index) => JobPod.PathOf($"{BackupLayout.Scratch}/restored-{index}.rdb");
 
-    /// <summary>Copies all files to the scratch volume, and checks their sums.</summary>
+    /// <summary>Copies all files to the scratch volume, and verifies their checksums.</summary>
     public async Task DownloadAsync(BackupStore store)
     {
         foreach (var (index, file) in All.Index())

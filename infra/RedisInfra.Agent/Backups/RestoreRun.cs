@@ -90,7 +90,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             await CopyAsync(target, survey);
             JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
-            // A marker that stays would stop all backups.
+            // A restore marker that stayed would stop all backups.
             await target.ExecuteAsync(ServerMarker.Restore.Delete);
             return summary;
         }
@@ -119,14 +119,14 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             _survey = survey;
         }
 
-        // Unfinished keys are deleted first, because they may fill the memory.
+        // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.
         await target.DeleteUnfinishedAsync();
         await target.ExecuteAsync(ServerMarker.Restore.Write(_marker));
         foreach (var (name, code) in _survey.Libraries)
         {
             foreach (var reply in await target.SendAsync(RespCommand.FromWords("FUNCTION", "LOAD", code)))
             {
-                // A library that an application has loaded is newer.
+                // An existing library is kept, because an application has loaded it, so it is newer than the backup's.
                 if (reply.IsError && reply.Text != $"ERR Library '{name}' already exists")
                     throw new RedisErrorException($"FUNCTION LOAD of {name}", reply.Text);
             }
@@ -135,7 +135,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         return _survey;
     }
 
-    /// <summary>The last file comes first, because the survey has left it loaded.</summary>
+    /// <summary>
+    /// Copies the keys of all files. The last file comes first, because the survey has left it loaded.
+    /// </summary>
     private async Task CopyAsync(RestoreTarget target, RestoreSurvey survey)
     {
         var copiedKeys = 0L;
@@ -168,7 +170,10 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
     }
 
-    /// <summary>Keys that expire can't be counted, and neither can hashes whose fields do.</summary>
+    /// <summary>
+    /// Checks that no key is missing, and returns a summary. Keys that expire can't be counted, and neither can hashes
+    /// with fields that expire.
+    /// </summary>
     private string Verify(RestoreTarget target, RestoreSurvey survey, List<ServerReading> masters)
     {
         var writers = target.Masters.Select(master => master.Writer).ToList();

@@ -16,7 +16,9 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
 
     public RestoreFiles Files => files;
 
-    /// <summary>The server with the loaded file. If that server stops, another attempt wouldn't help.</summary>
+    /// <summary>
+    /// The temporary server with the loaded file. If that server stops, another attempt wouldn't help.
+    /// </summary>
     public KeyServer Server => temporary.Keys with
     {
         SendAsync = async (commands, _) =>

@@ -8,7 +8,7 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Checks before the first write that the servers can read every key, and have memory for all.</summary>
+/// <summary>Checks before the first write that the servers can read every key, and have memory for all keys.</summary>
 internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource source, RestoreTarget target)
 {
     private readonly double[] _memory = new double[target.Masters.Count];
@@ -111,7 +111,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             if (Libraries[name].Text == code.Text)
                 continue;
 
-            // The versions don't matter if every master has the library, because the restore keeps that one.
+            // Different versions in the files don't matter if every master has the library, because the restore keeps
+            // it.
             var loaded = await target.ExecuteAsync(new ServerMarker(name).Read);
             if (loaded.Any(libraries => libraries.Items is []))
             {

@@ -7,7 +7,7 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>The masters that get the keys, as one attempt has found them.</summary>
+/// <summary>The masters that get the restored keys, as one attempt has found them.</summary>
 internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>A server may be busy with a large key, or with its disk.</summary>
@@ -19,7 +19,9 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     public KeyRouter Route { get; private set; } = null!;
 
-    /// <summary>The most bytes of a key that is sent at once. The buffer of a client must hold it.</summary>
+    /// <summary>
+    /// The size in bytes up to which a key is sent whole. The server's client buffer must be able to hold such a key.
+    /// </summary>
     public long MaxKeyBytes { get; } = ComputeMaxKeyBytes(settings.Restore!.MaxMemory);
 
     /// <summary>Whether a server knows HPEXPIREAT. Without arguments, that command changes nothing.</summary>
@@ -72,7 +74,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     }
 
     /// <summary>Waits for disks and replicas, and reads the masters again.</summary>
-    /// <exception cref="IOException">The masters aren't those that got the keys any more.</exception>
+    /// <exception cref="IOException">The current masters are no longer the servers that got the keys.</exception>
     public async Task<List<ServerReading>> SettleAsync()
     {
         await Task.WhenAll(Masters.Select(master => UntilDurableAsync(master.Server, master.Reading.Server.Shard)));

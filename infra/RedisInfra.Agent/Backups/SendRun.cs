@@ -10,7 +10,9 @@ namespace RedisInfra.Agent;
 /// <summary>The Job's side of a <see cref="BackupTransfer"/>. It needs room for one file at a time.</summary>
 internal static class SendRun
 {
-    /// <summary>The Job of a command that was killed ends after this time.</summary>
+    /// <summary>
+    /// If the command that started the Job was killed and never connects, the Job ends after this time.
+    /// </summary>
     private static readonly TimeSpan s_connectTimeout = TimeSpan.FromMinutes(2);
 
     /// <param name="digest">The digest of the secret that only the command which started this Job knows.</param>
@@ -54,7 +56,7 @@ internal static class SendRun
         var path = await store.DownloadAsync(backup, file.Name, BackupLayout.Loaded);
         await using var content = File.OpenRead(path);
         File.Delete(path);
-        // The other side would wait for bytes that never come.
+        // With a shorter file, the receiving command would wait for bytes that never come.
         if (content.Length != file.Bytes)
             throw new IOException($"{file.Name} has changed since it was stored");
         await content.CopyToAsync(tunnel);

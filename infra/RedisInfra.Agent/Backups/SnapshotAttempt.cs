@@ -20,7 +20,9 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
     private readonly ConcurrentDictionary<BackupServer, BackupConnection> _servers = [];
     private readonly ConcurrentBag<IAsyncDisposable> _disposables = [];
 
-    /// <summary>Reads all servers. If the plan has obstacles, the errors of unreachable servers follow them.</summary>
+    /// <summary>
+    /// Reads all servers. If the plan has obstacles, the errors of unreachable servers are appended to the obstacles.
+    /// </summary>
     public async Task<ConsistentSnapshotPlan> PlanAsync()
     {
         ConcurrentBag<string> failures = [];

@@ -20,7 +20,7 @@ internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyn
     private byte[] _endMarker = [];
     private long _length = long.MaxValue;
 
-    /// <summary>Does all that can be done before the pause.</summary>
+    /// <summary>Connects and signs in, so that everything except SYNC is done before the write pause.</summary>
     public static async Task<SnapshotStream> OpenAsync(RespConnectionOptions options, ServerReading source)
     {
         using var deadline = new CancellationTokenSource(options.ConnectTimeout);
@@ -34,7 +34,7 @@ internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyn
             await snapshot.ExecuteAsync(
                 RespCommand.Create(
                     "REPLCONF", "capa", "eof", "rdb-only", "1", "listening-port", InfoText.PortOfBackups));
-            // Otherwise Valkey writes an old format, and fails if a field of a hash has an expiry time.
+            // Without the version, Valkey writes an old RDB format, and fails if a field of a hash has an expiry time.
             if (source.ValkeyVersion is [_, ..] version)
                 await snapshot.ExecuteAsync(RespCommand.Create("REPLCONF", "version", version));
             return snapshot;

@@ -13,7 +13,9 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
 {
     public KeyServer Keys { get; } = KeyServer.From(connection);
 
-    /// <summary>Connects, and loads the modules of its image, as for every other server.</summary>
+    /// <summary>
+    /// Connects, and loads the modules of the server's image, as the agent does for every other server.
+    /// </summary>
     public static async Task<TemporaryServer> ConnectAsync()
     {
         var server = new TemporaryServer(await RespConnection.ConnectAsync(new()

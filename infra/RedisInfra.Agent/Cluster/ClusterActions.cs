@@ -21,7 +21,10 @@ internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers p
 
     /// <param name="decision">What is done.</param>
     /// <param name="isLogged">False if the caller logs the decision.</param>
-    /// <param name="self">The server's own line, if the server runs. A successor must know its open slots.</param>
+    /// <param name="self">
+    /// The server's own line of CLUSTER NODES; null if the server doesn't run. The promoted replica must know the open
+    /// slots in that line.
+    /// </param>
     public async Task ExecuteAsync(NodeDecision decision, bool isLogged = true, NodeRecord? self = null)
     {
         if (isLogged && decision.Reason != _lastReason)

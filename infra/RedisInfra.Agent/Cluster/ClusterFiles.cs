@@ -25,7 +25,9 @@ internal sealed class ClusterFiles(ServerFiles server)
         External = MemberLists.ReadAddresses(server.Access.External),
     };
 
-    /// <summary>The IP of the member's Service. It changes if that Service is created again.</summary>
+    /// <summary>
+    /// The IP of the member's Service; null if none is mounted. It changes if that Service is created again.
+    /// </summary>
     public string? StableIp => ReadOptional($"{PodLayout.IpsFolder}/{_pod.Name}")?.Trim() is [_, ..] ip ? ip : null;
 
     public Announcement Announcement =>
@@ -39,7 +41,7 @@ internal sealed class ClusterFiles(ServerFiles server)
     public TimeSpan NodeTimeout => TimeSpan.FromMilliseconds(
         long.Parse(server.Declared(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
 
-    /// <exception cref="IOException">The file can't be read. That must never look like a new member.</exception>
+    /// <exception cref="IOException">nodes.conf can't be read. That must never look like a new member.</exception>
     public NodeTable ReadNodes() => NodeTable.Parse(_pod.Files.Read(_pod.PathOf(NodesFile)) ?? "");
 
     public void WriteNodes(NodeTable nodes)
@@ -68,7 +70,7 @@ internal sealed class ClusterFiles(ServerFiles server)
         }
     }
 
-    /// <summary>What the next server would load.</summary>
+    /// <summary>Describes the data that the server would load at its next start.</summary>
     public SavedData ReadSavedData()
     {
         var dataFiles = server.Data.List();
@@ -95,7 +97,7 @@ internal sealed class ClusterFiles(ServerFiles server)
         if (_pod.Files.Exists(server.Data.AofFolder))
             server.Data.DeleteAof();
 
-        // With an empty file, Redis starts as a new node.
+        // With an empty nodes.conf, Redis starts with a new node id.
         _pod.Files.WriteEmpty(_pod.PathOf(NodesFile));
         _pod.Log.Write("empty", "this member has left the cluster");
     }
@@ -111,7 +113,10 @@ internal sealed class ClusterFiles(ServerFiles server)
             parts.Where(part => part.Name.Contains(kind, StringComparison.Ordinal)).Sum(part => part.Length);
     }
 
-    /// <summary>Checks first, because exceptions are too slow for a missing file that is read each second.</summary>
+    /// <summary>
+    /// Reads a file; null if it is missing. Checks for the file first, because exceptions are too slow for a missing
+    /// file that is read each second.
+    /// </summary>
     private string? ReadOptional(string path) =>
         _pod.Files.Exists(_pod.PathOf(path)) ? _pod.Files.Read(_pod.PathOf(path)) : null;
 }

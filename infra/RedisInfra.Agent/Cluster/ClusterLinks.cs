@@ -28,7 +28,9 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
 
     /// <summary>Runs until all members have answered, even for hours, or until the server has ended.</summary>
     /// <param name="peers">Queries the other members.</param>
-    /// <param name="hasJustStarted">The nodes.conf of a new server doesn't prove that any link works.</param>
+    /// <param name="hasJustStarted">
+    /// Whether the server has just started. Its nodes.conf then doesn't prove that any link works.
+    /// </param>
     public async Task RejoinAsync(ClusterPeers peers, bool hasJustStarted)
     {
         var process = files.State.Process;
@@ -56,11 +58,14 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
         }
     }
 
-    /// <summary>After new ports or certificates. Waits for at most 10 s until a replica has its link.</summary>
+    /// <summary>
+    /// Restores the member's links after its ports or certificates have changed. Waits for at most 10 s until a replica
+    /// has its link to the master.
+    /// </summary>
     /// <param name="busPort">The port of the cluster bus that the member announces.</param>
     public async Task RelinkAsync(string busPort)
     {
-        // Redis 7.0 only tells others its new port after this setting has changed.
+        // Redis 7.0 only tells other members its new port after cluster-announce-bus-port has changed.
         await server.SetAsync(Announcement.BusDirective, "0");
         await server.SetAsync(Announcement.BusDirective, busPort);
         if (!await WaitForLinkAsync(s_handshakeTimeout))
@@ -70,7 +75,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
             await WaitForLinkAsync(s_relinkTimeout);
         }
 
-        // The short timeout may also be left from an interrupted reload.
+        // A repl-timeout of 1 may also be left over from an interrupted reload.
         if ((await server.GetSettingsAsync(ReplicationTimeout))[ReplicationTimeout] == "1")
             await server.SetAsync(ReplicationTimeout, files.Declared(ReplicationTimeout, "60"));
     }
@@ -87,7 +92,9 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
         return info.Text("master_link_status") == "down" && info.Number("master_sync_in_progress") == 0;
     }
 
-    /// <summary>The lost members to query in this round. None is queried twice before all others.</summary>
+    /// <summary>
+    /// The lost members to query in this round. No member is queried twice before all others were queried once.
+    /// </summary>
     private List<NodeRecord> ChooseNext(List<NodeRecord> lost)
     {
         if (lost.TrueForAll(line => _queriedIds.Contains(line.Id)))

@@ -16,7 +16,7 @@ internal sealed record ClusterMemberStatus
     /// <summary>The reply to CLUSTER NODES; null unless the server has answered.</summary>
     public string? Nodes { get; init; }
 
-    /// <summary>Whether no server runs, and there is no data for a server.</summary>
+    /// <summary>Whether no server runs, and the volume has no data that a server would load.</summary>
     public bool IsEmpty { get; init; }
 
     /// <inheritdoc cref="NodeReport.IsNew"/>

@@ -15,12 +15,17 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 {
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>A member without a disk waits longer, because only its peers can tell it who it is.</summary>
+    /// <summary>
+    /// A member with an empty volume waits longer, because only its peers can tell it its identity in the cluster.
+    /// </summary>
     private static readonly TimeSpan s_answerTimeoutWithoutDisk = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
 
-    /// <summary>When the server has been unreachable for this time, the agent looks for another copy.</summary>
+    /// <summary>
+    /// When the server has been unreachable for this time, the agent looks for another member that has the shard's
+    /// data.
+    /// </summary>
     private static readonly TimeSpan s_suspectedHang = TimeSpan.FromSeconds(5);
 
     private readonly ClusterFiles _clusterFiles;
@@ -64,7 +69,10 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     public override async Task RunAsync() => await await Task.WhenAny(_responder.ListenAsync(), base.RunAsync());
 
-    /// <summary>A replica would copy the repaired files, and lose the writes that only the replica has.</summary>
+    /// <summary>
+    /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and
+    /// lose the writes that only the replica has.
+    /// </summary>
     protected override AgentReply Repair(bool discard)
     {
         if (discard || _state.PeerWithData is not { } peer)
@@ -89,7 +97,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         }
         finally
         {
-            // The member's role must also be looked after while Redis refuses a setting.
+            // The member's role must also be supervised while Redis refuses a setting.
             isBusy = await SuperviseRoleAsync();
         }
 
@@ -104,7 +112,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         if (decision.Step == ServerStep.Start && _clusterFiles.ReadSavedData() is not SavedData.None)
             Files.Save(Files.State with { HasJoined = true });
 
-        // Another copy permits discarding files or killing the server, so it is only trusted while it is fresh.
+        // Knowing that another member has the data permits discarding files or killing the server, so that knowledge is
+        // only trusted while it is fresh.
         if (decision.Step != ServerStep.CheckFiles)
             _state = _state with { OtherCopy = null };
         if (decision.Step is not (ServerStep.Prepare or ServerStep.Wait))
@@ -144,7 +153,10 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = _state with { OtherCopy = StartPlanner.CopyOf(known, answers) };
     }
 
-    /// <summary>While no server runs: returns the decision if the server may start, and otherwise a wait.</summary>
+    /// <summary>
+    /// Reviews a decision while no server runs: returns the decision if the server may start, and otherwise a decision
+    /// to wait.
+    /// </summary>
     private async Task<ServerDecision> ReviewStartAsync(ServerDecision decision)
     {
         var isDamaged = Damage is not null;
@@ -198,7 +210,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         };
     }
 
-    /// <returns>Whether something is under way that needs quick steps.</returns>
+    /// <returns>
+    /// Whether a switchover is under way or the link was just lost, so that the next step must come soon.
+    /// </returns>
     private async Task<bool> SuperviseRoleAsync()
     {
         switch (_state.Observed)
@@ -250,7 +264,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = _state with { LinkLostAt = lostAt };
         var isInGracePeriod = _state.CountsAsLinked && Pod.Time.GetElapsedTime(lostAt) < s_readyWithoutLink;
 
-        // The repair of a failed cluster waits for ready pods. But an empty replica must not count as a copy.
+        // The repair of a failed cluster waits for ready pods, so a replica without a link is ready then. But a replica
+        // that has never joined is empty, and must not count as a copy of the data.
         var countsAsLinked = isInGracePeriod || (Files.State.HasJoined && await HasClusterFailedAsync());
         _state = _state with { CountsAsLinked = countsAsLinked };
 
@@ -270,7 +285,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     /// <summary>Only the supervisor's loop writes this state.</summary>
     private sealed record State
     {
-        /// <summary>The server that was running when this agent started.</summary>
+        /// <summary>
+        /// The server process that had already loaded its data when this agent started; null if there was none.
+        /// </summary>
         public ServerProcess? InheritedProcess { get; init; }
 
         /// <summary>The server for which the search for the other members was started.</summary>
@@ -278,7 +295,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
         public string? StableIp { get; init; }
 
-        /// <summary>What the current step has found; null if the step has failed before that.</summary>
+        /// <summary>
+        /// The server's state in the current step; null if the step has failed before it observed the server.
+        /// </summary>
         public ServerObservation? Observed { get; init; }
 
         /// <summary>Whether the current step has queried other members.</summary>
@@ -299,7 +318,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
         public string? OtherCopy { get; init; }
 
-        /// <summary>While the files are damaged: another member of the shard that has any data.</summary>
+        /// <summary>
+        /// While the files are damaged: another member of the shard that has any data; null if there is none.
+        /// </summary>
         public string? PeerWithData { get; init; }
 
         /// <summary>Whether the replication link allows the pod to be ready.</summary>

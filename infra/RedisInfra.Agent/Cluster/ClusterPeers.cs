@@ -18,7 +18,9 @@ internal sealed class ClusterPeers(ServerFiles files)
 
     private readonly Pod _pod = files.Pod;
 
-    /// <summary>The ticket of each host's last answer; null if its agent didn't give that answer.</summary>
+    /// <summary>
+    /// The ticket of each host's last answer; null if the host's agent didn't answer, or gave no ticket.
+    /// </summary>
     private readonly ConcurrentDictionary<string, string?> _tickets = [];
 
     /// <summary>Queries all hosts at the same time.</summary>
@@ -88,7 +90,10 @@ internal sealed class ClusterPeers(ServerFiles files)
         return await ClusterMemberStatus.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));
     }
 
-    /// <summary>The DNS search list completes "POD.SERVICE", so that name resolves even with a wrong domain.</summary>
+    /// <summary>
+    /// Shortens a host to "POD.SERVICE" where the DNS search list completes that name, so that it resolves even if the
+    /// configured cluster domain is wrong.
+    /// </summary>
     private DnsEndPoint EndPointOf(string host, int port)
     {
         if (host.Split('.') is not [var name, var service, _, ..])

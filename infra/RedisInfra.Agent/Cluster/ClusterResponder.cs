@@ -13,13 +13,15 @@ namespace RedisInfra.Agent;
 internal sealed class ClusterResponder(
     ServerFiles files, LocalServer server, Func<ClusterMemberStatus> statusWithoutServer, Action wake)
 {
-    /// <summary>Other agents wait for one second.</summary>
+    /// <summary>Shorter than the one second for which other agents wait for an answer.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(800);
 
     /// <summary>Until a new master has opened the slots again, it reports migrated keys as missing.</summary>
     private static readonly TimeSpan s_promotionPollInterval = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>An election that begins just before the order ends still has to collect its votes.</summary>
+    /// <summary>
+    /// An election that begins just before the failover order expires still has to collect its votes.
+    /// </summary>
     private static readonly TimeSpan s_promotionTimeout = NodeOrder.Timeout * 2;
 
     private readonly Pod _pod = files.Pod;

@@ -4,7 +4,9 @@ namespace RedisInfra.Agent;
 
 /// <summary>Tells the agent of a replica to run CLUSTER FAILOVER.</summary>
 /// <param name="Step">The kind of failover.</param>
-/// <param name="Ticket">From the replica's last answer. It is valid once, so an old order can't be replayed.</param>
+/// <param name="Ticket">
+/// The ticket from the replica's last answer. It is valid once, so an old order can't be replayed.
+/// </param>
 /// <param name="Migrating">The slots that the master is migrating, by the id of their destination.</param>
 internal sealed record FailoverOrder(NodeStep Step, string Ticket, Dictionary<string, string> Migrating)
 {

@@ -73,8 +73,8 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     }
 
     /// <summary>
-    /// No master switches over to a server with these settings. A restart of the server clears them, and they are
-    /// reverted here if only the agent was restarted.
+    /// Marks a leaving member with cluster-replica-no-failover and its process title, so that no master switches over
+    /// to it. A restart of the server clears both settings, and they are reverted here if only the agent was restarted.
     /// </summary>
     private async Task MarkAsync(bool isLeaving)
     {
@@ -101,7 +101,10 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         _state = new() { IsMarkedAsLeaving = isLeaving };
     }
 
-    /// <summary>The kubelet stops the agent after the server, and the server writes its files until then.</summary>
+    /// <summary>
+    /// Empties the volume once the server has exited. The kubelet stops the agent after the server, and the server
+    /// writes its files until it exits.
+    /// </summary>
     private void EmptyDisk()
     {
         try
@@ -117,7 +120,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
 
     private sealed record State
     {
-        /// <summary>What the server's settings say; null if they haven't been checked.</summary>
+        /// <summary>Whether the server's settings mark it as leaving; null if they haven't been checked.</summary>
         public bool? IsMarkedAsLeaving { get; init; }
 
         /// <summary>The timestamp at which the switchover began; null if none is under way.</summary>

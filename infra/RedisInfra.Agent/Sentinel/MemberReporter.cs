@@ -11,7 +11,9 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
 
     private readonly ReportReader _reader = new(files.Pod.Host, server.SendManyAsync);
 
-    /// <summary>What the server last said while it was running. Reports repeat it while the server is down.</summary>
+    /// <summary>
+    /// The server's last report from when it was running. Reports repeat it while the server is down.
+    /// </summary>
     public MemberReport LastRunning { get; private set; } =
         new(files.Pod.Host, MemberPhase.Unreachable, terms.History.TermOf(null));
 

@@ -20,7 +20,9 @@ internal sealed class ProxyResponder(TimeProvider time, MemberReport initial, Fu
             Interlocked.Exchange(ref _nextNews, NewSignal()).SetResult();
     }
 
-    /// <summary>Holds the answer back until there is news, so proxies follow a new master at once.</summary>
+    /// <summary>
+    /// Holds the answer back until the member's state changes, so that proxies follow a new master at once.
+    /// </summary>
     public async Task<HttpReply> RespondAsync(ProxyCheck check, CancellationToken cancellationToken)
     {
         var nextNews = _nextNews.Task;

@@ -20,7 +20,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         return MemberReport.From(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
     }
 
-    /// <summary>Null if the Sentinel doesn't monitor this master.</summary>
+    /// <summary>Reads a Sentinel's report; null if the Sentinel doesn't monitor this master.</summary>
     public async Task<SentinelReport?> ReadSentinelAsync(string masterName, int port)
     {
         var replies = await send(

@@ -37,7 +37,8 @@ internal sealed class SentinelSupervisor : RedisSupervisor
             case ServerObservation.Answering:
                 var self = await ReportAsync();
                 var interval = self is null ? Wait("it monitors no master") : await InformAsync(self);
-                // The reload comes last, because Redis may refuse a user again and again.
+                // The reload comes last, because Redis may refuse an ACL user at every step, which must not block the
+                // work above.
                 await ReloadAsync();
                 return interval;
             case ServerObservation.Absent:
@@ -54,7 +55,9 @@ internal sealed class SentinelSupervisor : RedisSupervisor
         }
     }
 
-    /// <summary>The configuration is new at each start, so that the Sentinel never monitors an old master.</summary>
+    /// <summary>
+    /// Starts the Sentinel with a new configuration each time, so that it never monitors an old master.
+    /// </summary>
     private async Task<TimeSpan> StartAsync()
     {
         var term = SentinelPlanner.ToMonitor(await _peers.QueryAsync(new(Pod.Host)));

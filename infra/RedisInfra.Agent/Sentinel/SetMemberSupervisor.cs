@@ -76,7 +76,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         }
         finally
         {
-            // The member's role must also be looked after while Redis refuses a setting.
+            // The member's role must also be supervised while Redis refuses a setting.
             roleInterval = await SuperviseRoleAsync();
         }
 
@@ -115,7 +115,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         return Clamp(Pod.Time.GetElapsedTime(_state.DecidedAt) / 2, s_minPollInterval, ServingInterval);
     }
 
-    /// <summary>Updates all that depends only on this member's own report.</summary>
+    /// <summary>Updates the state that depends only on this member's own report.</summary>
     private void Record(MemberReport self)
     {
         var isRunning = self.Phase == MemberPhase.Running;
@@ -204,7 +204,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         Server.SendAsync(["REPLICAOF", .. ServerConfiguration.Nobody.Split(' ')]);
 
     /// <param name="priority">The setting replica-priority.</param>
-    /// <param name="hasJoined">Only after a member has joined does its ACL let Sentinels change its role.</param>
+    /// <param name="hasJoined">
+    /// Whether the member has joined the set. Only then does its ACL let Sentinels change its role.
+    /// </param>
     private async Task SetPriorityAsync(int priority, bool hasJoined)
     {
         await Server.SetAsync("replica-priority", $"{priority}");
@@ -214,7 +216,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         await ReloadAsync();
     }
 
-    /// <summary>Sentinels do the same with a former master, so that its clients look for the new master.</summary>
+    /// <summary>
+    /// Disconnects the clients of a former master, as Sentinels do, so that the clients look for the new master.
+    /// </summary>
     private async Task DisconnectClientsAsync(TimeSpan delay)
     {
         if (delay > TimeSpan.Zero)
@@ -233,7 +237,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     /// <summary>Only the supervisor's loop writes this state.</summary>
     /// <param name="Decision">The latest decision.</param>
     /// <param name="DecidedAt">The timestamp since which the decision has been the same.</param>
-    /// <param name="LinkedAt">The timestamp at which the member last was a master, or had a link to one.</param>
+    /// <param name="LinkedAt">The timestamp at which the member last was a master, or had a link to its master.</param>
     private sealed record State(MemberDecision Decision, long DecidedAt, long LinkedAt)
     {
         /// <summary>What the peers were last told; null before the first query.</summary>

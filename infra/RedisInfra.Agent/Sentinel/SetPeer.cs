@@ -52,8 +52,9 @@ internal sealed class SetPeer(ServerFiles files, string host)
     }
 
     /// <summary>
-    /// Used while the peer's agent is restarting, or has another password. A server doesn't know the term of its data,
-    /// and without the term the data can't be compared. So a member only counts if it is a master.
+    /// Queries the peer's server directly, while its agent is restarting or has another password. A server doesn't know
+    /// the term of its data, and without the term the data can't be compared. So a member only counts if it is a
+    /// master.
     /// </summary>
     private async Task<PeerMessage?> QueryServerAsync(bool isSentinel, CancellationToken cancellationToken)
     {

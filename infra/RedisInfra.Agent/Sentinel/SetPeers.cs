@@ -10,13 +10,17 @@ namespace RedisInfra.Agent;
 /// <param name="wake">Called when another pod has news.</param>
 internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report, Action wake)
 {
-    /// <summary>While all is well, the peers are only queried in case their news was lost.</summary>
+    /// <summary>
+    /// While all is well, the peers are only queried at this interval, in case a notification from them was lost.
+    /// </summary>
     public static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(10);
 
     private readonly Pod _pod = files.Pod;
     private readonly Dictionary<string, SetPeer> _peers = [];
 
-    /// <summary>These hosts are queried even if the mounted list doesn't have a new member yet.</summary>
+    /// <summary>
+    /// The hosts that have announced a change. They are queried even if the mounted list doesn't have a new member yet.
+    /// </summary>
     private readonly ConcurrentDictionary<string, bool> _hostsWithNews = [];
 
     private long? _queriedAt;

@@ -21,7 +21,7 @@ internal sealed partial class TermFile
 
     public TermHistory History { get; private set; }
 
-    /// <summary>The term counts at once. <see cref="TrySave"/> writes it to the volume.</summary>
+    /// <summary>Adds a term, which takes effect at once. <see cref="TrySave"/> writes it to the volume.</summary>
     public void Add(Term term)
     {
         History = History.With(term);
@@ -35,7 +35,10 @@ internal sealed partial class TermFile
         _isSaved = true;
     }
 
-    /// <summary>It doesn't fail, because a member with a full disk must still switch over and follow.</summary>
+    /// <summary>
+    /// Writes unsaved terms to the volume. Errors are ignored, because a member with a full disk must still switch over
+    /// and follow a new master.
+    /// </summary>
     public void TrySave()
     {
         if (_isSaved)

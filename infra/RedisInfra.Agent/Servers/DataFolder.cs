@@ -8,7 +8,9 @@ namespace RedisInfra.Agent;
 /// <summary>The server's files on the volume.</summary>
 internal sealed class DataFolder(Pod pod)
 {
-    /// <summary>What a killed server was writing. Redis only uses such a file after renaming it.</summary>
+    /// <summary>
+    /// The patterns of files that a killed server was still writing. Redis only uses such a file after renaming it.
+    /// </summary>
     private static readonly string[] s_temporaryFiles =
         ["temp-rewriteaof-*.aof", "temp-appendonly.aof.*", "nodes.conf.tmp-*"];
 
@@ -19,7 +21,7 @@ internal sealed class DataFolder(Pod pod)
 
     public string AofFolder => $"{_path}/appendonlydir";
 
-    /// <summary>Differs when a file has changed.</summary>
+    /// <summary>The names, sizes and times of all files, so the string changes whenever a file changes.</summary>
     public string Fingerprint =>
         string.Join('\n', ListAll().Select(file => $"{file.Name} {file.Length} {file.Modified.Ticks}").Order());
 
@@ -27,10 +29,14 @@ internal sealed class DataFolder(Pod pod)
 
     private string AofManifest => $"{AofFolder}/appendonly.aof.manifest";
 
-    /// <summary>Exists while the first AOF is written. Until that AOF is complete, the snapshot has all data.</summary>
+    /// <summary>
+    /// A file that exists while the first AOF is written. Until that AOF is complete, the snapshot has all data.
+    /// </summary>
     private string AofBegunMarker => $"{_path}/redisinfra-log-begun";
 
-    /// <summary>Its time says when the AOF was switched off by hand, on the clock of the volume.</summary>
+    /// <summary>
+    /// A file whose modification time says when the AOF was switched off by hand, on the clock of the volume.
+    /// </summary>
     private string AofEndedMarker => $"{_path}/redisinfra-log-ended";
 
     private string FenceFile => $"{_path}/redisinfra-fence";
@@ -64,7 +70,9 @@ internal sealed class DataFolder(Pod pod)
         DateTime? TimeOf(string path) => files.Find(file => file.Path == path)?.Modified;
     }
 
-    /// <summary>Records which conversion is under way, and deletes what an interrupted conversion has left.</summary>
+    /// <summary>
+    /// Records which conversion between RDB and AOF is under way, and deletes what an interrupted conversion has left.
+    /// </summary>
     public void MarkConversion(Conversion conversion)
     {
         _files.Delete(AofEndedMarker);
@@ -87,7 +95,10 @@ internal sealed class DataFolder(Pod pod)
 
     public void SetAofAside() => AsideFolder.Move(pod, _path, "outdated", AofFolder);
 
-    /// <summary>Call it only while no server runs. It doesn't fail, because the volume may be read-only.</summary>
+    /// <summary>
+    /// Deletes the files that a killed server was writing. Call it only while no server runs. Errors are only logged,
+    /// because the volume may be read-only.
+    /// </summary>
     public void DeleteTemporaryFiles()
     {
         try
@@ -102,7 +113,7 @@ internal sealed class DataFolder(Pod pod)
         }
     }
 
-    /// <summary>Renames the folder first, so that no server finds a part of the AOF.</summary>
+    /// <summary>Deletes the AOF. Its folder is renamed first, so that no server finds a partly deleted AOF.</summary>
     public void DeleteAof()
     {
         _files.Move(AofFolder, DeletedAofFolder);
@@ -127,7 +138,7 @@ internal sealed class DataFolder(Pod pod)
 
     /// <summary>Copies all data files, and then truncates one part of the AOF.</summary>
     /// <returns>The folder with the copy.</returns>
-    /// <exception cref="IOException">Nothing was changed.</exception>
+    /// <exception cref="IOException">The copy has failed, and nothing was changed.</exception>
     public string TruncateAof(string part, long length)
     {
         var copy = AsideFolder.Create(pod, _path, "damaged");
@@ -149,7 +160,10 @@ internal sealed class DataFolder(Pod pod)
         string InCopy(string path) => copy + path[_path.Length..];
     }
 
-    /// <summary>Moves all data away. The snapshot goes first, because a server without the AOF would load it.</summary>
+    /// <summary>
+    /// Moves all data files into a subfolder. The snapshot is moved first, because a server that finds no AOF would
+    /// load the snapshot.
+    /// </summary>
     /// <returns>The folder with the files.</returns>
     public string SetAside() => AsideFolder.Move(pod, _path, "damaged", SnapshotFile, AofFolder);
 

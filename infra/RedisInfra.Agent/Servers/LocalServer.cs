@@ -144,13 +144,16 @@ internal sealed class LocalServer(ServerFiles files)
 
     private ServerObservation ObserveProcess()
     {
-        // In this order, because a server that passes the gate meanwhile must not look absent.
+        // The gate is checked before the process, because a server that passes the gate meanwhile must not look absent.
         if (FindWaitingServer() is { } waiting)
             return new ServerObservation.Waiting(waiting);
         return files.IsServerRunning ? new ServerObservation.Closed() : new ServerObservation.Absent();
     }
 
-    /// <summary>A server keeps its command line until it has read its configuration, and then replaces it.</summary>
+    /// <summary>
+    /// Finds the server that waits at the gate; null if there is none. A server keeps its original command line until
+    /// it has read its configuration, and then replaces the command line with its process title.
+    /// </summary>
     private ServerProcess? FindWaitingServer()
     {
         var config = _pod.PathOf(PodLayout.Config);
@@ -189,7 +192,9 @@ internal sealed class LocalServer(ServerFiles files)
         }
     }
 
-    /// <summary>Applications with all ACL permissions can also change or delete the agent's user.</summary>
+    /// <summary>
+    /// Recreates the agent's ACL user, which applications with all ACL permissions can change or delete.
+    /// </summary>
     private async Task RestoreUserAsync()
     {
         await using var admin = await OpenAsync(files.AdminLogin);

@@ -50,7 +50,9 @@ internal abstract class RedisSupervisor : Supervisor
     protected virtual AgentReply Repair(bool discard) =>
         new(AgentOutcome.Refused, "no damage is known, so nothing was changed");
 
-    /// <summary>Gives the running server what the pod mounts, if the server lacks something.</summary>
+    /// <summary>
+    /// Applies the mounted users, settings, ports and certificates to the running server, if it lacks any of them.
+    /// </summary>
     protected async Task ReloadAsync()
     {
         if (!_reloader.IsOutdated)

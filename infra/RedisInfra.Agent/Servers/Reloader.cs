@@ -11,7 +11,10 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
 {
     private const string CheckedUser = "redisinfra-check";
 
-    /// <summary>A value that every version refuses. Redis then rolls back the settings before it.</summary>
+    /// <summary>
+    /// A setting with a value that every version refuses. Redis then rolls back the settings that precede it in the
+    /// same CONFIG SET, which lets them be tried without any effect.
+    /// </summary>
     private static readonly KeyValuePair<string, string> s_invalid = new("rdbcompression", "maybe");
 
     /// <summary>Whether the server lacks something that the pod mounts.</summary>
@@ -20,7 +23,9 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
 
     /// <param name="revertsManualChanges">Only an update reverts changes that were made by hand, because its preview
     /// has named them.</param>
-    /// <exception cref="RedisErrorException">Redis refuses something. The next call sets it again.</exception>
+    /// <exception cref="RedisErrorException">
+    /// Redis refuses a user or a setting. The next call tries it again.
+    /// </exception>
     public async Task ReloadAsync(bool revertsManualChanges)
     {
         var current = await server.ReadSetupAsync();
@@ -81,7 +86,7 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
             }
         });
 
-    /// <summary>Whether Redis would refuse the same again, and isn't only busy.</summary>
+    /// <summary>Whether Redis would refuse the same command again, and isn't only busy.</summary>
     public static bool IsRefusal(RedisErrorException error) =>
         error.Code == "ERR" && error.Error != ServerPlanner.TooManyClients;
 

@@ -56,7 +56,9 @@ internal sealed class ServerFiles
         }
     }
 
-    /// <summary>The TLS settings for connections to the servers of other pods; null if those don't use TLS.</summary>
+    /// <summary>
+    /// The TLS settings for connections to the servers of other pods; null if those connections don't use TLS.
+    /// </summary>
     public TlsSettings? InternalTls
     {
         get

@@ -30,10 +30,15 @@ internal class ServerSupervisor : RedisSupervisor
     /// <summary>What is wrong with the data files; null if no damage is known.</summary>
     protected string? Damage => _state.Check?.Result.Damage;
 
-    /// <summary>Another server that is known to have the data, so that this server's files aren't needed.</summary>
+    /// <summary>
+    /// Another server that is known to have the data, so that this server's files aren't needed; null if no such server
+    /// is known.
+    /// </summary>
     protected virtual string? OtherCopy => null;
 
-    /// <summary>What the data needs now; null unless the server has loaded all of it.</summary>
+    /// <summary>
+    /// What a server needs in order to load this data; null unless the server has loaded all of the data.
+    /// </summary>
     public async Task<DataNeeds?> MeasureNeedsAsync()
     {
         if (!_state.Decision.IsReady)
@@ -92,7 +97,9 @@ internal class ServerSupervisor : RedisSupervisor
         };
     }
 
-    /// <summary>Lets a topology hold the server back.</summary>
+    /// <summary>
+    /// Lets the supervisor of a topology replace the planner's decision, for example to delay the server's start.
+    /// </summary>
     protected virtual Task<ServerDecision> ReviewAsync(ServerDecision decision, ServerObservation server) =>
         Task.FromResult(decision);
 
@@ -159,7 +166,9 @@ internal class ServerSupervisor : RedisSupervisor
         return new(AgentOutcome.Done, outcome);
     }
 
-    /// <summary>A server that a takeover has fenced must not accept writes after a restart.</summary>
+    /// <summary>
+    /// Saves a takeover's fence on the volume, because a fenced server must not accept writes after a restart.
+    /// </summary>
     private async Task SaveFenceAsync()
     {
         var fence = WriteFence.In(await Server.GetSettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting));
@@ -192,7 +201,10 @@ internal class ServerSupervisor : RedisSupervisor
         _state = _state with { Check = null };
     }
 
-    /// <summary>Null if somebody has changed the files since the check, for example to restore a backup.</summary>
+    /// <summary>
+    /// The result of the last check of the files. Null if there was no check, or if somebody has changed the files
+    /// since, for example to restore a backup.
+    /// </summary>
     private FileCheck? CurrentCheck()
     {
         if (_state.Check is { } check && check.Fingerprint != Files.Data.Fingerprint)
@@ -203,7 +215,9 @@ internal class ServerSupervisor : RedisSupervisor
     private bool IsDeclared(string directive, string value) =>
         Files.Declared(directive, "").Equals(value, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>What a restart of the agent may forget. <see cref="ServerState"/> has what it must remember.</summary>
+    /// <summary>
+    /// The state that may be lost when the agent restarts. <see cref="ServerState"/> has the state that must survive.
+    /// </summary>
     private sealed record State(ServerDecision Decision)
     {
         public CheckedFiles? Check { get; init; }

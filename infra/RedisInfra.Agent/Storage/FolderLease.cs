@@ -73,8 +73,9 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
     }
 
     /// <summary>
-    /// A folder that was copied over another one has several names. The own name counts first, and then any other
-    /// holder. Taking the lease removes the rest.
+    /// Reads the lease, which is the name of a file; null if there is no lease. A data folder that was copied over
+    /// another has several such files. This pod's lease counts first, and then a lease of any other pod. Taking the
+    /// lease removes the other files.
     /// </summary>
     private string? Read() => Names()
         .OrderByDescending(name => LeasePlanner.HolderOf(name) == _podUid)
@@ -103,7 +104,10 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
             _files.Delete($"{_folder}/{name}");
     }
 
-    /// <summary>A folder can't be renamed to one that has a file, so only one of two agents succeeds.</summary>
+    /// <summary>
+    /// Creates the first lease. A folder can't be renamed onto a folder that contains a file, so only one of two agents
+    /// succeeds.
+    /// </summary>
     private void Create()
     {
         var draft = $"{_folder}-{_podUid}";
@@ -121,7 +125,10 @@ internal sealed class FolderLease(Pod pod, string parent, string record)
         }
     }
 
-    /// <summary>Reads may come from a cache. A write takes as long as the renewal of the holder does.</summary>
+    /// <summary>
+    /// Writes a file to the volume, because reads may come from a cache. A write takes as long as the holder's renewal
+    /// of the lease does.
+    /// </summary>
     private void WaitForVolume()
     {
         try

@@ -7,8 +7,9 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Agent;
 
 /// <summary>
-/// Stands before the supervisor of a server whose data folders outlive the pod (ADR 0031). That supervisor is only
-/// created when the folders fit and their leases are held, so it never reads or changes the files of another server.
+/// Wraps the supervisor of a server whose data folders outlive the pod (ADR 0031). The inner supervisor is only created
+/// when this server may use the folders and holds their leases, so it never reads or changes the files of another
+/// server.
 /// </summary>
 internal sealed class FolderSupervisor : Supervisor
 {
@@ -52,7 +53,10 @@ internal sealed class FolderSupervisor : Supervisor
         }
     }
 
-    /// <summary>Never wakes the own loop: each of its steps counts towards the expiry of another pod's lease.</summary>
+    /// <summary>
+    /// Wakes only the inner supervisor, never this supervisor's loop: each step of that loop counts towards the expiry
+    /// of another pod's lease.
+    /// </summary>
     public override void Wake() => _state.Server?.Wake();
 
     public override Task<AgentReply> AnswerAsync(AgentCall call)
@@ -105,7 +109,8 @@ internal sealed class FolderSupervisor : Supervisor
         if (OwnedFolder.ReadAssignment(Pod) is not { } assignment)
             return "the pod doesn't mount the Secret that says whose data folders it may use";
 
-        // Before the lease, so that a stranger never takes it from the owner.
+        // The folders are checked before the lease is taken, so that another deployment never takes the lease from the
+        // owner.
         var configuration = ReadConfiguration();
         var misfits = _folders.SelectMany(folder => FolderRules.Unpermitted(folder.Read(), assignment, configuration));
         if (misfits.FirstOrDefault() is { } misfit)
@@ -124,7 +129,9 @@ internal sealed class FolderSupervisor : Supervisor
         return null;
     }
 
-    /// <summary>In the order of the folders, so that two waiting pods never end up with one lease each.</summary>
+    /// <summary>
+    /// Acquires the leases in the order of the folders, so that two waiting pods never end up with one lease each.
+    /// </summary>
     private bool TryToAcquireLeases()
     {
         var holdsAll = true;
@@ -152,7 +159,10 @@ internal sealed class FolderSupervisor : Supervisor
         return action != FolderAction.Refuse;
     }
 
-    /// <summary>The version isn't known before the server runs. Redis itself refuses files that are too new.</summary>
+    /// <summary>
+    /// Reads the declared limits. The version is left out, because it isn't known before the server runs. Redis itself
+    /// refuses files that are too new.
+    /// </summary>
     private DeclaredServers ReadConfiguration()
     {
         if (_kind == ServerKind.Zookeeper)
@@ -184,7 +194,7 @@ internal sealed class FolderSupervisor : Supervisor
         if (_folders.All(folder => folder.Lease.Advance(isFolderInUse: true, mayAcquire: true) != LeaseStep.StopServer))
             return;
 
-        // A server that is asked to stop would save its data over the files of the new holder.
+        // The server is killed, because a graceful stop would save its data over the files of the new holder.
         Pod.Log.Write(
             "kill", "another pod has taken the lease of the data folder, so this server must not write any more");
         FindServerProcesses().ForEach(Pod.Processes.Kill);
@@ -192,8 +202,8 @@ internal sealed class FolderSupervisor : Supervisor
     }
 
     /// <summary>
-    /// The kubelet stops the agent after the server. But a failed liveness probe stops only the agent, and then the
-    /// lease must stay.
+    /// Releases the leases if no server runs. The kubelet normally stops the agent after the server. But a failed
+    /// liveness probe stops only the agent, and then the leases must stay.
     /// </summary>
     private Task ReleaseAsync() => Task.Run(() => ChangeAsync(() =>
     {

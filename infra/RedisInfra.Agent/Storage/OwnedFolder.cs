@@ -8,18 +8,21 @@ namespace RedisInfra.Agent;
 /// <summary>A data folder that outlives the pod, with its record and its lease.</summary>
 internal sealed class OwnedFolder
 {
-    /// <summary>What Redis or ZooKeeper would load.</summary>
+    /// <summary>The files and folders that Redis or ZooKeeper would load.</summary>
     private static readonly string[] s_data =
         ["dump.rdb", "appendonly.aof", "appendonlydir", "nodes.conf", "version-2"];
 
-    /// <summary>What describes that data, and must not be applied to new data.</summary>
+    /// <summary>The files that describe the data, and must not be applied to new data.</summary>
     private static readonly string[] s_metadata = ["redisinfra-*", "conf", "myid", "pair", "initialize"];
 
     private readonly Pod _pod;
     private readonly string _mountPath;
     private readonly string _path;
 
-    /// <summary>Its name starts with a dot, so that copying or deleting "*" in the data folder leaves it out.</summary>
+    /// <summary>
+    /// The subfolder for RedisInfra's own files. Its name starts with a dot, so that copying or deleting "*" in the
+    /// data folder leaves it out.
+    /// </summary>
     private readonly string _ownFiles;
 
     private OwnedFolder(Pod pod, string mountPath)
@@ -45,7 +48,10 @@ internal sealed class OwnedFolder
             .Select(path => new OwnedFolder(pod, path)),
     ];
 
-    /// <summary>The owner gets this pod's namespace, so a copy of the objects elsewhere owns no folder.</summary>
+    /// <summary>
+    /// Reads the mounted assignment; null if there is none. The owner's namespace is set to this pod's namespace, so a
+    /// copy of the Kubernetes objects in another namespace owns no folder.
+    /// </summary>
     public static FolderAssignment? ReadAssignment(Pod pod)
     {
         var json = pod.Files.Read(pod.PathOf($"{PodLayout.AssignmentFolder}/{PodLayout.Assignment}"));
@@ -94,7 +100,9 @@ internal sealed class OwnedFolder
         }
     }
 
-    /// <summary>Writes a record with a new id, which ends all permits for the folder.</summary>
+    /// <summary>
+    /// Writes a record with a new id, which invalidates all permits that the user has given for the folder.
+    /// </summary>
     public void Claim(FolderAssignment assignment, DataNeeds? needs) =>
         Write(new($"{Guid.NewGuid():N}", assignment.Owner, Member, assignment.Installation)
         {

@@ -44,7 +44,7 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
         var hasSameMembers = assignment.Members.SequenceEqual(record.Members ?? []);
         var current = record with
         {
-            // After a move, the record gets the identity of the new Kubernetes cluster.
+            // After a move to another Kubernetes cluster, the record gets the identity of the new cluster.
             Owner = assignment.Owns(record) ? assignment.Owner : record.Owner,
             Members = hasSameMembers ? record.Members : assignment.Members,
             Needs = needs is not null && needs.DiffersFrom(record.Needs) ? needs : record.Needs,

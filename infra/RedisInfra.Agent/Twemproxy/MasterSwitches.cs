@@ -3,10 +3,15 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Listens to Sentinels, so that a proxy asks for a new master as soon as they announce one.</summary>
+/// <summary>
+/// Listens to Sentinels, so that a proxy asks for the new master as soon as a Sentinel announces a switch.
+/// </summary>
 internal sealed class MasterSwitches(Pod pod)
 {
-    /// <summary>A connection to a failed node stays open without any error, so each connection is renewed.</summary>
+    /// <summary>
+    /// A connection to a failed Kubernetes node stays open without any error, so each connection is renewed after this
+    /// time.
+    /// </summary>
     private static readonly TimeSpan s_connectionLifetime = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<DnsEndPoint, Task> _subscriptions = [];

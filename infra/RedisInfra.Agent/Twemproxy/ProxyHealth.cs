@@ -21,10 +21,15 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
     private Task<HttpReply>? _metrics;
     private long _metricsReadAt;
 
-    /// <summary>Why the proxy isn't ready; null if it is. A running proxy stays ready if its agent restarts.</summary>
+    /// <summary>
+    /// Why the proxy isn't ready; null if it is ready. A running proxy stays ready if its agent restarts.
+    /// </summary>
     public string? Failure { get; private set; } = processes.State.Nutcrackers is [] ? "the proxy starts" : null;
 
-    /// <summary>nutcracker answers PING itself, so a shard that has failed doesn't count.</summary>
+    /// <summary>
+    /// How long nutcracker hasn't answered PING; zero while it answers. It answers PING itself, so a failed shard
+    /// doesn't count.
+    /// </summary>
     public TimeSpan UnreachableFor => _unreachableSince is { } since ? pod.Time.GetElapsedTime(since) : TimeSpan.Zero;
 
     /// <summary>Where the agent reaches a nutcracker directly, without HAProxy.</summary>
@@ -94,8 +99,9 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
     }
 
     /// <summary>
-    /// One shard that answers is enough: all proxies miss the same shards, and without a ready proxy, one failed shard
-    /// would stop the whole pool. The keys begin differently, because FNV hashes keys with one prefix close together.
+    /// Reads keys through the proxy. One shard that answers is enough: all proxies miss the same shards, and without a
+    /// ready proxy, one failed shard would stop the whole pool. The keys begin differently, because FNV hashes keys
+    /// with one prefix close together.
     /// </summary>
     /// <returns>The failure; null if a shard answers.</returns>
     private async Task<string?> ReadThroughAsync(IReadOnlyList<ProxyPool> pools, Login login)

@@ -21,7 +21,10 @@ internal sealed class ProxyProcesses(Pod pod)
     /// <inheritdoc cref="ProxyObservation.RefusedFront"/>
     public string? RefusedFront { get; private set; }
 
-    /// <summary>Answers of shards that the last agent hasn't used may be outdated by now.</summary>
+    /// <summary>
+    /// The proxy's state. A saved state without a nutcracker is dropped, because shards' answers that the previous
+    /// agent never used may be outdated by now.
+    /// </summary>
     public ProxyState State { get; private set; } =
         StateFile.Read(pod, StateFile.Default.ProxyState) is { Nutcrackers: [_, ..] } saved ? saved : new();
 
@@ -114,7 +117,9 @@ internal sealed class ProxyProcesses(Pod pod)
         }
     }
 
-    /// <summary>The files are deleted first, so that a process whose start is under way can't serve.</summary>
+    /// <summary>
+    /// Stops all processes. Their files are deleted first, so that a process that is just starting can't serve.
+    /// </summary>
     private async Task StopAsync()
     {
         pod.Files.DeleteFolder(_folder, recursive: true);
@@ -176,7 +181,10 @@ internal sealed class ProxyProcesses(Pod pod)
         }
     }
 
-    /// <summary>The old HAProxy answers at the socket until the new process has replaced it.</summary>
+    /// <summary>
+    /// Whether the HAProxy with this process id answers at the admin socket. The old HAProxy answers there until the
+    /// new process has replaced it.
+    /// </summary>
     private async Task<bool> OwnsAdminSocketAsync(int id, string socket)
     {
         var endPoint = new UnixDomainSocketEndPoint(socket);

@@ -29,7 +29,10 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
 
     public static Login LoginOf(Pod pod) => new(PodLayout.ProxyUser, pod.Access.Read("proxy"));
 
-    /// <summary>All pools as their shards allow them. The masters of these rings are known afterwards.</summary>
+    /// <summary>
+    /// Reads all pools, each with the ring that its shards allow. Afterwards, the masters of those rings' shards are
+    /// known.
+    /// </summary>
     public async Task<ProxyPool[]> QueryPoolsAsync()
     {
         await UpdateMastersAsync([.. ReplicatedShards(_declared).Except(_masters.Keys)]);
@@ -64,7 +67,9 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         }
     }
 
-    /// <summary>The name of such a shard has no dot, so nutcracker looks it up in the file with the masters.</summary>
+    /// <summary>
+    /// The host name of a shard with replicas has no dot, so that nutcracker looks it up in the file with the masters.
+    /// </summary>
     private static bool HasReplicas(RingServer shard) => !shard.Host.Contains('.');
 
     private static List<string> ReplicatedShards(IEnumerable<ProxyPool> pools) =>
@@ -125,7 +130,10 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
             await DisconnectFromAsync(known);
     }
 
-    /// <summary>nutcracker would stay with a former master for as long as that keeps the connection open.</summary>
+    /// <summary>
+    /// Disconnects clients from a former master, because nutcracker would keep using it for as long as the connection
+    /// stays open.
+    /// </summary>
     private Task DisconnectFromAsync(string formerMaster) => QueryAsync(async deadline =>
     {
         await using var server = await ConnectAsync(new(formerMaster, PodLayout.ServerPort), deadline);

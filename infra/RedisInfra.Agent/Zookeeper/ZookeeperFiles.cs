@@ -27,14 +27,18 @@ internal sealed class ZookeeperFiles(Pod pod)
 
     private string ConfigFile => $"{_dataVolume}/conf/zoo.cfg";
 
-    /// <summary>The file with the list of servers. ZooKeeper writes another file for each change.</summary>
+    /// <summary>
+    /// The file with the list of servers; null if zoo.cfg is missing or names no such file. ZooKeeper writes a new file
+    /// for each change.
+    /// </summary>
     private string? ServerListFile => (_files.Read(ConfigFile) ?? "").Split('\n')
         .LastOrDefault(line => line.StartsWith(ServerListSetting, StringComparison.Ordinal))
         ?[ServerListSetting.Length..];
 
     /// <summary>
-    /// If the data volume or the transaction log's volume was lost, the other volume is incomplete, and the server must
-    /// not vote with it. Then both are set aside, and the server copies the data from the others.
+    /// Checks that the data volume and the transaction log's volume belong together. If either was lost, the remaining
+    /// volume is incomplete, and the server must not vote with it. Then the files on both volumes are set aside, and
+    /// the server copies the data from the other servers.
     /// </summary>
     public void KeepPair()
     {
@@ -99,7 +103,10 @@ internal sealed class ZookeeperFiles(Pod pod)
             """);
     }
 
-    /// <summary>While TLS is being turned on or off, the declared configuration leaves this to the agent.</summary>
+    /// <summary>
+    /// The line with sslQuorum, or "" if none is needed. While TLS is being turned on or off, the declared
+    /// configuration leaves sslQuorum to the agent.
+    /// </summary>
     private static string QuorumTlsSetting(string declared, JoinDecision decision)
     {
         var hasTlsPort = declared.Contains("\nsecureClientPort=", StringComparison.Ordinal);
@@ -108,7 +115,9 @@ internal sealed class ZookeeperFiles(Pod pod)
         return decision.MayUseTls ? "sslQuorum=true\n" : "sslQuorum=false\n";
     }
 
-    /// <summary>Without a version in its name, the file counts as older than the ensemble's list.</summary>
+    /// <summary>
+    /// Writes the list of servers. Without a version in its name, the file counts as older than the ensemble's list.
+    /// </summary>
     private string WriteServerList(string servers)
     {
         var path = $"{ConfigFile}.dynamic.begin";
@@ -116,7 +125,10 @@ internal sealed class ZookeeperFiles(Pod pod)
         return path;
     }
 
-    /// <summary>The list goes first, so that an interruption leaves no voter with half of its data.</summary>
+    /// <summary>
+    /// Renames the data folders. The folder with the list of servers is renamed first, so that an interruption leaves
+    /// no voter with half of its data.
+    /// </summary>
     private void SetAside(string label, string reason)
     {
         var suffix = $".{label}-{pod.Time.GetUtcNow().ToUnixTimeSeconds()}";

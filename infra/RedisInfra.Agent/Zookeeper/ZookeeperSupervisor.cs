@@ -31,7 +31,9 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
     protected override Task<TimeSpan> StepAsync() => Pod.Processes.HasScriptAtGate() ? StartAsync() : WatchAsync();
 
-    /// <summary>Only the agent can say what the volumes hold, as long as the server has no leader.</summary>
+    /// <summary>
+    /// Tells another agent what the volumes hold. The server itself can't say that as long as it has no leader.
+    /// </summary>
     private Task<PeerMessage> AnswerPeerAsync(PeerMessage question) =>
         Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = _files.Read(Ordinal + 1) });
 
@@ -142,7 +144,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         return [.. answers.OfType<T>()];
     }
 
-    /// <summary>ZooKeeper reads these files again when they change.</summary>
+    /// <summary>Writes new certificates to the files that ZooKeeper reads again when they change.</summary>
     private void UpdateCertificates()
     {
         var access = Pod.Access;
@@ -178,8 +180,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         public long? UnreachableSince { get; init; }
 
         /// <summary>
-        /// What the volumes held when the wait began. They aren't read again, so that the server doesn't start while
-        /// somebody copies the files of another server into them.
+        /// What the volumes held when the wait for the start began; null while the server runs. The volumes aren't read
+        /// again, so that the server doesn't start while somebody copies the files of another server into them.
         /// </summary>
         public SavedState? FilesBeforeStart { get; init; }
 

@@ -118,7 +118,9 @@ public static class ClusterNodesText
         };
     }
 
-    /// <summary>Later servers may add flags. They don't change what the known ones mean, so they are ignored.</summary>
+    /// <summary>
+    /// Later versions may add flags. New flags don't change what the known flags mean, so they are ignored.
+    /// </summary>
     private static NodeFlags ParseFlags(ReadOnlySpan<char> text)
     {
         var flags = NodeFlags.None;

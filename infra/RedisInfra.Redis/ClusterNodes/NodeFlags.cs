@@ -22,7 +22,7 @@ public enum NodeFlags
     /// <summary>Agreed to be down by a majority (<c>fail</c>).</summary>
     Failed = 16,
 
-    /// <summary>Being met: its id is temporary.</summary>
+    /// <summary>The handshake after CLUSTER MEET is still running, so the node's id is temporary.</summary>
     Handshake = 32,
 
     /// <summary>No address known.</summary>

@@ -25,7 +25,10 @@ public sealed record NodeRecord(
     /// <summary>When it last answered a ping, in milliseconds since 1970; 0 if it never has.</summary>
     public long PongReceivedMs { get; init; }
 
-    /// <summary>Where other members reach it: by its IP, because they may not be able to resolve its name.</summary>
+    /// <summary>
+    /// The address at which other members reach the node. It has the IP, because they may not be able to resolve the
+    /// node's name.
+    /// </summary>
     public ServerAddress Address => new(Ip, Port);
 
     public bool HasSlots => !Slots.IsEmpty;
@@ -40,10 +43,12 @@ public sealed record NodeRecord(
 
     public bool IsReplica => Flags.HasFlag(NodeFlags.Replica);
 
-    /// <summary>Whether the node is being met, so that its id is temporary.</summary>
+    /// <summary>
+    /// Whether the handshake after CLUSTER MEET is still running, so that the node's id is temporary.
+    /// </summary>
     public bool IsHandshake => Flags.HasFlag(NodeFlags.Handshake);
 
-    /// <summary>Whether clients find both at the same name and port.</summary>
+    /// <summary>Whether this node and the other node announce the same host name and port to clients.</summary>
     public bool IsNamedLike(NodeRecord other)
     {
         if (string.IsNullOrEmpty(Hostname))

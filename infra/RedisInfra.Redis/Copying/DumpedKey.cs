@@ -2,7 +2,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Redis.Copying;
 
-/// <summary>A key on its way through this process.</summary>
+/// <summary>A key that was read with DUMP, and is being copied through this process.</summary>
 /// <param name="Payload">The reply to DUMP.</param>
 /// <param name="Expiry">The reply to PTTL or PEXPIRETIME: milliseconds, or one of the constants.</param>
 internal readonly record struct DumpedKey(ReadOnlyMemory<byte> Key, ReadOnlyMemory<byte> Payload, long Expiry)

@@ -6,10 +6,10 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Redis.Copying;
 
 /// <summary>
-/// Waits until a server has saved its new keys, if it uses persistence, and its replicas have them, too. Otherwise a
-/// crash or a failover soon after a copy could lose them.
+/// Waits until a server has saved its new keys, if it uses persistence, and until its replicas have the keys too.
+/// Without this wait, a crash or a failover soon after a copy could lose the keys.
 /// </summary>
-/// <param name="replicas">The number of replicas that it should have.</param>
+/// <param name="replicas">The number of replicas that the server should have.</param>
 /// <param name="createFailure">Makes the exception for a reason why the keys aren't safe.</param>
 internal sealed class DurabilityWait(
     KeyServer server, int replicas, TimeProvider time, Func<string, Exception> createFailure)
@@ -44,7 +44,7 @@ internal sealed class DurabilityWait(
         var info = first;
         while (true)
         {
-            // The offsets of another master say nothing about the keys that this one has received.
+            // The offsets of another master say nothing about the keys that this server has received.
             if (info.Text("role") != "master" || info.Text("run_id") != first.Text("run_id"))
                 throw createFailure("it has restarted, or is no longer a master");
             var progress = ReplicaProgress.FromInfo(info, first.Number("master_repl_offset"), replicas);

@@ -15,7 +15,10 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
     /// <summary>The most keys in the next part.</summary>
     public Func<int> PartKeys { get; init; } = () => 1000;
 
-    /// <summary>Whether nobody else uses the source. Sizes are then exact, and not from one element.</summary>
+    /// <summary>
+    /// Whether nobody else uses the source. MEMORY USAGE then measures all elements of a key, instead of estimating
+    /// from one element.
+    /// </summary>
     public bool IsPrivate { get; init; }
 
     /// <summary>
@@ -33,14 +36,14 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
         }
         finally
         {
-            // Listing is only cancelled if copying has failed, because that closes the connection.
+            // Listing is only cancelled if copying has failed, because cancelling closes the connection.
             if (!listing.IsCompleted)
                 await stop.CancelAsync();
             await listing;
         }
     }
 
-    /// <summary>The command whose reply is the size of a key, or null if there is none.</summary>
+    /// <summary>The command whose reply is the size of a key. The reply is null if the key doesn't exist.</summary>
     public RespCommand Size(ReadOnlyMemory<byte> key) =>
         RespCommand.FromWords("MEMORY", "USAGE", key, "SAMPLES", IsPrivate ? "0" : "1");
 

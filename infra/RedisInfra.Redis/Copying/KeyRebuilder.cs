@@ -6,8 +6,9 @@ using static RedisInfra.Redis.Resp.RespCommand;
 namespace RedisInfra.Redis.Copying;
 
 /// <summary>
-/// Copies a key in pieces, by the commands of its type: for keys that are large, or in a format that the target doesn't
-/// read. It is built under another name in the same slot, and renamed when it is whole.
+/// Copies a key in pieces, by the commands of its type. This is for keys that are large, or whose dump format the
+/// target server doesn't read. The copy is built under a temporary name in the same slot, and renamed when it is
+/// complete.
 /// </summary>
 internal sealed class KeyRebuilder(KeyServer source, KeyServer target, CancellationToken cancellationToken)
 {
@@ -57,7 +58,7 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
             _ => await CopyRangesAsync(key, name, type, step, length),
         };
         var copiedLength = (await WriteAsync(FromWords(lengthCommand, name))).Integer;
-        // A key that expires reads as an empty one from then on.
+        // A key that expires during the copy reads as empty from then on.
         var stillExists = (await ReadAsync(FromWords("EXISTS", key))).Integer > 0;
         if (stillExists && copiedLength < written)
             throw new IOException($"{target.Name} has {copiedLength} of {written} elements of a key that was copied");
@@ -87,7 +88,10 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
         return names;
     }
 
-    /// <summary>Gives a whole key its expiry and its real name. The result is that of <see cref="AddAsync"/>.</summary>
+    /// <summary>
+    /// Gives a complete copy its expiry and its real name. The result means the same as the result of <see
+    /// cref="AddAsync"/>.
+    /// </summary>
     private async Task<bool?> RenameAsync(
         ReadOnlyMemory<byte> name, ReadOnlyMemory<byte> key, long expiry, bool isEmpty)
     {

@@ -4,8 +4,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Redis.Copying;
 
 /// <summary>
-/// Adds keys of a source that doesn't change to a server of any version. A key appears whole or not at all, and a key
-/// that exists is left alone, so repeating it is safe.
+/// Adds the keys of an unchanging source to a server of any version. A key appears whole or not at all, and an existing
+/// key is left alone, so repeating a copy is safe.
 /// </summary>
 /// <param name="format">The format of dumps that the server can read.</param>
 /// <param name="maxKeyBytes">The most bytes of a key that is sent at once.</param>

@@ -4,8 +4,8 @@ using static RedisInfra.Redis.Resp.RespCommand;
 namespace RedisInfra.Redis.Copying;
 
 /// <summary>
-/// Copies a stream by commands: entries, counters, groups, consumers and pending entries. As in a server's own rewrite
-/// of its append-only file, a pending entry is dropped if the stream no longer has it.
+/// Copies a stream by commands: entries, counters, groups, consumers and pending entries. As in a server's own AOF
+/// rewrite, a pending entry is dropped if the stream no longer has that entry.
 /// </summary>
 internal sealed class StreamRebuilder(KeyServer source, KeyServer target, CancellationToken cancellationToken)
 {
@@ -16,7 +16,7 @@ internal sealed class StreamRebuilder(KeyServer source, KeyServer target, Cancel
     {
         var info = await source.ExecuteAsync(
             [FromWords("XINFO", "STREAM", key), FromWords("XINFO", "GROUPS", key)], cancellationToken);
-        // Only a group can create a stream without entries.
+        // Only XGROUP CREATE with MKSTREAM can create a stream without entries.
         await target.ExecuteAsync(
             [FromWords("XGROUP", "CREATE", name, "", "0", "MKSTREAM"), FromWords("XGROUP", "DESTROY", name, "")],
             cancellationToken);

@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace RedisInfra.Redis.Diagnostics;
 
-/// <summary>Finds secrets in texts of others, which quote them as JSON, YAML, shells or URLs do.</summary>
+/// <summary>
+/// Finds secrets in the output of other programs, which may quote them as JSON, YAML, shells or URLs do.
+/// </summary>
 public static class SecretText
 {
     /// <summary>The text that is shown in place of a secret.</summary>
@@ -16,7 +18,7 @@ public static class SecretText
     {
         if (char.IsAsciiLetterOrDigit(c))
             return c.ToString();
-        // A quote in a quote has several backslashes.
+        // A string that was quoted more than once has several backslashes before an escaped character.
         var line = c == '\n' ? @"|\\+n" : "";
         return $@"(?:\\*{Regex.Escape(c.ToString())}|\\+u(?i:{(int)c:x4})|%(?i:{(int)c:x2}){line})";
     }

@@ -1,6 +1,5 @@
 namespace RedisInfra.Redis.Diagnostics;
 
-/// <summary>The severity of a <see cref="Diagnostic"/>.</summary>
 public enum Severity
 {
     /// <summary>Useful to know; nothing is stopped.</summary>

@@ -4,8 +4,9 @@ namespace RedisInfra.Redis.Diagnostics;
 public static class Spelling
 {
     /// <summary>
-    /// The nearest of <paramref name="known"/>, if at most a third of its letters differ or it was cut short; ties go
-    /// to the first. Two swapped neighbours count as one change (optimal string alignment), the most common slip.
+    /// The nearest word in <paramref name="known"/>, if at most a third of its letters differ or the given word is its
+    /// beginning; otherwise null. Ties go to the first word. Two swapped neighbours, the most common slip, count as one
+    /// change (optimal string alignment).
     /// </summary>
     public static string? Nearest(string word, IEnumerable<string> known)
     {

@@ -46,7 +46,10 @@ public static class AofFormat
         return FileCheck.Intact;
     }
 
-    /// <returns>The length up to the last whole command or transaction, and whether the file just ends.</returns>
+    /// <returns>
+    /// The length up to the last whole command or transaction, and whether reading stopped at the end of the file, and
+    /// not at invalid bytes.
+    /// </returns>
     private static (long Length, bool IsTruncated) ReadCommands(Stream file)
     {
         var length = 0L;

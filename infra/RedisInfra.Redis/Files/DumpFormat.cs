@@ -4,7 +4,7 @@ namespace RedisInfra.Redis.Files;
 
 /// <summary>
 /// The format of DUMP that a server reads: a type, the value, a version and a checksum. Redis and Valkey agree on the
-/// types of version 11. Later ones have the same numbers, but mean different things.
+/// types of version 11. Types that were added later have the same numbers in both products, but mean different things.
 /// </summary>
 /// <param name="Version">Redis 7.0 has 10, 7.2 has 11, 7.4 has 12; Valkey 9 has 80.</param>
 public readonly record struct DumpFormat(int Version)

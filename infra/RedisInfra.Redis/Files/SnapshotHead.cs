@@ -22,7 +22,7 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
     /// <summary>Whether Valkey was importing slots. Outside of a cluster, it crashes when it loads the file.</summary>
     public bool ImportsSlots { get; init; }
 
-    /// <summary>The history that its offset is in; null if it has none.</summary>
+    /// <summary>The replication id to which the snapshot's offset belongs; null if the snapshot has none.</summary>
     public string? ReplicationId => Fields.GetValueOrDefault("repl-id");
 
     /// <summary>Its replication offset; null if it has none.</summary>
@@ -62,7 +62,9 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
         }
     }
 
-    /// <summary>Skips the id of a module, and its values. Each has a kind before it, and 0 ends them.</summary>
+    /// <summary>
+    /// Skips the id of a module, and its values. Each value is preceded by its kind, and the kind 0 ends the values.
+    /// </summary>
     private static void SkipModule(BinaryReader reader)
     {
         ReadLength(reader);

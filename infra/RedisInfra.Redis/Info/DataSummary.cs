@@ -2,10 +2,13 @@ using System.Collections.Immutable;
 
 namespace RedisInfra.Redis.Info;
 
-/// <summary>What a running server holds, as far as it decides whether another configuration can hold it too.</summary>
+/// <summary>
+/// The facts about a running server's data that decide whether a server with another configuration can hold that data
+/// too.
+/// </summary>
 public sealed record DataSummary
 {
-    /// <summary>Its version; null if it doesn't say.</summary>
+    /// <summary>The server's version; null if the server doesn't report it.</summary>
     public ServerVersion? Version { get; init; }
 
     /// <summary>The number of its keys.</summary>
@@ -32,7 +35,7 @@ public sealed record DataSummary
     /// <summary>Its repl-backlog-size in bytes.</summary>
     public long Backlog { get; init; }
 
-    /// <summary>The number of its databases; 0 if it doesn't say.</summary>
+    /// <summary>The number of the server's databases; 0 if the server doesn't report it.</summary>
     public int Databases { get; init; }
 
     /// <summary>The highest number of a database with keys.</summary>

@@ -8,8 +8,8 @@ namespace RedisInfra.Redis.Info;
 public sealed class InfoText
 {
     /// <summary>
-    /// The port that a backup reports while it gets a snapshot. Servers list it among their replicas, but it is none.
-    /// Sentinels skip it, too, because no such port exists.
+    /// The port that a backup reports while it gets a snapshot. Servers list the backup among their replicas, although
+    /// it isn't a replica. Sentinels skip it too, because no such port exists.
     /// </summary>
     public const string PortOfBackups = "65536";
 
@@ -57,7 +57,9 @@ public sealed class InfoText
         .Where(name => name.StartsWith(CommandPrefix, StringComparison.Ordinal))
         .Select(name => name[CommandPrefix.Length..]);
 
-    /// <summary>The memory in use, and what the replication backlog takes of maxmemory when writes fill it.</summary>
+    /// <summary>
+    /// The memory in use, plus the memory that the replication backlog will still take when writes fill it.
+    /// </summary>
     public long CommittedMemory
     {
         get

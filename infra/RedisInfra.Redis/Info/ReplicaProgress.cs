@@ -3,7 +3,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Redis.Info;
 
 /// <summary>How many replicas have the writes that their master had accepted at some moment.</summary>
-/// <param name="Expected">The replicas that must have them.</param>
+/// <param name="Expected">The number of replicas that must have the writes.</param>
 /// <param name="Connected">The replicas that the master lists, including those in a full synchronization.</param>
 /// <param name="CaughtUp">The connected replicas that have acknowledged these writes.</param>
 internal sealed record ReplicaProgress(int Expected, int Connected, int CaughtUp)
@@ -15,9 +15,11 @@ internal sealed record ReplicaProgress(int Expected, int Connected, int CaughtUp
     public bool IsReplicaMissing => Connected < Expected;
 
     /// <summary>Reads the progress from a master's INFO.</summary>
-    /// <param name="master">Its section "replication".</param>
+    /// <param name="master">The section "replication" of the master's INFO.</param>
     /// <param name="offset">The replication offset that the master had at that moment.</param>
-    /// <param name="declared">The replicas that it should have. INFO omits a replica that has lost its link.</param>
+    /// <param name="declared">
+    /// The number of replicas that the master should have. INFO omits a replica that has lost its link.
+    /// </param>
     public static ReplicaProgress FromInfo(InfoText master, long offset, int declared)
     {
         // The offset of a master stays 0 until its first replica connects, and a replica reports 0 while it loads.

@@ -12,8 +12,8 @@ namespace RedisInfra.Redis.Info;
 public readonly record struct ServerContents(long Keys, bool HasFunctions, bool IsLoading = false)
 {
     /// <summary>
-    /// Whether something may be lost with the server. A server that is loading counts, so a decision that relies on it
-    /// as a copy of another server must also check <see cref="IsLoading"/>.
+    /// Whether data may be lost with the server. A server that is loading counts as having data, so a decision that
+    /// relies on this server as a copy of another server must also check <see cref="IsLoading"/>.
     /// </summary>
     public bool HasData => Keys > 0 || HasFunctions || IsLoading;
 }

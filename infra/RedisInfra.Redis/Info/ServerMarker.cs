@@ -3,8 +3,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Redis.Info;
 
 /// <summary>
-/// A string of RedisInfra that must travel with a server's data. It is a comment in a library of functions, which Redis
-/// saves and replicates like a key. But it is never evicted or flushed, and no client of twemproxy can reach it.
+/// A string that RedisInfra stores with a server's data. It is a comment in a library of functions. Redis saves and
+/// replicates such a library like a key, but never evicts or flushes it, and no client of twemproxy can reach it.
 /// </summary>
 /// <param name="Library">The name of the library.</param>
 public sealed record ServerMarker(string Library)
@@ -23,7 +23,9 @@ public sealed record ServerMarker(string Library)
     /// <summary>The source whose keys the server has taken over.</summary>
     public static ServerMarker Takeover { get; } = new("redisinfra_takeover");
 
-    /// <summary>Whether a library is a marker, and so says nothing about another deployment.</summary>
+    /// <summary>
+    /// Whether a library is one of RedisInfra's markers, which only apply to the deployment that wrote them.
+    /// </summary>
     public static bool IsMarker(string library) => library.StartsWith("redisinfra_", StringComparison.Ordinal);
 
     /// <summary>The command whose reply <see cref="TextOf"/> reads.</summary>
@@ -32,7 +34,7 @@ public sealed record ServerMarker(string Library)
     /// <summary>The command that deletes the marker. It fails if there is none.</summary>
     public RespCommand Delete => RespCommand.Create("FUNCTION", "DELETE", Library);
 
-    /// <summary>The text; "" if the server has none.</summary>
+    /// <summary>The marker's string in a reply; "" if the server has no such marker.</summary>
     public static string TextOf(RespValue reply)
     {
         // The reply lists one library, whose last field is its code.

@@ -4,9 +4,11 @@ namespace RedisInfra.Redis.Info;
 /// <param name="Info">Its answer to INFO.</param>
 /// <param name="ClusterNodes">Its answer to CLUSTER NODES; "" outside of a Redis Cluster.</param>
 /// <param name="SavesSnapshots">Whether it has rules for snapshots, so that it also saves one when it stops.</param>
-/// <param name="Databases">The number of its databases; 0 if it doesn't say.</param>
+/// <param name="Databases">The number of the server's databases; 0 if the server doesn't report it.</param>
 public sealed record ServerReport(string Info, string ClusterNodes, bool SavesSnapshots, int Databases)
 {
-    /// <summary>The restore that has begun at it, and hasn't finished; "" if there is none.</summary>
+    /// <summary>
+    /// The marker of a restore that has begun at the server, and hasn't finished; "" if there is none.
+    /// </summary>
     public string Restore { get; init; } = "";
 }

@@ -20,7 +20,7 @@ public static class FailureKinds
 
     /// <summary>
     /// What went wrong, without the last full stop, for a message that quotes it as its reason. That message has a code
-    /// and a remedy of its own, so those of a <see cref="DiagnosticException"/> are left out.
+    /// and a remedy of its own, so the code and the remedy of a <see cref="DiagnosticException"/> are left out.
     /// </summary>
     public static string Describe(this Exception exception)
     {

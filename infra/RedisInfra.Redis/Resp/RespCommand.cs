@@ -15,7 +15,9 @@ public sealed class RespCommand
     private RespCommand(byte[] encoded) => Encoded = encoded;
 
     /// <summary>The first word, or two words for commands that have subcommands: <c>CLUSTER NODES</c>.</summary>
-    /// <remarks>It is read from the bytes, because few of the commands that copy keys are ever named.</remarks>
+    /// <remarks>
+    /// The name is decoded from the bytes on demand, because it is needed for few of the commands that copy keys.
+    /// </remarks>
     public string Name => field ??= ReadName();
 
     /// <summary>The bytes as they are sent.</summary>
@@ -39,8 +41,8 @@ public sealed class RespCommand
         Encode([.. words.Select(word => (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(word)), .. rest]);
 
     /// <summary>
-    /// A transaction: carried out whole, even when this process is killed while it sends, or not at all. The last reply
-    /// holds those of the commands, errors among them.
+    /// Wraps commands in MULTI and EXEC, so that they run completely or not at all, even if this process is killed
+    /// while it sends them. The last reply holds the replies to the commands, including errors.
     /// </summary>
     public static IReadOnlyList<RespCommand> Together(IEnumerable<RespCommand> commands) =>
         [Create("MULTI"), .. commands, Create("EXEC")];
@@ -84,11 +86,11 @@ public sealed class RespCommand
 
         return new RespCommand(encoded);
 
-        // A head has a type, the digits of a number, and a line end.
+        // A RESP header has a type byte, the digits of a number, and CRLF.
         static int HeadBytes(int number) => number < 10 ? 4 : 1 + HeadBytes(number / 10);
     }
 
-    /// <returns>The room after the head.</returns>
+    /// <returns>The rest of the buffer after the header.</returns>
     private static Span<byte> Head(Span<byte> room, char type, int number)
     {
         room[0] = (byte)type;

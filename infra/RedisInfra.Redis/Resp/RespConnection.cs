@@ -33,7 +33,7 @@ public sealed class RespConnection : IRedisConnection
     public bool IsOpen => Volatile.Read(ref _failure) is null;
 
     /// <summary>Connects and signs in.</summary>
-    /// <exception cref="RedisConnectionException">No connection, or no TLS, or not in time.</exception>
+    /// <exception cref="RedisConnectionException">The connection or the TLS handshake failed, or timed out.</exception>
     /// <exception cref="RedisErrorException">The server refused the password or the user.</exception>
     public static async Task<RespConnection> ConnectAsync(
         RespConnectionOptions options, CancellationToken cancellationToken = default)
@@ -155,7 +155,7 @@ public sealed class RespConnection : IRedisConnection
         await _writing.WaitAsync(cancellationToken);
         try
         {
-            // Nothing is thrown inside of a lock here: seen with .NET 10, the lock was then sometimes never given back.
+            // Nothing is thrown inside of the lock: with .NET 10, the lock was then sometimes never released.
             lock (_waiting)
             {
                 if (_failure is null)

@@ -21,21 +21,23 @@ public sealed record RespConnectionOptions
     /// <summary>The password; null for none.</summary>
     public string? Password { get; init; }
 
-    /// <summary>What is tried when the server refuses <see cref="Password"/>; null for nothing.</summary>
+    /// <summary>
+    /// The login that is tried when the server refuses <see cref="Password"/>; null for no second try.
+    /// </summary>
     public Login? Other { get; init; }
 
-    /// <summary>From the start to having signed in. 5 s by default.</summary>
+    /// <summary>The timeout from starting to connect until authentication is done. 5 s by default.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>From sending a command, or a pipeline of them, to the last reply. 5 s by default.</summary>
+    /// <summary>The timeout from sending a command or a pipeline until the last reply. 5 s by default.</summary>
     public TimeSpan CommandTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The size limits of a reply.</summary>
     public RespLimits Limits { get; init; } = new();
 
     /// <summary>
-    /// Receives what the server sends by itself, in order and before the replies that follow. The connection then uses
-    /// RESP3; null for RESP2. The callback must not block.
+    /// Receives the server's push messages, in order and before the replies that follow them. With a callback, the
+    /// connection uses RESP3; with null, it uses RESP2. The callback must not block.
     /// </summary>
     public Action<RespValue>? Push { get; init; }
 

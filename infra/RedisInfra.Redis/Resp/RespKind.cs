@@ -21,6 +21,6 @@ public enum RespKind
     /// <summary><c>*…</c>: values.</summary>
     Array,
 
-    /// <summary><c>&gt;…</c>: values that nobody asked for, of RESP3.</summary>
+    /// <summary><c>&gt;…</c>: a push message of RESP3, which the server sends without a request.</summary>
     Push,
 }

@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace RedisInfra.Redis.Resp;
 
 /// <summary>
-/// Reads RESP2 values from a stream, and of RESP3 what pushes need, each byte once, within limits. Not safe for
-/// concurrent use.
+/// Reads RESP2 values from a stream, and also the RESP3 types that push messages need. It reads each byte once, and
+/// enforces the size limits. Not safe for concurrent use.
 /// </summary>
 internal sealed class RespReader(Stream stream, RespLimits limits, bool takesPushes = false)
 {

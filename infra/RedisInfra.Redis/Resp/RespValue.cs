@@ -33,10 +33,10 @@ public readonly struct RespValue
         ? _integer.ToString(CultureInfo.InvariantCulture)
         : Encoding.UTF8.GetString(Bytes.Span);
 
-    /// <summary>The number of an integer, or of a text that is one; 0 otherwise.</summary>
+    /// <summary>The value of an integer, or of a string that holds an integer; 0 otherwise.</summary>
     public long Integer => Kind == RespKind.Integer ? _integer : ParseOrZero(Text);
 
-    /// <summary>An error's first word: its code.</summary>
+    /// <summary>An error's first word, which is its code; "" if the value isn't an error.</summary>
     public string ErrorCode => IsError ? Text.Split(' ', 2)[0] : "";
 
     public static RespValue Null { get; }
@@ -44,10 +44,8 @@ public readonly struct RespValue
     /// <summary>A simple string, error or bulk.</summary>
     public static RespValue Create(RespKind kind, byte[] bytes) => new(kind, 0, bytes);
 
-    /// <summary>An integer.</summary>
     public static RespValue Create(long integer) => new(RespKind.Integer, integer, null);
 
-    /// <summary>An array.</summary>
     public static RespValue Create(RespValue[] items) => new(RespKind.Array, 0, items);
 
     /// <summary>The values of an array, sent without being asked for.</summary>

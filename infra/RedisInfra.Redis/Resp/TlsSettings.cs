@@ -18,7 +18,8 @@ public sealed record TlsSettings
     public (string Certificate, string Key)? Own { get; init; }
 
     /// <summary>
-    /// The settings for servers on Kubernetes, from their Secret. Servers may ask for a certificate, and accept theirs.
+    /// The TLS settings for servers on Kubernetes, from their Secret. The servers may ask for a client certificate, and
+    /// accept their own certificate for that.
     /// </summary>
     public static TlsSettings FromSecret(IReadOnlyDictionary<string, string> secret) => new()
     {

@@ -15,7 +15,6 @@ public static class KeySlot
     /// <summary>The slot of a key given as text, encoded as UTF-8.</summary>
     public static int Compute(string key) => Compute(Encoding.UTF8.GetBytes(key));
 
-    /// <summary>The slot of a key.</summary>
     public static int Compute(ReadOnlySpan<byte> key) => Crc16(HashTag(key)) & (SlotRange.SlotCount - 1);
 
     /// <summary>

@@ -6,8 +6,8 @@ namespace RedisInfra.Redis.Slots;
 public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
 {
     /// <summary>
-    /// The first slot of each range and the one after its last, in order. A bitmap would take 2 KiB for each line of
-    /// each member's CLUSTER NODES.
+    /// The first slot of each range and the slot after its last slot, in order. A bitmap would take 2 KiB for each line
+    /// of each member's CLUSTER NODES.
     /// </summary>
     private readonly int[] _edges;
 
@@ -24,10 +24,8 @@ public sealed class SlotSet : IEquatable<SlotSet>, IEnumerable<int>
     /// <summary>All 16384 slots.</summary>
     public static SlotSet All { get; } = FromRanges(new SlotRange(0, SlotRange.SlotCount - 1));
 
-    /// <summary>Number of slots in the set.</summary>
     public int Count { get; }
 
-    /// <summary>Whether the set is empty.</summary>
     public bool IsEmpty => Count == 0;
 
     /// <summary>The set's slots as the fewest ranges, in order.</summary>

@@ -9,8 +9,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Cluster.Discovery;
 
 /// <summary>
-/// Finds all members of a cluster from any of them: it asks the given nodes, then the nodes that they know, until there
-/// are no new ones. Compares all views instead of trusting a single node.
+/// Finds all members of a cluster from any of them: it queries the seeds, then the members that the seeds know, until
+/// no new member appears. It compares all views instead of trusting a single member.
 /// </summary>
 public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> seeds)
 {
@@ -42,7 +42,8 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
         var views = layout.Members.Select(entry => View(entry.Id, entry.Member)).ToList();
         foreach (var seed in _unreachableSeeds)
         {
-            // An unreachable seed is added unless a member has its address. It may be known by another address.
+            // An unreachable seed is added unless a member has its address. The cluster may know that seed by another
+            // address.
             if (views.Any(view => view.Member.Address == seed.Member.Address))
                 continue;
             views.Add(seed with { Member = seed.Member with { Shard = layout.Shards, Index = views.Count } });
@@ -86,7 +87,9 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
         }
     }
 
-    /// <summary>Another node answers at the address, so the expected one is missing.</summary>
+    /// <summary>
+    /// The view of a member that is missing, because a server with another node id answers at its address.
+    /// </summary>
     private static NodeView.Unreachable Replaced(Member member) =>
         new(member, UnreachableReason.Unreachable, "another node answers at its address");
 

@@ -7,10 +7,12 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Cluster.Discovery;
 
 /// <summary>A cluster that was found from some of its nodes.</summary>
-/// <param name="Name">Its name in messages: the first given node.</param>
-/// <param name="Members">All nodes: masters in the order of their first slot, each followed by its replicas. A member's
-/// name is its address among the nodes, "ip:port", no matter from which node it was found.</param>
-/// <param name="Observed">Their own views, in that order.</param>
+/// <param name="Name">The cluster's name in messages: the address of the first seed.</param>
+/// <param name="Members">
+/// All members: masters in the order of their first slot, each followed by its replicas. A member's name is the
+/// "ip:port" by which the other members know it, no matter from which seed it was found.
+/// </param>
+/// <param name="Observed">Each member's own view, in the order of the members.</param>
 /// <param name="Gone">Nodes that have no address any more or are ignored by the caller; they own nothing.</param>
 /// <param name="Problems">Members that don't answer, don't know each other or belong to different clusters. Nothing
 /// should be moved while there are any.</param>

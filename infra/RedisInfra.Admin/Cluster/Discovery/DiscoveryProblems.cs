@@ -48,7 +48,9 @@ internal static class DiscoveryProblems
         };
     }
 
-    /// <summary>Reports members that don't know others; those that lack the same nodes are grouped.</summary>
+    /// <summary>
+    /// Reports members that don't know other members. Members that lack the same peers share one finding.
+    /// </summary>
     private static IEnumerable<Diagnostic> FindDisagreements(string cluster, List<NodeView.Live> live)
     {
         var viewsByUnknown = live.GroupBy(UnknownMembers, view => view.Member.Name).Where(group => group.Key != "");
@@ -69,7 +71,7 @@ internal static class DiscoveryProblems
             var same = parts.Where(part => part.Any(other => AreConnected(view, other))).ToList();
             foreach (var part in same)
                 parts.Remove(part);
-            // In the order of the views.
+            // The merged partition keeps the order of the views.
             parts.Add([.. live.Where(other => other == view || same.Any(part => part.Contains(other)))]);
         }
         return [.. parts.OrderBy(part => live.IndexOf(part[0]))];

@@ -4,10 +4,12 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Cluster.Discovery;
 
-/// <summary>A node according to all views.</summary>
-/// <param name="Record">Its own record if it answered; else the record with the newest epoch.</param>
+/// <summary>What the views of all members together say about one member.</summary>
+/// <param name="Record">
+/// The member's own line of CLUSTER NODES if it answered; otherwise the line with the newest config epoch.
+/// </param>
 /// <param name="Address">The address at which other nodes reach it; without a host if unknown.</param>
-/// <param name="IsAddressSure">Whether a peer is connected to it there.</param>
+/// <param name="IsAddressSure">Whether another member has a working cluster bus link to this address.</param>
 internal sealed record KnownNode(NodeId Id, NodeRecord Record, ServerAddress Address, bool IsAddressSure)
 {
     public bool HasAddress => !string.IsNullOrEmpty(Address.Host);
@@ -23,7 +25,7 @@ internal sealed record KnownNode(NodeId Id, NodeRecord Record, ServerAddress Add
     {
         var best = group.FirstOrDefault(record => record.IsMyself)
             ?? group.OrderByDescending(record => record.ConfigEpoch).ThenBy(record => record.IsFailing).First();
-        // After a node has moved, others know its old address until they meet it again.
+        // After a member's address has changed, other members report the old address until they meet it again.
         var withAddress = group.Where(record => record.Ip.Length > 0 && !record.Flags.HasFlag(NodeFlags.NoAddress))
             .OrderByDescending(IsSure).ThenByDescending(record => record.IsMyself).FirstOrDefault();
         if (withAddress is null)

@@ -5,12 +5,16 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Discovery;
 
-/// <summary>Nodes as members of shards: masters in the order of their first slot, then those without slots.</summary>
+/// <summary>
+/// Groups the members into shards: first the masters in the order of their first slot, then the masters without slots.
+/// </summary>
 /// <param name="Members">The members in order, with their nodes' ids.</param>
 /// <param name="Shards">Number of shards.</param>
 internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Members, int Shards)
 {
-    /// <param name="live">The nodes that answered, as the members that were asked.</param>
+    /// <param name="live">
+    /// The views of the members that answered, each with the address at which it was queried.
+    /// </param>
     public static MemberLayout Create(
         IReadOnlyList<KnownNode> known, IReadOnlyDictionary<NodeId, NodeView.Live> live)
     {
@@ -26,8 +30,8 @@ internal sealed record MemberLayout(IReadOnlyList<(NodeId Id, Member Member)> Me
     }
 
     /// <summary>
-    /// Creates a member. Its name is its address among the nodes. It is reached at the address that the caller gave, if
-    /// any: that one is known to work, and certificates contain it.
+    /// Creates a member, named after the address by which the other members know it. Connections use the address that
+    /// the caller gave, if any, because that address is known to work, and certificates contain it.
     /// </summary>
     private static Member Name(KnownNode node, IReadOnlyDictionary<NodeId, NodeView.Live> live)
     {

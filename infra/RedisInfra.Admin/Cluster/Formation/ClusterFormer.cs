@@ -25,7 +25,7 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
     /// <summary>Forms the cluster.</summary>
     /// <exception cref="DiagnosticException">Forming is refused; nothing was changed after the reason was
     /// found.</exception>
-    /// <exception cref="FormationFailedException">It didn't finish in time.</exception>
+    /// <exception cref="FormationFailedException">The cluster wasn't formed in time.</exception>
     public async Task<FormationOutcome> FormAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait($"{desired.Name} to form", _options.Timeout, _options.RetryPause, nodes.Time);
@@ -68,7 +68,8 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
         new(observed, [.. _done], resumed, differences, nodes.Time.GetElapsedTime(since ?? 0));
 
     /// <summary>
-    /// Carries out a plan. Returns the error if a server or the network fails; the next plan starts from the new state.
+    /// Carries out a plan. Returns null on success, or the error if a server or the network fails; the next plan then
+    /// starts from the new state.
     /// </summary>
     private async Task<string?> TryAsync(
         ObservedCluster observed, FormationResult.Steps plan, CancellationToken cancellationToken)
@@ -94,8 +95,8 @@ public sealed class ClusterFormer(INodes nodes, DesiredCluster desired, FormerOp
     }
 
     /// <summary>
-    /// Restores the node timeout after any failure: with the short one, a short delay causes a failover. A cancelled
-    /// run has no time to observe again, so it uses the last phase of its plan.
+    /// Restores cluster-node-timeout after any failure, because with the short timeout used during forming, a brief
+    /// delay causes a failover. A cancelled run has no time to observe again, so it uses the last phase of its plan.
     /// </summary>
     private async Task RestoreAsync(FormationExecutor executor, ObservedCluster observed, FormationResult.Steps plan)
     {

@@ -56,7 +56,10 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
             _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} can't be carried out"),
         };
 
-    /// <summary>RESET fails at a master with keys. After it, the member is empty, but its files aren't.</summary>
+    /// <summary>
+    /// CLUSTER RESET fails at a master with keys. After the reset the member's memory is empty, but its files aren't,
+    /// so FLUSHALL follows.
+    /// </summary>
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
         await SendAsync(member, cancellationToken, "CLUSTER", "RESET", "HARD");
@@ -137,7 +140,8 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
 
     private async Task SettleAsync(Func<ObservedCluster, string?> findProblem, CancellationToken cancellationToken)
     {
-        // Each member lists all others. Asking a large cluster as often would keep it from settling.
+        // Each member's reply lists all other members. Polling a large cluster as often as a small cluster would keep
+        // it from settling.
         var pause = options.SettlePoll * Math.Clamp(Math.Pow(desired.Members.Count() / 12.0, 2), 1, 100);
         var wait = new Wait("the members to agree", options.SettleTimeout, pause, nodes.Time);
         while (true)

@@ -8,7 +8,6 @@ namespace RedisInfra.Admin.Cluster.Formation;
 internal sealed class FormationFailedException(string cluster, string reason, IReadOnlyList<FormationStep> done)
     : StoppedException([Describe(cluster, reason, done)], inner: null)
 {
-    /// <summary>The finished steps.</summary>
     public IReadOnlyList<FormationStep> Done { get; } = done;
 
     private static Diagnostic Describe(string cluster, string reason, IReadOnlyList<FormationStep> done)

@@ -10,8 +10,9 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// A source deletes moved keys without waiting for the destination's replicas (hazard 19). So slots only move while
-/// these keep up, and keys that were on their way are counted if the destination fails.
+/// Tracks moved keys until the destination's replicas have them. A source deletes moved keys without waiting for those
+/// replicas (hazard 19). So slots only move while the replicas keep up, and if the destination fails, the keys that
+/// were in transit are counted.
 /// </summary>
 internal sealed class Arrivals(MoveContext context)
 {
@@ -28,7 +29,7 @@ internal sealed class Arrivals(MoveContext context)
     {
         lock (_lock)
         {
-            // Slots that are open hinder clients, and waiting wouldn't take their keys back.
+            // A resumed window doesn't wait: its open slots hinder clients, and waiting wouldn't undo the moves so far.
             if (window.IsResumed || _caughtUp.Contains(window.To.Name))
                 return Task.CompletedTask;
         }

@@ -12,7 +12,9 @@ internal sealed class AtomicFailures
     /// <summary>The state in which a migration made no progress; null if none has hung.</summary>
     public string? HungIn { get; set; }
 
-    /// <summary>Why windows of slots should be used instead; null if there is no reason.</summary>
+    /// <summary>
+    /// Why the run should fall back to windows of slots and MIGRATE; null if atomic migrations can continue.
+    /// </summary>
     public string? ReasonToGiveUp
     {
         get
@@ -26,6 +28,6 @@ internal sealed class AtomicFailures
     /// <summary>Adds a failure, and returns how many there were in a row.</summary>
     public int Add() => Interlocked.Increment(ref _inARow);
 
-    /// <summary>Resets that number after a success.</summary>
+    /// <summary>Resets the number of consecutive failures after a success.</summary>
     public void Clear() => Interlocked.Exchange(ref _inARow, 0);
 }

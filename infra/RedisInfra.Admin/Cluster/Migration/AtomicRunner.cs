@@ -5,18 +5,19 @@ using RedisInfra.Model.Cluster.Rebalancing;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Moves slots with atomic migrations, which the servers carry out themselves. A source takes part in one at a time:
-/// it has one child process, and its epoch must not change meanwhile (hazard 8).
+/// Moves slots with atomic migrations, which the servers carry out themselves. A source takes part in only one
+/// migration at a time: it can have only one child process, and its config epoch must not change during a migration
+/// (hazard 8).
 /// </summary>
 internal sealed class AtomicRunner(MoveContext context, ObservedCluster observed, ClusterLoad load)
 {
     private const int GentleParts = 8;
 
-    /// <summary>Each source forks, and more sources would take the processors of their host from clients.</summary>
+    /// <summary>Each source forks, and more sources on one host would take its CPUs away from clients.</summary>
     private const int MaxSourcesPerHost = 4;
     private readonly ClusterMasters _masters = new(context, observed);
 
-    /// <summary>Carries moves out in order, each as soon as both nodes are free.</summary>
+    /// <summary>Carries moves out in order, each as soon as its source and its destination are free.</summary>
     public async Task RunAsync(ImmutableArray<SlotMove> moves, MigrationMethod method)
     {
         var dialect = SlotTaskDialect.For(method);

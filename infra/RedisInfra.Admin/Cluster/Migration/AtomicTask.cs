@@ -6,8 +6,9 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Carries out one atomic migration: checks both nodes, starts it, waits for it, and reads the result from the masters.
-/// It is asynchronous and may fail without an error, so only the masters' slots are trusted.
+/// Carries out one atomic migration: checks the source and the destination, starts the migration, waits for its end,
+/// and reads the result from the masters. A migration is asynchronous and may fail without an error, so only the slots
+/// that the masters report are trusted.
 /// </summary>
 internal sealed class AtomicTask(
     MoveContext context, ClusterMasters masters, SlotWindow window, SlotTaskDialect dialect)
@@ -21,7 +22,7 @@ internal sealed class AtomicTask(
     private long _maxCounted;
     private long _lastProgress;
 
-    /// <summary>Whether it made no progress for so long that the whole move is about to stop.</summary>
+    /// <summary>Whether the migration has made no progress for so long that the whole move is about to stop.</summary>
     private bool Hangs => context.Nodes.Time.GetElapsedTime(_lastProgress) > context.Options.StallTimeout * 0.75;
 
     public async Task RunAsync()
@@ -51,7 +52,7 @@ internal sealed class AtomicTask(
         await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 
-    /// <summary>Checks both nodes' views; returns the number of keys to move.</summary>
+    /// <summary>Checks the views of the source and the destination; returns the number of keys to move.</summary>
     private async Task<long> CheckMembersAsync()
     {
         List<RespCommand> commands = [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys)];
@@ -75,7 +76,8 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>
-    /// Waits until the keys are deleted. A promoted replica keeps the keys that its master was about to delete.
+    /// Waits until the destination has deleted the keys of a failed migration. That may never happen: a promoted
+    /// replica keeps the keys that its master was about to delete.
     /// </summary>
     private async Task WaitUntilTrimmedAsync(long left)
     {
@@ -102,9 +104,10 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>
-    /// Waits until all masters know the source's epoch. A destination chooses an epoch above all that it knows. If
-    /// another move that ends at the same time chooses the source's epoch, the source takes a higher one, perhaps
-    /// higher than this destination's. Then it would take the slots back, and new writes would be lost (hazard 8).
+    /// Waits until all masters know the source's config epoch. A destination chooses an epoch above all epochs that it
+    /// knows. If another move that ends at the same time chooses the source's epoch, the source switches to a higher
+    /// epoch, perhaps higher than this destination's. The source would then win the slots back, and new writes would be
+    /// lost (hazard 8).
     /// </summary>
     private async Task WaitUntilEpochIsKnownAsync()
     {
@@ -261,8 +264,9 @@ internal sealed class AtomicTask(
     }
 
     /// <summary>
-    /// The error for a failed migration. It is repeated a few times, because a node may be about to be failed over.
-    /// Then <see cref="Rebalancer"/> uses windows, unless the user has chosen this method and must learn why it fails.
+    /// Creates the error for a failed migration. The migration is retried a few times, because a member may be about to
+    /// be failed over. Then <see cref="Rebalancer"/> falls back to windows, unless the user has chosen this method and
+    /// must learn why it fails.
     /// </summary>
     private MoveTroubleException Failed(string reason) =>
         new(reason, isFinal: context.Failures.Add() >= MaxFailures && context.Options.Method is not null);

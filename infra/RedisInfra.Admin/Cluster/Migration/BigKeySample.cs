@@ -7,8 +7,8 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Checks a sample of a master's keys for big ones. It can miss some: <see cref="OutsizedKeys"/> finds those
-/// that are dangerous.
+/// Checks a sample of a master's keys for big keys. The sample can miss some, so <see cref="OutsizedKeys"/> searches
+/// for the keys that are dangerously big.
 /// </summary>
 internal static class BigKeySample
 {

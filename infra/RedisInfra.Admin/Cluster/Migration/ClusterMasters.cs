@@ -5,7 +5,9 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>The masters for which a plan was made, and what they know of one another while it is carried out.</summary>
+/// <summary>
+/// The masters for which a plan was made, and what they know about each other while the plan is carried out.
+/// </summary>
 internal sealed class ClusterMasters(MoveContext context, ObservedCluster observed)
 {
     private readonly ImmutableArray<NodeView.Live> _masters = [.. observed.Live.Where(view => view.Self.IsMaster)];
@@ -55,8 +57,8 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
     }
 
     /// <summary>
-    /// Finds a master that doesn't know this epoch of a node; null if all do. Nodes save the epochs that they hear of,
-    /// so they are only asked again if their last answers don't have it.
+    /// Finds a master that doesn't know the config epoch in this record; null if all masters know it. Masters save the
+    /// epochs that they hear of, so they are only queried again if their last replies lack the epoch.
     /// </summary>
     public async Task<Member?> UnawareOfEpochAsync(NodeRecord node)
     {

@@ -2,7 +2,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
 /// Allows one commit at a time in the whole cluster: two masters that take slots at the same moment may choose the same
-/// epoch (redis #1547, #3442). Waiting callers continue in order, on the stack of the one that leaves.
+/// epoch (redis #1547, #3442). Waiting callers continue in order, on the call stack of the caller that leaves the gate.
 /// </summary>
 internal sealed class CommitGate
 {

@@ -17,7 +17,7 @@ internal static class ForeignMoveCheck
     /// <summary>The counters of commands that only move slots.</summary>
     private static readonly string[] s_moveCommands = ["migrate", "cluster|setslot"];
 
-    /// <summary>Compares the counters twice, but only if a slot is open.</summary>
+    /// <summary>Reads the counters twice and compares them, but only if a slot is open.</summary>
     /// <exception cref="DiagnosticException">Another client is moving slots.</exception>
     public static async Task RefuseAsync(
         INodes nodes, string cluster, ObservedCluster observed, CancellationToken cancellationToken)

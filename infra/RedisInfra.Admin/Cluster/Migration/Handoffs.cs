@@ -10,9 +10,10 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// At the end of an atomic migration, the source pauses writes until the destination has the slots. If that pause runs
-/// out, it takes writes again, and a destination that only hung takes the slots without them (hazard 20). So sources
-/// get a long pause, and are asked afterwards whether they have given up.
+/// Guards the last step of atomic migrations, in which the source pauses writes until the destination owns the slots.
+/// If that pause runs out, the source accepts writes again, and a destination that was only hanging takes the slots
+/// without those writes (hazard 20). So sources get a long pause, and are asked afterwards whether they have given the
+/// migration up.
 /// </summary>
 internal sealed class Handoffs(MoveContext context)
 {
@@ -54,7 +55,8 @@ internal sealed class Handoffs(MoveContext context)
     }
 
     /// <summary>
-    /// Records that the destination has the slots. A late migration is checked before its source forgets it.
+    /// Records that the destination owns the slots. A migration that may have outlasted the write pause is checked at
+    /// its source now, before the source forgets the migration.
     /// </summary>
     public async Task FinishedAsync(Handoff handoff)
     {
@@ -92,11 +94,16 @@ internal sealed class Handoffs(MoveContext context)
         }
     }
 
-    /// <summary>The late migrations that a run which stops can't check any more.</summary>
+    /// <summary>
+    /// Findings for the migrations that may have outlasted the write pause, and that a stopping run can't check any
+    /// more.
+    /// </summary>
     public IEnumerable<Diagnostic> Unchecked() =>
         _started.Where(handoff => handoff.IsTaken && !handoff.IsInTime).Select(handoff => Unconfirmed(handoff.Window));
 
-    /// <summary>Restores the original pauses, except at sources whose migrations are still running.</summary>
+    /// <summary>
+    /// Restores the original length of the write pause, except at sources whose migrations are still running.
+    /// </summary>
     public async Task RestoreAsync()
     {
         using var deadline = new CancellationTokenSource(s_restoreTimeout, context.Nodes.Time);
@@ -113,7 +120,7 @@ internal sealed class Handoffs(MoveContext context)
             catch (Exception exception)
                 when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
-                // A server that restarts reads its file again.
+                // A server that restarts gets the original value from its configuration file.
             }
         }));
     }
@@ -161,7 +168,7 @@ internal sealed class Handoffs(MoveContext context)
         /// <summary>Whether the destination is known to have taken the slots during the source's pause.</summary>
         public bool IsInTime { get; set; }
 
-        /// <summary>Its entries in a server's list of migrations.</summary>
+        /// <summary>The entries of this migration in a server's list of migrations.</summary>
         public List<SlotTaskState> AttemptsIn(RespValue list) => [.. Dialect.Read(list).Where(task => task.Id == Id)];
     }
 }

@@ -18,9 +18,13 @@ internal sealed class KeyListing
     private readonly Stack<(int Slot, long Left)> _pending = new();
     private readonly List<(int Slot, long Left, int Count)> _requested = [];
 
-    /// <param name="slots">Slots that hold keys, with their estimated number, in the order in which they move.</param>
-    /// <param name="slotsAtOnce">Most slots in a batch.</param>
-    /// <param name="shareOfAKey">The part of a batch's bytes that a key of a slot takes.</param>
+    /// <param name="slots">
+    /// The slots that hold keys, each with its estimated number of keys, in the order in which they move.
+    /// </param>
+    /// <param name="slotsAtOnce">The maximum number of slots in a batch.</param>
+    /// <param name="shareOfAKey">
+    /// Gives, for a slot, the fraction of a batch's byte limit that one of its keys takes.
+    /// </param>
     public KeyListing(IEnumerable<(int Slot, long Keys)> slots, int slotsAtOnce, Func<int, double> shareOfAKey)
     {
         _maxSlots = slotsAtOnce;

@@ -18,8 +18,8 @@ internal sealed class KeyMover(
     public long Moved { get; private set; }
 
     /// <summary>Moves the keys of slots.</summary>
-    /// <param name="slots">Slots with keys, with their estimated number.</param>
-    /// <param name="opening">Commands to send before the first list; each must reply OK.</param>
+    /// <param name="slots">The slots that hold keys, each with its estimated number of keys.</param>
+    /// <param name="opening">Commands to send before the first keys are listed; each must reply OK.</param>
     public async Task MoveAsync(IEnumerable<(int Slot, long Keys)> slots, IReadOnlyList<RespCommand> opening)
     {
         var listing = new KeyListing(slots, source.Limits.Migrates,
@@ -35,7 +35,7 @@ internal sealed class KeyMover(
         {
             if (batch.Count == 0)
             {
-                // A slot that was listed completely has no more keys; others may.
+                // The slots that were just listed have no more keys, but the remaining slots may have some.
                 var further = listing.NextCommands(source.Pace.Keys);
                 if (further.Count == 0)
                     return;
@@ -85,9 +85,9 @@ internal sealed class KeyMover(
     }
 
     /// <summary>
-    /// Repeats MIGRATEs whose keys may now be at both nodes, with REPLACE and for exactly these keys: the slot is
-    /// MIGRATING, so the source has the right values (hazard 2). Only this migration can have copied them to the
-    /// destination, which was empty when the slot was opened.
+    /// Repeats MIGRATEs whose keys may now be at both the source and the destination, with REPLACE and for exactly
+    /// these keys: the slot is MIGRATING, so the source has the right values (hazard 2). Only this migration can have
+    /// copied the keys to the destination, which had no keys of the slot when the slot was opened.
     /// </summary>
     private async Task RetryAsync(List<KeyGroup> failed)
     {
@@ -101,7 +101,7 @@ internal sealed class KeyMover(
             // When the destination answers, it has processed everything that a broken link left in its buffers.
             await context.ExecuteAsync(window.To, [SlotCommands.Ping]);
             source.Pace.Halve();
-            // One by one, so that each has the longest timeout.
+            // The MIGRATEs are sent one by one, so that each gets the longest timeout.
             var replies = new List<RespValue>();
             foreach (var group in failed)
             {
@@ -119,7 +119,7 @@ internal sealed class KeyMover(
         }
     }
 
-    /// <summary>Keeps track of the keys that may be at both nodes.</summary>
+    /// <summary>Keeps track of the keys that may be at both the source and the destination.</summary>
     /// <param name="group">The keys of a MIGRATE.</param>
     /// <param name="present">The keys that the source had just before.</param>
     private void TrackTimeouts(KeyGroup group, IEnumerable<RespValue> present, RespValue reply)

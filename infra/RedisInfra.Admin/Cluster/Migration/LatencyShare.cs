@@ -1,8 +1,8 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// The share of its speed that a move may use to keep clients' latency within a limit: it is halved whenever the limit
-/// is exceeded, and rises slowly again. Pure.
+/// The fraction of its full speed that a move may use to keep clients' latency within a limit. The fraction is halved
+/// whenever the limit is exceeded, and rises slowly again. Pure.
 /// </summary>
 internal sealed class LatencyShare
 {

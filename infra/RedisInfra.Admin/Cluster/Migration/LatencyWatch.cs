@@ -42,7 +42,8 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
     }
 
     /// <summary>
-    /// Waits until both nodes are within the limit; for work that can't be slowed down while it runs.
+    /// Waits until the latency at the source and the destination is within the limit. This is for work that can't be
+    /// slowed down while it runs.
     /// </summary>
     public async Task CalmAsync(SlotWindow window, CancellationToken stop)
     {
@@ -67,7 +68,7 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
         _end.Dispose();
     }
 
-    /// <summary>The worst latency at both nodes since the last call.</summary>
+    /// <summary>The worst latency at the source and the destination since the last call.</summary>
     private TimeSpan Worst(SlotWindow window)
     {
         var from = _probes[window.From.Name].Take();
@@ -110,7 +111,7 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
                 catch (Exception exception)
                     when (exception.IsRequestFailure() || exception is OperationCanceledException)
                 {
-                    // The mover notices a node that doesn't answer.
+                    // An unreachable member is noticed by the move itself, so the probe ignores the failure.
                     lock (_lock)
                         _sentAt = null;
                     if (!end.IsCancellationRequested)

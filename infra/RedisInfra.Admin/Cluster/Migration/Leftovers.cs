@@ -4,16 +4,17 @@ using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>A key at a node.</summary>
+/// <summary>A key that a member holds.</summary>
 /// <param name="Slot">Its slot.</param>
 /// <param name="Name">Its name.</param>
 internal readonly record struct HeldKey(int Slot, ReadOnlyMemory<byte> Name);
 
 /// <summary>
-/// Finds keys of slots that a node neither owns nor imports. A replica has them if it was promoted before it learned of
-/// its master's move, and so has a node that lost its last second in a crash. No client reads them there. If the owner
-/// has the key, too, the copy is outdated, because all writes since the move went to the owner. If the owner lacks the
-/// key, it may have been deleted, or this may be the last copy: that can't be known.
+/// Finds keys of slots that a member neither owns nor imports. A replica has such keys if it was promoted before it
+/// learned of its master's move, and so does a member that lost its last second of writes in a crash. No client reads
+/// the keys there. If the slot's owner has the key too, the copy is outdated, because all writes since the move went to
+/// the owner. If the owner lacks the key, there is no way to know whether it was deleted, or whether this is the last
+/// copy.
 /// </summary>
 internal static class Leftovers
 {
@@ -45,9 +46,13 @@ internal static class Leftovers
         return keys;
     }
 
-    /// <summary>Finds the slots of which the owner has every key that a member holds, with these keys.</summary>
+    /// <summary>
+    /// Finds the slots for which the owner has every key that the member holds, and returns each with the member's
+    /// keys.
+    /// </summary>
     /// <param name="owner">The owner of the slots.</param>
-    /// <param name="slots">The slots with the member's numbers of keys. Slots with too many are left out.
+    /// <param name="slots">
+    /// The slots, each with the member's number of keys. Slots with too many keys are left out.
     /// </param>
     public static async IAsyncEnumerable<(int Slot, IEnumerable<HeldKey> Keys)> CopiesAsync(
         INodes nodes, Member member, Member owner, IEnumerable<(int Slot, long Keys)> slots,

@@ -11,8 +11,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal static class LoadReader
 {
     /// <summary>The load of all members that are masters and answer.</summary>
-    /// <exception cref="RedisConnectionException">One of them doesn't answer any more.</exception>
-    /// <exception cref="RedisErrorException">One of them refused a command.</exception>
+    /// <exception cref="RedisConnectionException">A master doesn't answer any more.</exception>
+    /// <exception cref="RedisErrorException">A master refused a command.</exception>
     public static async Task<ClusterLoad> ReadAsync(
         INodes nodes, ObservedCluster observed, CancellationToken cancellationToken)
     {
@@ -24,7 +24,9 @@ internal static class LoadReader
             [.. masters.SelectMany(master => master.Big).OrderByDescending(key => key.Bytes)]);
     }
 
-    /// <summary>A long pipeline doesn't block a server: it reads it in parts, and serves others between.</summary>
+    /// <summary>
+    /// A long pipeline doesn't block a server, which reads the pipeline in parts and serves other clients in between.
+    /// </summary>
     private static async Task<MasterLoad> ReadAsync(
         INodes nodes, NodeView.Live view, SlotLoad[] slots, CancellationToken cancellationToken)
     {
@@ -48,8 +50,8 @@ internal static class LoadReader
     }
 
     /// <summary>
-    /// The memory of keys: all used memory except that of an empty server. (used_memory_dataset excludes the hash
-    /// tables of keys, which move as well.)
+    /// The memory of keys: all used memory, minus buffers and what an empty server uses. (used_memory_dataset excludes
+    /// the hash tables of keys, which move as well.)
     /// </summary>
     private static long DataBytes(InfoText info)
     {

@@ -4,7 +4,9 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>A master's answer to CLUSTER NODES. Only lines that are needed are read: all masters list all.</summary>
+/// <summary>
+/// A master's reply to CLUSTER NODES. Lines are only parsed when needed, because every master lists every member.
+/// </summary>
 internal sealed record MasterView(Member Member, string Text)
 {
     public NodeRecord Self { get; } = ClusterNodesText.Find(Text, "myself", record => record.IsMyself)
@@ -16,7 +18,7 @@ internal sealed record MasterView(Member Member, string Text)
 /// <summary>Compares what all masters report of owners and epochs. Pure.</summary>
 internal sealed class MasterViews(IReadOnlyList<MasterView> views)
 {
-    /// <summary>Why the next window can't be committed yet, or null.</summary>
+    /// <summary>Why the next window can't be committed yet; null if all masters agree.</summary>
     /// <exception cref="MoveTroubleException">The destination doesn't own the slots.</exception>
     public string? Disagreement(SlotWindow window)
     {

@@ -1,8 +1,8 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Adapts the number of keys per MIGRATE so that it blocks both nodes for about a given time. Keys differ in size and
-/// servers in speed, so a fixed number would be slow or block clients for long. Pure.
+/// Adapts the number of keys per MIGRATE so that the command blocks the source and the destination for about a given
+/// time. Keys differ in size and servers in speed, so a fixed number would be slow or block clients for long. Pure.
 /// </summary>
 internal sealed class MigratePace(TimeSpan budget)
 {
@@ -36,8 +36,8 @@ internal sealed class MigratePace(TimeSpan budget)
     public double KeysPerSecond => 1 / _secondsPerKey;
 
     /// <summary>
-    /// Sets the average size of the next keys. If a batch takes longer than such keys can need, it waited for a
-    /// processor or the other node. Fewer keys wouldn't help, so the batch isn't reduced further.
+    /// Sets the average size of the next keys. If a batch takes longer than keys of this size can need, it was waiting
+    /// for a CPU or for the other server. Fewer keys wouldn't help, so the batch isn't reduced further.
     /// </summary>
     public void Expect(double bytesPerKey) =>
         _expectedSecondsPerKey = ExpectedSecondsPerKey + (bytesPerKey / ExpectedBytesPerSecond);
@@ -58,7 +58,7 @@ internal sealed class MigratePace(TimeSpan budget)
         var seconds = budget.TotalSeconds * Share.Value;
         var minKeys = seconds * MinShareOfExpected / _expectedSecondsPerKey;
         var wanted = Math.Min(Math.Max(seconds / _secondsPerKey, minKeys), MaxKeys);
-        // At most twice as many: one lucky measurement must not make the next batch long.
+        // The batch grows to at most twice its size: one lucky measurement must not make the next batch long.
         Keys = (int)Math.Clamp(wanted, 1, Keys * 2.0);
     }
 

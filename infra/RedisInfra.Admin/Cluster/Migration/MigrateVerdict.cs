@@ -8,13 +8,15 @@ internal enum MigrateVerdict
     /// <summary>The keys are at the destination, or didn't exist any more.</summary>
     Done,
 
-    /// <summary>Some keys may be at both nodes: the link broke or the time ran out (hazard 2).</summary>
+    /// <summary>
+    /// Some keys may be at both the source and the destination: the link broke or timed out (hazard 2).
+    /// </summary>
     Ambiguous,
 
     /// <summary>The destination already has one of the keys.</summary>
     Busy,
 
-    /// <summary>The destination can't accept them now; this may be temporary.</summary>
+    /// <summary>The destination can't accept the keys now; this may be temporary.</summary>
     Later,
 
     /// <summary>Repeating can't help.</summary>

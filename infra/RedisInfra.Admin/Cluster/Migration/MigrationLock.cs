@@ -12,11 +12,11 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Gives one run exclusive access to the nodes, because two that change a cluster at once can lose keys. A run first
-/// names its connection to every member, and then checks every member for other connections with such a name
-/// (<c>CLIENT LIST</c>). So at least one of two simultaneous runs sees the other, and does nothing. A lost connection
-/// is treated the same way when it is opened again: all connections are named and checked before anything is sent.
-/// Servers forget a name with its connection, so a killed run needs no cleanup.
+/// Gives one run exclusive access to a cluster, because two runs that change it at once can lose keys. A run first
+/// names its connection to every member (CLIENT SETNAME), and then checks every member for connections of other runs
+/// (<c>CLIENT LIST</c>). So at least one of two simultaneous runs sees the other, and does nothing. When a lost
+/// connection is reopened, all connections are named and checked again before anything is sent. Servers forget a name
+/// when its connection closes, so a killed run needs no cleanup.
 /// </summary>
 internal sealed class MigrationLock : INodes
 {
@@ -32,7 +32,7 @@ internal sealed class MigrationLock : INodes
     private bool _hasReportedMissingCheck;
 
     /// <param name="where">The cluster, for messages.</param>
-    /// <param name="members">All nodes of the cluster.</param>
+    /// <param name="members">All members of the cluster.</param>
     /// <param name="options">The name of this run, and how long to wait for others.</param>
     /// <param name="report">Reports waiting and checks that aren't possible.</param>
     public MigrationLock(
@@ -55,14 +55,14 @@ internal sealed class MigrationLock : INodes
     /// <summary>The cluster, for messages.</summary>
     public string Where { get; set; }
 
-    /// <summary>All nodes of the cluster.</summary>
+    /// <summary>All members of the cluster.</summary>
     public ImmutableArray<Member> Members { get; set; }
 
     /// <summary>Whether this run has exclusive access.</summary>
     public bool IsHeld { get; private set; }
 
     /// <summary>Gets exclusive access.</summary>
-    /// <exception cref="DiagnosticException">Another run has it and doesn't finish soon.</exception>
+    /// <exception cref="DiagnosticException">Another run holds the lock and doesn't finish soon.</exception>
     public async Task EnterAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait("another run to finish", _options.WaitForOthers, TimeSpan.Zero, Time);
@@ -107,7 +107,7 @@ internal sealed class MigrationLock : INodes
     public async Task<RespValue[]> SendAsync(
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
-        // Commands that change nothing don't need access.
+        // Commands that change nothing don't need the lock.
         if (!IsHeld || options.Aside)
             return await _nodes.SendAsync(member, commands, options, cancellationToken);
         var connection = await _nodes.NameAsync(member, _name, cancellationToken);
@@ -126,7 +126,9 @@ internal sealed class MigrationLock : INodes
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
         _nodes.GossipIpAsync(member, cancellationToken);
 
-    /// <summary>Returns the member's connection. If it is new, all members are checked first.</summary>
+    /// <summary>
+    /// Returns the member's connection. If the connection is new, all members are first checked for other runs.
+    /// </summary>
     private async Task<NamedConnection> AdmitAsync(Member member, CancellationToken cancellationToken)
     {
         await _admissionGate.EnterAsync();
@@ -149,8 +151,8 @@ internal sealed class MigrationLock : INodes
     }
 
     /// <summary>
-    /// Names all connections that answer, then checks all members. If there is no other run, the connections are
-    /// accepted and the result is empty.
+    /// Names the connection to each reachable member, then checks those members for other runs. If there is no other
+    /// run, the connections are admitted and the result is empty.
     /// </summary>
     private async Task<ImmutableArray<OtherRun>> FindOtherRunsAsync(
         ImmutableArray<Member> members, CancellationToken cancellationToken)
@@ -195,8 +197,8 @@ internal sealed class MigrationLock : INodes
     }
 
     /// <summary>
-    /// Ends former connections of this run. The server may still receive commands that were sent over them, when they
-    /// are outdated: a late SETSLOT would take a slot from its present owner.
+    /// Closes this run's earlier connections. The server may still receive outdated commands that were sent over them:
+    /// a late SETSLOT would take a slot from its present owner.
     /// </summary>
     private async Task CloseFormerConnectionsAsync(
         Member member, ImmutableArray<NamedClient> former, SendOptions sameConnection,
@@ -235,7 +237,7 @@ internal sealed class MigrationLock : INodes
         }
         catch (Exception exception) when (exception.IsRequestFailure())
         {
-            // It is named and checked before the next command.
+            // The connection to this member is named and checked before the next command is sent to it.
             return null;
         }
     }
@@ -247,7 +249,7 @@ internal sealed class MigrationLock : INodes
             + "network died, the server keeps the connection until tcp-keepalive ends it: "
             + $"{others.MaxBy(other => other.Idle)!.Kill} closes it at once."));
 
-    /// <summary>Our connection to a member, and those of other runs there.</summary>
+    /// <summary>This run's connection to a member, and the connections of other runs to that member.</summary>
     private sealed record MemberCheck(Member Member, NamedConnection Connection, OtherRun[] Others);
 
     /// <summary>A connection of another run.</summary>

@@ -28,7 +28,7 @@ internal sealed class MoveContext(
     /// <summary>Moved keys that replicas may not have yet.</summary>
     public Arrivals Arrivals => LazyInitializer.EnsureInitialized(ref _arrivals, () => new Arrivals(this));
 
-    /// <summary>The ends of atomic migrations.</summary>
+    /// <summary>Guards the write pause at the end of each atomic migration.</summary>
     public Handoffs Handoffs => LazyInitializer.EnsureInitialized(ref _handoffs, () => new Handoffs(this));
 
     /// <summary>Keys of which a destination may have an outdated copy.</summary>
@@ -40,7 +40,7 @@ internal sealed class MoveContext(
     /// <summary>Whether the move should stop: open slots may be finished, but nothing new starts.</summary>
     public bool IsStopping => stop.IsCancellationRequested;
 
-    /// <summary>Cancels waits that needn't finish.</summary>
+    /// <summary>Cancels the waits that don't have to finish when the move stops.</summary>
     public CancellationToken Stop => stop;
 
     /// <summary>Cancels commands: some seconds after <see cref="Stop"/>, or at once if there is no progress.</summary>

@@ -6,7 +6,7 @@ public sealed class MoveControl
     private readonly Lock _lock = new();
     private TaskCompletionSource? _paused;
 
-    /// <summary>Whether it is paused.</summary>
+    /// <summary>Whether the move is paused.</summary>
     public bool IsPaused
     {
         get
@@ -23,7 +23,6 @@ public sealed class MoveControl
             _paused ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 
-    /// <summary>Resumes the move.</summary>
     public void Resume()
     {
         lock (_lock)

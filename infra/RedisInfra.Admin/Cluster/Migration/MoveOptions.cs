@@ -22,24 +22,30 @@ public sealed record MoveOptions
     public bool Gentle { get; init; }
 
     /// <summary>
-    /// The latency limit: the move slows down while a PING over a separate connection to a source or destination takes
-    /// longer; null for none. It never gets slower than a sixteenth of its speed. An atomic migration can't be slowed
-    /// down: the next one waits until PINGs are within the limit.
+    /// The latency limit; null for none. The move slows down while a PING over a separate connection to a source or
+    /// destination takes longer, but never below a sixteenth of its speed. An atomic migration can't be slowed down, so
+    /// the next migration waits until PINGs are within the limit.
     /// </summary>
     public TimeSpan? LatencyLimit { get; init; }
 
-    /// <summary>Most slots that are open at once between two masters. 256; far from them, up to 4 times that.</summary>
+    /// <summary>
+    /// The maximum number of slots that are open at once between two masters. 256 by default; up to 4 times as many if
+    /// round trips to the servers are slow.
+    /// </summary>
     public int MaxWindowSlots { get; init; } = 256;
 
-    /// <summary>Most sources that send at once. 3; far from them, up to 4 times that.</summary>
+    /// <summary>
+    /// The maximum number of sources that send at once. 3 by default; up to 4 times as many if round trips to the
+    /// servers are slow.
+    /// </summary>
     public int MaxSources { get; init; } = 3;
 
     /// <summary>
-    /// Approximate limit of bytes for one atomic migration. 256 MiB; an eighth of it for a gentle move.
+    /// The approximate limit of bytes for one atomic migration. 256 MiB by default; a gentle move uses an eighth.
     /// </summary>
     public long MaxTaskBytes { get; init; } = 256 * 1024 * 1024;
 
-    /// <summary>The method; null for the best that all masters support.</summary>
+    /// <summary>The migration method; null for the best method that all masters support.</summary>
     public MigrationMethod? Method { get; init; }
 
     /// <summary>
@@ -51,7 +57,7 @@ public sealed record MoveOptions
     /// <summary>The time limit without any progress. 2 min.</summary>
     public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>The interval of checks while nodes settle. 20 ms.</summary>
+    /// <summary>The interval of checks while waiting for the members to agree. 20 ms by default.</summary>
     public TimeSpan SettlePoll { get; init; } = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Whether to only finish or close slots that a stopped move left open. Off.</summary>
@@ -76,8 +82,8 @@ public sealed record MoveOptions
     public MoveControl? Control { get; init; }
 
     /// <summary>
-    /// The <see cref="ClusterFingerprint"/> for which the plan was made: nothing is changed if the cluster has another
-    /// one. Null for no check.
+    /// The <see cref="ClusterFingerprint"/> for which the plan was made. Nothing is changed if the cluster's
+    /// fingerprint differs. Null for no check.
     /// </summary>
     public string? ExpectedFingerprint { get; init; }
 }

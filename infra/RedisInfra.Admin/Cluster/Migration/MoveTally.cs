@@ -21,7 +21,7 @@ internal sealed class MoveTally(TimeProvider time)
     private long _keysDone;
     private double _bytesDone;
 
-    /// <summary>Whether anything was changed at a node.</summary>
+    /// <summary>Whether anything was changed at a member.</summary>
     public bool IsTouched { get; private set; }
 
     /// <summary>Number of slots that an earlier run had left open.</summary>
@@ -58,7 +58,7 @@ internal sealed class MoveTally(TimeProvider time)
             IsTouched = true;
     }
 
-    /// <summary>Records progress that isn't counted.</summary>
+    /// <summary>Records progress other than moved keys or slots, so that the move doesn't count as stalled.</summary>
     public void Step()
     {
         lock (_lock)

@@ -1,8 +1,8 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// A step failed. Unless the error is final, observing and planning again may help: a node restarts, a replica takes
-/// over, a link is lost.
+/// A step failed. Unless the error is final, observing and planning again may help, as after a member's restart, a
+/// failover or a lost link.
 /// </summary>
 internal sealed class MoveTroubleException(string message, bool isFinal = false, Exception? inner = null)
     : Exception(message, inner)

@@ -13,7 +13,7 @@ internal sealed record NamedClient(string Id, string Address, string Name, strin
     public static ImmutableArray<NamedClient> Read(string list, string prefix)
     {
         var clients = ImmutableArray.CreateBuilder<NamedClient>();
-        // A server has thousands of clients, and rarely one of these.
+        // A server has thousands of clients, and rarely one with this prefix, so only matching lines are parsed.
         var wanted = $" name={prefix}";
         foreach (var line in list.AsSpan().EnumerateLines())
         {

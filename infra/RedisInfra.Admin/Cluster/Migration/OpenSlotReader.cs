@@ -9,8 +9,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Asks every master for its number of keys in open slots. Keys of masters that aren't part of the move are ignored if
-/// the owner has them all.
+/// Asks every master for its number of keys in open slots. The keys at a master that isn't part of the move are ignored
+/// if the slot's owner has all of those keys too.
 /// </summary>
 internal static class OpenSlotReader
 {

@@ -25,8 +25,9 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     }
 
     /// <summary>
-    /// Announces all slots of a source at once after its failover: while the destination doesn't know the owner of one
-    /// of them, it reports that the cluster is down and accepts no keys at all.
+    /// After a failover of the source, tells the destination the new owner of all these slots at once. While the
+    /// destination doesn't know the owner of even one slot, it reports that the cluster is down and accepts no keys at
+    /// all.
     /// </summary>
     private async Task TellAsync(Member from, Member to, ImmutableArray<int> slots)
     {
@@ -44,7 +45,9 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         context.Tally.Step();
     }
 
-    /// <summary>Closes slots where no key can be lost: at their owner, or at a node without keys of them.</summary>
+    /// <summary>
+    /// Closes slots where no key can be lost: at their owner, or at a member that has no keys of these slots.
+    /// </summary>
     private async Task CloseAsync(Member member, ImmutableArray<int> slots)
     {
         await DropCopiesAsync(member, slots);
@@ -60,7 +63,9 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         context.Tally.Step();
     }
 
-    /// <summary>Deletes an importer's keys of slots of which the owner has them all (hazard 18).</summary>
+    /// <summary>
+    /// Deletes an importing member's keys of a slot if the slot's owner has all of those keys too (hazard 18).
+    /// </summary>
     private async Task DropCopiesAsync(Member member, ImmutableArray<int> slots)
     {
         var counts = await context.ExecuteAsync(member, [.. slots.Select(SlotCommands.CountKeys)]);
@@ -85,7 +90,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         try
         {
             var id = _masters.ViewOf(owner).Self.Id;
-            // In the order of each step's list, in which the old owner comes first.
+            // Members are told in the order of each step's list, in which the old owner comes first.
             for (var turn = 0; turn < steps.Max(step => step.Tell.Length); turn++)
             {
                 foreach (var recipient in steps.Where(step => step.Tell.Length > turn).GroupBy(step => step.Tell[turn]))

@@ -7,8 +7,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Finds the keys of a server that are too big for its memory to move them. A sample would miss such a key, and
-/// measuring all keys takes long. So all are only measured if a sample doesn't explain the memory that is in use.
+/// Finds the keys that are too big to be moved within the server's memory. A sample would miss such a key, and
+/// measuring every key takes long. So every key is only measured if a sample doesn't explain the memory in use.
 /// </summary>
 internal static class OutsizedKeys
 {

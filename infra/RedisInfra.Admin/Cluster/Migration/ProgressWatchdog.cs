@@ -2,7 +2,9 @@ using RedisInfra.Admin.Servers;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>Runs beside a move: reports its progress several times a second, and cancels it if there is none.</summary>
+/// <summary>
+/// Runs beside a move: reports its progress several times a second, and cancels the move if it stalls.
+/// </summary>
 internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTally tally, MoveStop stop) : IDisposable
 {
     private static readonly TimeSpan s_interval = TimeSpan.FromMilliseconds(200);

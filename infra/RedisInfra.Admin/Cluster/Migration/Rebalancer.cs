@@ -11,8 +11,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
 /// Moves slots until every shard owns its part and leaving members own nothing: it observes, plans and acts until the
-/// plan is balanced. It may be killed at any point; the next run reads unfinished moves from the nodes and finishes
-/// them first.
+/// cluster is balanced. It may be killed at any point; the next run reads unfinished moves from the members and
+/// finishes them first.
 /// </summary>
 public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptions? options = null)
 {
@@ -23,7 +23,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     private readonly MoveOptions _options = options ?? new MoveOptions();
 
     /// <summary>
-    /// The exclusive access. Callers that remove members or repair already have it for their whole run.
+    /// The lock that gives exclusive access. Callers that remove members or repair the cluster pass in the lock that
+    /// they hold for their whole run.
     /// </summary>
     private readonly MigrationLock _nodes = nodes as MigrationLock ?? new MigrationLock(nodes,
         $"Redis Cluster \"{request.Desired.Name}\"", request.Members, options, options?.Report);
@@ -33,7 +34,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     private string? _lastTrouble;
     private Measurement? _measured;
 
-    /// <summary>A copy with other options. Right after a plan, it needn't measure the data again.</summary>
+    /// <summary>A copy with other options. Right after planning, the copy reuses the measurement of the data.</summary>
     public Rebalancer With(MoveOptions otherOptions) =>
         new(_givenNodes, request, otherOptions) { _measured = _measured };
 
@@ -47,8 +48,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 
     /// <summary>Moves slots as planned.</summary>
     /// <exception cref="DiagnosticException">The move is refused; nothing was changed.</exception>
-    /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress; running it again
-    /// continues.</exception>
+    /// <exception cref="MoveStoppedException">
+    /// The move was cancelled, or stopped without progress; the next run continues it.
+    /// </exception>
     public async Task<RebalanceOutcome> RunAsync(CancellationToken cancellationToken)
     {
         using var stop = new MoveStop(_nodes.Time, _options.Timeout, cancellationToken);
@@ -120,7 +122,8 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                 var isDone = _options.OnlyOpenSlots && !OpenSlotPlan.IsOpen(observed);
                 if (isDone || planned.Result is RebalanceResult.Balanced)
                 {
-                    // Another run may be active that has changed this setting.
+                    // The run that has turned cluster-allow-replica-migration off may still be active, so take the lock
+                    // first.
                     if (!_nodes.IsHeld && observed.Live.Any(view => view.IsRoleKept))
                     {
                         await _nodes.EnterAsync(context.Stop);
@@ -194,7 +197,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         }
         catch (Exception exception) when (losses.Count > 0 && MayRetry(exception))
         {
-            // What is known mustn't get lost with the next try.
+            // The losses found so far are reported now, because a retry would forget them.
         }
         if (losses.Count > 0)
             throw new DiagnosticException(losses);
@@ -224,7 +227,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 
     /// <summary>
     /// Checks for stranded keys, once before slots move and once at the end. Leaving members are checked when they own
-    /// nothing any more.
+    /// nothing any more. Returns null if no key is stranded, or if no check is due.
     /// </summary>
     private async Task<RebalanceResult?> RefuseStrandedKeysAsync(
         ObservedCluster observed, RebalanceResult result, CancellationToken cancellationToken)
@@ -308,6 +311,6 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         _ => exception.IsRequestFailure(),
     };
 
-    /// <summary>The data of a cluster without stranded keys, in which slots have to move.</summary>
+    /// <summary>The measured load of a cluster that has no stranded keys, and in which slots have to move.</summary>
     private sealed record Measurement(string Fingerprint, long At, ClusterLoad Load);
 }

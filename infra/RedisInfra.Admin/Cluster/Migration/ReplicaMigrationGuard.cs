@@ -7,9 +7,9 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Sets cluster-allow-replica-migration to no while a master is emptied, and restores it afterwards. Otherwise a master
+/// Sets cluster-allow-replica-migration to no while a master is emptied, and restores it afterwards. With yes, a master
 /// that gives up its last slot, and its replicas, would become replicas of the new owner, discard their data and copy
-/// the owner's (hazard 14). After a kill the next run restores the setting.
+/// the owner's data (hazard 14). If this run is killed, the next run restores the value.
 /// </summary>
 internal sealed class ReplicaMigrationGuard(INodes nodes)
 {
@@ -23,9 +23,11 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
         await Task.WhenAll(_changed.Select(member => SetAsync(member, cancellationToken)));
     }
 
-    /// <summary>Restores the setting, even if the move was cancelled.</summary>
-    /// <param name="mayStillMove">Whether the servers may still be moving slots. Then members with a marker keep the
-    /// setting, and a later run restores it.</param>
+    /// <summary>Sets cluster-allow-replica-migration to yes again, even if the move was cancelled.</summary>
+    /// <param name="mayStillMove">
+    /// Whether the servers may still be moving slots. If so, replica migration stays off at members with a marker, and
+    /// a later run turns it on again.
+    /// </param>
     public async Task RestoreAsync(bool mayStillMove = false)
     {
         await RestoreAsync(nodes, _changed.Where(member => !mayStillMove || !_marked.Contains(member.Name)));
@@ -33,8 +35,8 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     }
 
     /// <summary>
-    /// Restores the setting after a killed run. Not while slots are open or being moved: then the run may still be
-    /// active.
+    /// Turns cluster-allow-replica-migration on again after a killed run. Does nothing while slots are open or being
+    /// moved, because that run may then still be active.
     /// </summary>
     public static async Task RestoreLeftAsync(INodes nodes, ObservedCluster observed)
     {
@@ -44,9 +46,9 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     }
 
     /// <summary>
-    /// Changes the setting. The marker is written before and deleted after, so that a kill never leaves the changed
-    /// setting without a marker. If a server accepts no marker (because of its version or ACL), the setting is changed
-    /// anyway: keeping the roles is more important.
+    /// Turns cluster-allow-replica-migration off. The marker is written before this change and deleted after it is
+    /// reverted, so that a kill never leaves the change without a marker. If a server accepts no marker (because of its
+    /// version or ACL), the change is made anyway: keeping the roles is more important.
     /// </summary>
     private async Task SetAsync(Member member, CancellationToken cancellationToken)
     {
@@ -82,7 +84,8 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
             catch (Exception exception)
                 when (exception.IsRequestFailure() || exception is OperationCanceledException)
             {
-                // A member that is gone has no setting to restore; one that restarts reads its file again.
+                // A member that is gone has nothing to restore, and a member that restarts reads its configuration file
+                // again.
             }
         }));
     }

@@ -4,8 +4,8 @@ namespace RedisInfra.Admin.Cluster.Migration;
 internal static class SideBySide
 {
     /// <summary>
-    /// Starts items in order when they fit beside the running ones. After a failure no new ones start, and the
-    /// running ones finish.
+    /// Starts items in order when they fit beside the running items. After a failure, no new item starts, and the
+    /// running items finish.
     /// </summary>
     /// <exception cref="OperationCanceledException">It was stopped before all items had finished.</exception>
     public static async Task RunAsync<T>(
@@ -37,7 +37,7 @@ internal static class SideBySide
             }
             catch (Exception exception)
             {
-                // A final error is more important than one that observing again may fix.
+                // A final error takes precedence over an error that observing again may fix.
                 if (failure is null || exception is MoveTroubleException { IsFinal: true })
                     failure = exception;
             }

@@ -33,10 +33,10 @@ internal static class SlotCommands
     public static RespCommand Owner(int slot, NodeId owner) => SetSlot(slot, "NODE", owner);
 
     /// <summary>
-    /// The transaction in which an importer takes its slots. Each slot whose import ends by SETSLOT NODE is announced
-    /// to the whole cluster, and every node then compares all 16384 slots: a window of slots would block all nodes for
-    /// milliseconds. So only the last slot is still imported when it is taken, and its announcement includes the
-    /// others.
+    /// The transaction in which the destination takes ownership of its slots. Each slot whose import ends by SETSLOT
+    /// NODE is announced to the whole cluster, and every member then compares all 16384 slots, so a window of slots
+    /// would block all members for milliseconds. Therefore only the last slot is still IMPORTING when it is taken, and
+    /// its announcement includes the other slots.
     /// </summary>
     public static IReadOnlyList<RespCommand> Claim(IReadOnlyList<int> slots, NodeId importer) => RespCommand.Together(
     [

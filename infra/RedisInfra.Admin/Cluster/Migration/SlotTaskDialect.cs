@@ -73,9 +73,9 @@ internal abstract class SlotTaskDialect
         public override RespCommand Status(string id) => RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ID", id);
 
         /// <summary>
-        /// Cancels at the destination, which is also the one that takes over: it never takes slots that it has
-        /// cancelled, and doesn't find a migration whose slots it has taken (cluster_asm.c, asmTaskCancel,
-        /// asmImportTakeover).
+        /// Cancels at the destination, which is also the member that takes ownership: it never takes the slots of a
+        /// migration that it has cancelled, and doesn't find a migration whose slots it has taken (cluster_asm.c,
+        /// asmTaskCancel, asmImportTakeover).
         /// </summary>
         public override RespCommand Cancel(string id) => RespCommand.Create("CLUSTER", "MIGRATION", "CANCEL", "ID", id);
 
@@ -88,12 +88,12 @@ internal abstract class SlotTaskDialect
     private sealed class ValkeyMigrateSlots : SlotTaskDialect
     {
         /// <summary>
-        /// Cancels at the source, but only before failover-granted. From that state on the target may have taken over,
-        /// and the source lets clients write as soon as its job is cancelled (cluster_migrateslots.c,
-        /// clusterCommandCancelSlotMigrations, finishSlotMigrationJob). These writes would be lost when it learns of
-        /// the new owner. The state could change between a check and a command, so a script does both. The script is
-        /// declared as read-only, because the source pauses writes meanwhile. The command cancels every job of a
-        /// source, so it isn't sent if there is another job, either.
+        /// Cancels at the source, but only before the state failover-granted. From that state on, the destination may
+        /// own the slots, and the source lets clients write as soon as its job is cancelled (cluster_migrateslots.c,
+        /// clusterCommandCancelSlotMigrations, finishSlotMigrationJob). These writes would be lost when the source
+        /// learns of the new owner. The state could change between a check and a command, so a script does both. The
+        /// script is declared as read-only, because the source pauses writes meanwhile. CANCELSLOTMIGRATIONS cancels
+        /// every job of a source, so it also isn't sent if there is another job.
         /// </summary>
         private const string CancelScript = """
             #!lua flags=no-writes
@@ -115,12 +115,14 @@ internal abstract class SlotTaskDialect
         /// <summary>A destination idles for half of a migration, while its source forks, waits or deletes.</summary>
         public override int MaxImports => 3;
 
-        /// <summary>The source deletes them all in one step, and answers no client for about 1 µs a key.</summary>
+        /// <summary>
+        /// The source deletes all keys of a migration in one step, which blocks clients for about 1 µs a key.
+        /// </summary>
         public override long MaxKeys => 100_000;
 
         public override RespCommand List { get; } = RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS");
 
-        /// <summary>It pauses for twice this time.</summary>
+        /// <summary>Valkey pauses writes for twice the value of this setting.</summary>
         public override (string Setting, long Value) LongPause => ("cluster-manual-failover-timeout", 30_000);
 
         public override Member Coordinator(SlotWindow window) => window.From;

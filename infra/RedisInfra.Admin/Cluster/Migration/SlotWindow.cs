@@ -11,7 +11,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <param name="ToId">Its id.</param>
 /// <param name="Slots">The slots, in order.</param>
 /// <param name="BytesPerKey">The estimated size of a key, for progress.</param>
-/// <param name="IsResumed">Whether a stopped move left them open between these two nodes.</param>
+/// <param name="IsResumed">Whether a stopped move left the slots open between these two masters.</param>
 internal sealed record SlotWindow(
     Member From, NodeId FromId, Member To, NodeId ToId, ImmutableArray<int> Slots, double BytesPerKey,
     bool IsResumed = false)

@@ -12,8 +12,8 @@ internal static class SlotWindows
     private const double MaxOpenSeconds = 0.5;
 
     /// <summary>
-    /// Orders the slots. If a master without slots dies, no replica is elected and the keys copied to it are lost. So
-    /// it first gets the slot with the fewest keys alone (hazard 7).
+    /// Orders the slots. If a master without slots dies, no replica is elected and the keys copied to that master are
+    /// lost. So such a master first gets a single slot: the slot with the fewest keys (hazard 7).
     /// </summary>
     public static Queue<int> Order(SlotSet slots, ClusterLoad load, bool destinationHasNoSlots)
     {
@@ -23,7 +23,9 @@ internal static class SlotWindows
         return new Queue<int>(slots.Where(slot => slot != smallest).Prepend(smallest));
     }
 
-    /// <summary>The first of <paramref name="slots"/>; at least one.</summary>
+    /// <summary>
+    /// Removes the slots of the next window from the front of <paramref name="slots"/>; at least one slot.
+    /// </summary>
     public static List<int> Take(
         Queue<int> slots, ClusterLoad load, int maxSlots, double keysPerSecond)
     {

@@ -1,6 +1,6 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>The measured speed and distance of one source.</summary>
+/// <summary>The measured speed and round-trip time of one source.</summary>
 internal sealed class SourcePace(WindowLimits limits)
 {
     public WindowLimits Limits { get; } = limits;
@@ -8,7 +8,7 @@ internal sealed class SourcePace(WindowLimits limits)
     /// <summary>Determines the number of keys in a batch.</summary>
     public MigratePace Pace { get; } = new(limits.Budget);
 
-    /// <summary>The time of a command that does nothing: the shortest of the last few.</summary>
+    /// <summary>The round-trip time of a PING: about the shortest of the last few measurements.</summary>
     public TimeSpan RoundTrip { get; private set; }
 
     /// <summary>The last error of a MIGRATE, for messages.</summary>

@@ -9,7 +9,9 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// <summary>The open slots that an interrupted move has left. Forming a cluster waits until there are none.</summary>
 public static class StoppedMove
 {
-    /// <summary>Finishes them, and moves no other slot. Members that haven't joined yet are ignored.</summary>
+    /// <summary>
+    /// Finishes the open slots, and moves no other slot. Members that haven't joined yet are ignored.
+    /// </summary>
     /// <returns>The cluster afterwards; null if no slot was open.</returns>
     /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress.</exception>
     public static async Task<ObservedCluster?> FinishAsync(

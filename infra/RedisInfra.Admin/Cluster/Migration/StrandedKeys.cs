@@ -12,10 +12,11 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Finds keys of slots that a master doesn't own, while no slot is open. If both nodes of a half-moved slot have failed
-/// over, no node knows of the move any more (hazard 7), and keys that had already moved are where no client looks for
-/// them. If the owner has the key, too, the copy is harmless (<see cref="Leftovers"/>). If not, it may have been
-/// deleted there, or this may be the only copy of an acknowledged write. That can't be known, so a person must decide.
+/// Finds keys of slots that a master doesn't own, while no slot is open. If both the source and the destination of a
+/// half-moved slot have failed over, no member knows of the move any more (hazard 7), and keys that had already moved
+/// are where no client looks for them. If the owner has the key too, the copy is harmless (<see cref="Leftovers"/>). If
+/// the owner lacks it, the key may have been deleted there, or this may be the only copy of an acknowledged write.
+/// There is no way to know which, so a person must decide.
 /// </summary>
 public static class StrandedKeys
 {
@@ -31,13 +32,16 @@ public static class StrandedKeys
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// Searches for them. First each master's own slots are counted in one command; the other slots are counted only if
-    /// the master has more keys than that.
+    /// Searches for stranded keys. First the keys in each master's own slots are counted in one transaction; the other
+    /// slots are only counted if the master has more keys than that.
     /// </summary>
     /// <param name="where">The cluster, for messages.</param>
     /// <param name="observed">The members' own views.</param>
     /// <param name="holders">The members to check.</param>
-    /// <returns>Findings for a person to decide; also empty if it can't be determined now.</returns>
+    /// <returns>
+    /// Findings for a person to decide. Empty if no key is stranded, and also if slots are open, moving or disputed, so
+    /// that no answer is possible now.
+    /// </returns>
     /// <exception cref="RedisConnectionException">A master doesn't answer any more.</exception>
     public static async Task<ImmutableArray<Diagnostic>> FindAsync(
         INodes nodes, string where, ObservedCluster observed, IEnumerable<Member> holders,

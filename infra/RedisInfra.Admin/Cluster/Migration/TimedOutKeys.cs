@@ -10,9 +10,9 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// A MIGRATE that times out may leave copies at the destination. If a client deletes such a key at the source before it
-/// is sent again, the copy takes its place (hazard 21). It can't be told from a key that a client has written anew, so
-/// it isn't deleted, but named.
+/// Tracks the keys of MIGRATEs that timed out, which may have left copies at the destination. If a client deletes such
+/// a key at the source before it is sent again, the copy takes its place (hazard 21). The copy can't be told apart from
+/// a key that a client has written anew, so it isn't deleted, but reported to the user.
 /// </summary>
 internal sealed class TimedOutKeys(MoveContext context)
 {

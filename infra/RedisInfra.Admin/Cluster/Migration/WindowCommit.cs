@@ -3,17 +3,17 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Gives a window's slots to their new owner: first at the destination, then at the source, then at those that haven't
-/// heard the destination's announcement (redis #7116, #9223), and waits until all agree. SETSLOT NODE at the
-/// destination would delete keys that the source still has, so the source is checked for keys right before, every time
-/// (hazard 4).
+/// Gives a window's slots to their new owner: first at the destination, then at the source, then at the masters that
+/// haven't heard the destination's announcement (redis #7116, #9223), and waits until all masters agree. SETSLOT NODE
+/// at the destination would delete keys that the source still has, so the source is checked for keys right before,
+/// every time (hazard 4).
 /// </summary>
 internal sealed class WindowCommit(MoveContext context, ClusterMasters masters, SlotWindow window)
 {
     /// <summary>The assumed number of keys of a slot that should be empty but isn't.</summary>
     private const int KeysLeft = 32;
 
-    /// <summary>Commits, or returns the slots of which the source still has keys.</summary>
+    /// <summary>Commits and returns an empty list, or returns the slots of which the source still has keys.</summary>
     public async Task<List<(int Slot, long Keys)>> TryAsync()
     {
         await context.Commits.EnterAsync();

@@ -1,12 +1,14 @@
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// How much is sent at once. Far from the servers, most of the time goes into round trips, so each must carry more.
-/// Pure.
+/// Limits for how much is sent at once. If round trips to the servers are slow, they take most of the time, so each
+/// round trip must carry more. Pure.
 /// </summary>
-/// <param name="options">The limits near the servers.</param>
-/// <param name="roundTrip">The time of a command that does nothing.</param>
-/// <param name="nodeTimeout">The time after which a master that is blocked is failed over.</param>
+/// <param name="options">The limits that apply when round trips are fast.</param>
+/// <param name="roundTrip">The round-trip time of a PING.</param>
+/// <param name="nodeTimeout">
+/// The value of cluster-node-timeout: a master that is blocked for this long is failed over.
+/// </param>
 internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, TimeSpan nodeTimeout)
 {
     private const double MinBudgetMs = 1;
@@ -28,13 +30,16 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
     /// <summary>Most sources that send at once.</summary>
     public int Sources => options.MaxSources * DistanceFactor;
 
-    /// <summary>Most slots in a window. Their round trips don't keep it open for more than 2 s.</summary>
+    /// <summary>
+    /// The maximum number of slots in a window. Their round trips must not keep the window open for more than 2 s.
+    /// </summary>
     public int Slots => (int)Math.Clamp(Migrates * MaxOpenMs / RoundTripMs,
         1, options.MaxWindowSlots * (options.Gentle ? MoveOptions.GentleParts : DistanceFactor));
 
     /// <summary>
-    /// Most MIGRATEs in a batch. If the destination hangs, the source waits for one timeout after another, and answers
-    /// nobody. Together they must end before it is failed over with open slots (hazard 17).
+    /// The maximum number of MIGRATEs in a batch. If the destination hangs, the source waits for one timeout after
+    /// another, and answers nobody. All these timeouts together must end before the source is failed over with open
+    /// slots (hazard 17).
     /// </summary>
     public int Migrates => (int)Math.Clamp(
         MaxBlockedMs / MinTimeoutMs, 1, Math.Clamp(RoundTripMs, NearMigrates, MaxMigrates));
@@ -46,12 +51,12 @@ internal sealed class WindowLimits(MoveOptions options, TimeSpan roundTrip, Time
 
     private double MaxBlockedMs => nodeTimeout.TotalMilliseconds * 0.75;
 
-    /// <summary>From 1 below 20 ms to 4 from 40 ms on.</summary>
+    /// <summary>Scales the limits with the round-trip time: from 1 below 20 ms, to 4 from 40 ms on.</summary>
     private int DistanceFactor => Math.Clamp((int)(RoundTripMs / 10), 1, 4);
 
     /// <summary>
-    /// The timeout of each MIGRATE in a batch of so many. A single one can wait three times: to connect, to write and
-    /// to read.
+    /// The timeout of each MIGRATE in a batch with the given number of MIGRATEs. A single MIGRATE can wait three times:
+    /// to connect, to write and to read.
     /// </summary>
     public TimeSpan MigrateTimeout(int migrates) => TimeSpan.FromMilliseconds(
         Math.Clamp(MaxBlockedMs / Math.Max(migrates, NearMigrates), MinTimeoutMs, MaxTimeoutMs));

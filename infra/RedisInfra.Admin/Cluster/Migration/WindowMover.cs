@@ -8,10 +8,10 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Moves one window: checks both nodes, opens the slots at the destination, then at the source, moves the keys, checks
-/// that none is left, commits. If it is killed at any point, the next run can finish from the nodes' state alone.
-/// <see cref="Leftovers"/> at the destination are deleted before the source opens the slots, so that they can't mix
-/// with the moved keys.
+/// Moves one window: checks the source and the destination, opens the slots at the destination and then at the source,
+/// moves the keys, checks that no key is left, and commits. If it is killed at any point, the next run can finish from
+/// the members' state alone. <see cref="Leftovers"/> at the destination are deleted before the source opens the slots,
+/// so that they can't mix with the moved keys.
 /// </summary>
 internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
 {
@@ -60,7 +60,9 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
             await context.Arrivals.ConfirmAsync(masters, arrival);
     }
 
-    /// <summary>Reads both nodes' views and their keys in these slots; changes nothing.</summary>
+    /// <summary>
+    /// Reads the views of the source and the destination, and their keys in these slots; changes nothing.
+    /// </summary>
     private async Task<WindowState> ObserveAsync(SlotWindow window)
     {
         List<RespCommand> commands =

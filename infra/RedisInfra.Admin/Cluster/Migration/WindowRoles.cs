@@ -6,8 +6,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Cluster.Migration;
 
 /// <summary>
-/// Checks whether both nodes of a window still have the planned roles. Replicas don't know open slots, so after a
-/// failover the slots aren't open any more (hazard 7). Pure.
+/// Checks whether the source and the destination of a window still have the planned roles. Replicas don't know open
+/// slots, so after a failover the slots aren't open any more (hazard 7). Pure.
 /// </summary>
 internal static class WindowRoles
 {
@@ -63,9 +63,9 @@ internal static class WindowRoles
         SelfProblem(records, window.To, window.ToId) ?? OwnershipProblem(records, window, window.To);
 
     /// <summary>
-    /// Finds resumed slots whose new owner the destination doesn't know: the source got them in a failover, and a
-    /// node ignores such news while it imports the slot. It must be told with SETSLOT NODE, which only sets what it
-    /// would have accepted.
+    /// Finds resumed slots whose new owner the destination doesn't know: the source got the slots in a failover, and a
+    /// member ignores gossip about a slot's owner while it imports that slot. The destination must be told with SETSLOT
+    /// NODE, which only sets what it would have accepted from gossip.
     /// </summary>
     public static ImmutableArray<int> Untold(ImmutableArray<NodeRecord> records, SlotWindow window)
     {
@@ -80,10 +80,10 @@ internal static class WindowRoles
     }
 
     /// <summary>
-    /// Checks the epochs. If a destination takes slots with an epoch that isn't above the source's, the source's next
-    /// heartbeat takes them back, and their keys are lost (hazard 8). It chooses a higher one if it knows the source's.
-    /// A source that shares its epoch with another master may choose a new one at any moment, and that would be the
-    /// highest.
+    /// Checks the config epochs, and returns the problem or null. If a destination takes slots with an epoch that isn't
+    /// above the source's, the source's next heartbeat wins the slots back, and their keys are lost (hazard 8). The
+    /// destination only chooses a higher epoch if it knows the source's epoch. A source that shares its epoch with
+    /// another master may choose a new epoch at any moment, which would then be the highest.
     /// </summary>
     public static string? EpochProblem(
         ImmutableArray<NodeRecord> atSource, ImmutableArray<NodeRecord> atDestination, SlotWindow window)
@@ -115,7 +115,8 @@ internal static class WindowRoles
     }
 
     /// <summary>
-    /// Checks that the window's slots are open towards the other node, or, before they are opened, not open at all.
+    /// Checks that the window's slots are open towards the peer, or, before they are opened, not open at all. Returns
+    /// the problem or null.
     /// </summary>
     private static string? OpenProblem(
         ImmutableArray<NodeRecord> records, NodeRecord self, SlotWindow window, OpenSlotDirection direction,
@@ -144,7 +145,8 @@ internal static class WindowRoles
     }
 
     /// <summary>
-    /// Whether the named node has been failed over: then the slot is opened again towards its successor.
+    /// Whether the peer that an open slot names has become a replica of this master in a failover. The slot is then
+    /// opened again towards the new master.
     /// </summary>
     private static bool IsReplica(ImmutableArray<NodeRecord> records, NodeId id, NodeId master) =>
         records.Any(record => record.Id == id && record.Master == master);

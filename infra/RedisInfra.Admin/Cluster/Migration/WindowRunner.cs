@@ -14,13 +14,13 @@ internal sealed class WindowRunner(MoveContext context, ObservedCluster observed
     private readonly ClusterMasters _masters = new(context, observed);
     private readonly ConcurrentDictionary<string, SourcePace> _paces = [];
 
-    /// <summary>The destinations that have got a window, so that they own slots.</summary>
+    /// <summary>The destinations that have received a window in this run, and so own slots.</summary>
     private readonly ConcurrentDictionary<string, bool> _served = [];
 
     /// <summary>Carries moves out in order, each as soon as its source is free.</summary>
     public Task RunAsync(ImmutableArray<SlotMove> moves) => RunAsync(moves, move => move.From, MoveAsync);
 
-    /// <summary>Finishes open slots in the same way.</summary>
+    /// <summary>Finishes open slots in order, each pair of masters as soon as its source is free.</summary>
     public Task FinishAsync(IEnumerable<OpenSlotStep.Finish> steps) =>
         RunAsync(steps.GroupBy(step => (step.From, step.To)).ToList(), pair => pair.Key.From, async (pair, pace) =>
         {

@@ -12,9 +12,10 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Cluster.Removal;
 
 /// <summary>
-/// Removes members from an existing cluster: it observes, plans and runs the first phase until the members have left.
-/// Masters of staying shards switch over, leaving shards move their slots, all others forget the members, and these
-/// become fresh nodes. It may be killed at any point; the next run reads the remaining work from the nodes.
+/// Removes members from an existing cluster: it observes, plans and runs the plan's first phase until the members have
+/// left. Leaving masters of staying shards switch over, and leaving shards give up their slots. Then all other members
+/// forget the leaving members, which are reset. It may be killed at any point; the next run reads the remaining work
+/// from the members.
 /// </summary>
 public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOptions? options = null)
 {
@@ -125,7 +126,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         if (wait.Holding is not { } view)
         {
             _holding = default;
-            // A node whose import has lost its source doesn't report ok before the slot is closed.
+            // An importing member that has lost its source doesn't report cluster_state:ok before the slot is closed.
             return !observed.Unreachable.Any() && observed.Live.Any(
                 other => other.Self is { IsMaster: true, OpenSlots.IsEmpty: false });
         }
@@ -134,7 +135,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         return _nodes.Time.GetElapsedTime(_holding.Since) > _options.TrimTimeout;
     }
 
-    /// <summary>Deletes leftover keys, or finishes open slots. Returns the error if that fails.</summary>
+    /// <summary>Deletes leftover keys, or finishes open slots. Returns null on success, or the error.</summary>
     private async Task<string?> HelpAsync(
         ObservedCluster observed, RemovalResult.NotReady wait, CancellationToken cancellationToken)
     {
@@ -209,7 +210,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         return new DrainStoppedException(request.Staying.Name, StoppedException.Explain(refusal), [.. _done], refusal);
     }
 
-    /// <summary>Adds the refusals of the moves, unless a master is lost meanwhile.</summary>
+    /// <summary>Adds the reasons why moving the slots would be refused, unless a master is lost meanwhile.</summary>
     private async Task<IReadOnlyList<Diagnostic>> AllRefusalsAsync(
         ObservedCluster observed, RemovalResult.Refused refused, CancellationToken cancellationToken)
     {
@@ -224,7 +225,9 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         }
     }
 
-    /// <summary>Runs the first phase. Returns the error if a server or the network fails.</summary>
+    /// <summary>
+    /// Runs the plan's first phase. Returns null on success, or the error if a server or the network fails.
+    /// </summary>
     private async Task<string?> TryAsync(
         ObservedCluster observed, RemovalResult.Steps plan, CancellationToken cancellationToken)
     {

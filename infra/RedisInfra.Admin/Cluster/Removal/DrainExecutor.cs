@@ -25,8 +25,8 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     };
 
     /// <summary>
-    /// Makes the replica with the most data the master. The master pauses writes until the replica has them all, so
-    /// none is lost. A failover that isn't agreed on in time changes nothing.
+    /// Makes the replica with the most data the master. The master pauses writes until the replica has all of them, so
+    /// no write is lost. A CLUSTER FAILOVER that isn't agreed on in time changes nothing.
     /// </summary>
     private async Task SwitchOverAsync(RemovalStep.Switchover step, CancellationToken cancellationToken)
     {
@@ -54,8 +54,8 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     }
 
     /// <summary>
-    /// Resets a member. RESET fails at a master with keys; a replica's keys also exist at its master. FLUSHALL empties
-    /// the files, too, and is only sent to a node that is alone and holds nothing.
+    /// Resets a member. CLUSTER RESET fails at a master with keys; a replica's keys also exist at its master. FLUSHALL
+    /// empties the files too, and is only sent to a member that knows no other member and holds nothing.
     /// </summary>
     private async Task ResetAsync(Member member, CancellationToken cancellationToken)
     {
@@ -73,8 +73,8 @@ internal sealed class DrainExecutor(INodes nodes, ObservedCluster observed, Drai
     }
 
     /// <summary>
-    /// Waits until clients know the new owners of the member's slots. It can't redirect them after a reset, or when
-    /// its pod is deleted.
+    /// Waits until clients know the new owners of the member's slots. The member can't redirect clients with MOVED
+    /// after a reset, or when its pod is deleted.
     /// </summary>
     private async Task WaitForClientsToLeaveAsync(Member member, CancellationToken cancellationToken)
     {

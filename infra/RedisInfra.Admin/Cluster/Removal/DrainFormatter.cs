@@ -71,7 +71,7 @@ public static class DrainFormatter
                     .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step);
                 string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
                     : [.. PlanText.Lines(plan.Moves)];
-                // The first line is all that the effects of a preview show.
+                // A preview's list of effects only shows the first line.
                 return
                     [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];
             default: throw new InvalidOperationException($"bug in RedisInfra: {plan.Removal.GetType().Name}");

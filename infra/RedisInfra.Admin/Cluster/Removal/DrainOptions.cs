@@ -13,14 +13,14 @@ public sealed record DrainOptions
     public TimeSpan StallTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// The same limit while a member that changes its shard copies the new one, which depends on the amount of data. 30
-    /// min.
+    /// The time limit without any finished step while a member that changes its shard copies the new shard's data. The
+    /// time needed depends on the amount of data. 30 min by default.
     /// </summary>
     public TimeSpan CopyTimeout { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// The time for a server to delete the keys of slots that it gave up. If their number hasn't changed for this long,
-    /// they are compared with those of the owners. 10 s.
+    /// The time for a server to delete the keys of slots that it gave up. If the number of these keys hasn't changed
+    /// for this long, they are compared with the keys at the slots' owners. 10 s by default.
     /// </summary>
     public TimeSpan TrimTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
@@ -33,15 +33,15 @@ public sealed record DrainOptions
     /// </summary>
     public TimeSpan ClientsGoneFor { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>The time limit for this. 15 s.</summary>
+    /// <summary>The time limit for waiting until clients stop using a leaving member. 15 s by default.</summary>
     public TimeSpan ClientsTimeout { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The interval of observations. 100 ms.</summary>
     public TimeSpan Poll { get; init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// The <see cref="DrainPlan.Fingerprint"/> of the preview: nothing is changed if the cluster has another one. Null
-    /// for no check.
+    /// The <see cref="DrainPlan.Fingerprint"/> of the preview. Nothing is changed if the cluster's fingerprint differs.
+    /// Null for no check.
     /// </summary>
     public string? ExpectedFingerprint { get; init; }
 

@@ -7,7 +7,8 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Admin.Cluster.Removal;
 
 /// <summary>
-/// The result of a finished removal: no node knows the members any more, and they own and hold nothing.
+/// The result of a finished removal: no remaining member knows the removed members any more, and the removed members
+/// own no slots and hold no keys.
 /// </summary>
 /// <param name="Observed">The last views of all members.</param>
 /// <param name="Done">The finished steps.</param>

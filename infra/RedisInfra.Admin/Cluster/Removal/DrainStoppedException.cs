@@ -15,7 +15,6 @@ internal sealed class DrainStoppedException(
     string cluster, string reason, IReadOnlyList<RemovalStep> done, Exception? inner = null)
     : StoppedException([Describe(cluster, reason, done)], inner)
 {
-    /// <summary>The finished steps.</summary>
     public IReadOnlyList<RemovalStep> Done { get; } = done;
 
     private static Diagnostic Describe(string cluster, string reason, IReadOnlyList<RemovalStep> done)

@@ -12,15 +12,16 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Admin.Cluster.Removal;
 
 /// <summary>
-/// Deletes <see cref="Leftovers"/> at a leaving member that owns no slots, if the owners of these slots have all of
-/// them.
+/// Deletes <see cref="Leftovers"/> at a leaving member that owns no slots, if every such key also exists at the owner
+/// of its slot.
 /// </summary>
 internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
 {
     private const int MaxShownKeys = 5;
 
     /// <summary>
-    /// Empties the member, or returns the reason why not. Also null if the cluster must be observed again.
+    /// Empties the member and returns null, or returns the reason why it must not be emptied. Also returns null,
+    /// without emptying it, if the cluster must be observed again.
     /// </summary>
     public async Task<Diagnostic?> DropAsync(Member member, CancellationToken cancellationToken)
     {
@@ -47,7 +48,7 @@ internal sealed class MisplacedKeys(INodes nodes, RemovalRequest request)
             return Refusal(member, keys.Count,
                 $"of which the slots' owners lack {missing.Count}: {names}{more}");
         }
-        // The check ensures that no new keys could arrive: that needs a slot that is open or owned.
+        // Checking again ensures that no new key has arrived: a write needs a slot that the member owns or has open.
         if (await TakesNoWritesAsync(member, cancellationToken))
             await nodes.ExecuteAsync(member, [RespCommand.Create("FLUSHALL")], cancellationToken);
         return null;

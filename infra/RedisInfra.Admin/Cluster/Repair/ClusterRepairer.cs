@@ -16,7 +16,7 @@ namespace RedisInfra.Admin.Cluster.Repair;
 /// Repairs a cluster as far as it is safe: it observes, plans and runs one phase until nothing is left to do. It may be
 /// killed at any point; the next run reads the remaining work from the nodes.
 /// </summary>
-/// <param name="find">Finds the cluster again, because nodes discover more members when they meet.</param>
+/// <param name="find">Discovers the cluster again, because members learn of more members when they meet.</param>
 /// <param name="options">Timeouts and callbacks.</param>
 public sealed class ClusterRepairer(
     INodes nodes, Func<CancellationToken, Task<DiscoveredCluster>> find, RepairOptions? options = null)
@@ -117,7 +117,7 @@ public sealed class ClusterRepairer(
             .Where(finding => !finding.Is(CommandLineErrors.MembersDisagree))
             .Where(finding => !finding.Is(CommandLineErrors.MemberUnreachable))
             .ToImmutableArray();
-        // Nodes belong to two clusters or refuse the connection: no plan would be safe.
+        // The members belong to two clusters or refuse the connection, so no plan would be safe.
         if (foreign.Any(finding => finding.Severity == Severity.Error))
             return (cluster, new RepairPlan([], foreign, null));
         var counts = await OpenSlotReader.ReadAsync(_nodes, cluster.Observed, cancellationToken);
@@ -130,7 +130,8 @@ public sealed class ClusterRepairer(
     }
 
     /// <summary>
-    /// Takes a step; returns the reasons if it is refused. If its nodes have changed, a new plan is made.
+    /// Takes a step. Returns the reasons if it is refused, and otherwise an empty array. If the step's members have
+    /// changed, a new plan is made.
     /// </summary>
     private async Task<ImmutableArray<Diagnostic>> TryAsync(
         DiscoveredCluster cluster, RepairStep step, CancellationToken cancellationToken)

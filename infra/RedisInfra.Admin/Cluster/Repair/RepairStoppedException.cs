@@ -10,7 +10,6 @@ namespace RedisInfra.Admin.Cluster.Repair;
 internal sealed class RepairStoppedException(string where, IReadOnlyList<RepairStep> done, Exception inner)
     : StoppedException([Describe(where, done, inner)], inner)
 {
-    /// <summary>The finished steps.</summary>
     public IReadOnlyList<RepairStep> Done { get; } = done;
 
     private static Diagnostic Describe(string where, IReadOnlyList<RepairStep> done, Exception inner)

@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Cluster.Verification;
 /// <summary>Finds the member that announces an address, whether or not the address can be reached from here.</summary>
 internal static class AddressMap
 {
-    /// <summary>The members by all addresses that any of them knows.</summary>
+    /// <summary>Maps every address that any member reports to the member that has it.</summary>
     public static IReadOnlyDictionary<ServerAddress, Member> Create(ObservedCluster observed)
     {
         var members = new Dictionary<NodeId, Member>();
@@ -20,8 +20,8 @@ internal static class AddressMap
         }
 
 
-        // Later records take precedence: a member without a link to a node may know an old address of it, which another
-        // node may have now.
+        // Later records take precedence: a member without a link to a peer may know an old address of that peer, and
+        // another member may have that address now.
         foreach (var record in observed.Live.SelectMany(view => view.Records)
             .OrderBy(record => record is { IsConnected: true, IsFailing: false }).ThenBy(record => record.IsMyself))
         {

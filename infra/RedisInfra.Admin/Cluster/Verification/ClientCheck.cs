@@ -17,7 +17,9 @@ internal sealed class ClientCheck(
 {
     private static readonly TimeSpan s_expiry = TimeSpan.FromMinutes(1);
 
-    /// <summary>A client that can subscribe has a second connection to each member for that.</summary>
+    /// <summary>
+    /// Disables SUBSCRIBE, because a client that can subscribe opens a second connection to each member.
+    /// </summary>
     private static readonly CommandMap s_withoutSubscribe = CommandMap.Create(["SUBSCRIBE"], available: false);
 
     /// <summary>The timeout for a connection, and for the commands with one key.</summary>
@@ -38,7 +40,7 @@ internal sealed class ClientCheck(
         }
         finally
         {
-            // Nothing is under way, or it is given up; waiting for it would take the whole SyncTimeout.
+            // No command is running, or it was given up; waiting for such a command would take the whole SyncTimeout.
             client.Close(allowCommandsToComplete: false);
         }
     }
@@ -58,7 +60,7 @@ internal sealed class ClientCheck(
             CommandMap = s_withoutSubscribe,
             Tunnel = tunnel,
         };
-        // As members announce themselves: by other names the client would connect to each of them twice.
+        // Use the addresses that members announce. With other names, the client would connect to each member twice.
         foreach (var view in observed.Live)
             configuration.EndPoints.Add(view.Self.Ip, view.Self.Port);
         var connecting = ConnectionMultiplexer.ConnectAsync(configuration);
@@ -85,7 +87,8 @@ internal sealed class ClientCheck(
     }
 
     /// <summary>
-    /// Right after forming, masters may refuse writes for a moment, and the client may know old roles.
+    /// Retries an action, because right after forming, masters may refuse writes for a moment, and the client may know
+    /// outdated roles.
     /// </summary>
     private async Task UntilAsync(string member, Wait wait, Func<Task> use, CancellationToken cancellationToken)
     {

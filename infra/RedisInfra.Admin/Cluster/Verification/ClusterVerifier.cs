@@ -56,8 +56,8 @@ public sealed class ClusterVerifier(
     }
 
     /// <summary>
-    /// The client connects by itself where it can. TLS with a private CA is set up in one place, by us, so it always
-    /// goes through the tunnel.
+    /// Uses every shard as a client. The client connects directly where it can. With TLS it always goes through the
+    /// tunnel, so that TLS with a private CA is set up in only one place.
     /// </summary>
     private async Task<int> UseAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {

@@ -22,7 +22,7 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
     private readonly ConcurrentBag<Task<Stream>> _streams = [];
     private readonly CancellationTokenSource _closing = new();
 
-    /// <summary>None: the client opens no socket.</summary>
+    /// <summary>Returns no endpoint, so that the client opens no socket.</summary>
     public override ValueTask<EndPoint?> GetSocketConnectEndpointAsync(
         EndPoint endpoint, CancellationToken cancellationToken) => new((EndPoint?)null);
 
@@ -47,7 +47,9 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
         }
     }
 
-    /// <summary>Opens a stream. The client has no timeout for that, so this method has one.</summary>
+    /// <summary>
+    /// Opens a stream. The client sets no timeout for opening it, so this method applies its own timeout.
+    /// </summary>
     private async Task<Stream> OpenAsync(EndPoint endpoint)
     {
         var access = connections.Access;

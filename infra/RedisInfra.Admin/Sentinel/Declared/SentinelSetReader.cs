@@ -6,7 +6,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Sentinel.Declared;
 
 /// <summary>
-/// Observes all declared servers and Sentinels, even if no Sentinel watches yet, and all that they know.
+/// Observes all declared servers and Sentinels, even if no Sentinel monitors the master yet, and also every server and
+/// Sentinel that they know.
 /// </summary>
 public static class SentinelSetReader
 {
@@ -26,7 +27,7 @@ public static class SentinelSetReader
             endpoint => SentinelReader.ReadSentinelAsync(nodes, endpoint, masterName, cancellationToken),
             SentinelReader.OtherSentinels);
 
-        // Declared addresses come first, so that a server with two addresses gets the declared one.
+        // Declared addresses come first, so that a server with two addresses is known by its declared address.
         var servers = await DiscoverAsync(
             [.. members.Select(member => member.Endpoint), .. SentinelReader.KnownServers(observedSentinels)],
             endpoint => ReadServerAsync(nodes, endpoint, cancellationToken),

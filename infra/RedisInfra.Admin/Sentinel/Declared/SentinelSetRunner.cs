@@ -67,8 +67,8 @@ public sealed class SentinelSetRunner(
     }
 
     /// <summary>
-    /// Takes the steps; returns whether any of them was new. After a step that affects the whole set, it must be
-    /// observed again.
+    /// Takes the steps, and returns whether any of them was new. It stops after a step that affects the whole set,
+    /// because the set must then be observed again.
     /// </summary>
     private async Task<bool> RunStepsAsync(
         ObservedSet observed, ImmutableArray<SentinelSetStep> steps, CancellationToken cancellationToken)

@@ -10,7 +10,9 @@ namespace RedisInfra.Admin.Sentinel.Declared;
 /// <summary>Carries out single steps.</summary>
 internal sealed class SentinelSetSteps(SentinelNodes nodes, SentinelSetOptions options)
 {
-    /// <summary>The time limit for learning a priority: Sentinel asks replicas for it every 10 s.</summary>
+    /// <summary>
+    /// The time limit until the Sentinels learn a replica-priority: they ask replicas for it every 10 s.
+    /// </summary>
     private static readonly TimeSpan s_priorityTimeout = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(300);
 

@@ -8,9 +8,11 @@ internal sealed record NutcrackerEntry(string Key, int Line)
     /// <summary>The value if it is a string, or null.</summary>
     public string? Text { get; init; }
 
-    /// <summary>The value if it is a list of strings.</summary>
+    /// <summary>The value if it is a list of strings; otherwise the default array (IsDefault).</summary>
     public ImmutableArray<(string Text, int Line)> Items { get; init; }
 
-    /// <summary>The value if it is a map: the keys of a pool.</summary>
+    /// <summary>
+    /// The value if it is a map, which holds the keys of a pool; otherwise the default array (IsDefault).
+    /// </summary>
     public ImmutableArray<NutcrackerEntry> Entries { get; init; }
 }

@@ -7,12 +7,15 @@ namespace RedisInfra.Admin.Twemproxy.Moving;
 internal static class RingClients
 {
     /// <summary>
-    /// Number of repetitions: the server accepts a waiting connection in the next round of its event loop, and lists it
-    /// in the one after that.
+    /// The number of times that clients are listed and closed: the server accepts a waiting connection in the next
+    /// round of its event loop, and only lists it in the round after that.
     /// </summary>
     private const int Rounds = 3;
 
-    /// <summary>The possible last commands of a connection that a server's MIGRATE has opened, or none yet.</summary>
+    /// <summary>
+    /// The last commands that CLIENT LIST may show for a connection that another server's MIGRATE has opened. "NULL"
+    /// and "" mean that it has sent no command yet.
+    /// </summary>
     private static readonly string[] s_migrateCommands = ["NULL", "", "auth", "select", "restore", "restore-asking"];
 
     /// <summary>

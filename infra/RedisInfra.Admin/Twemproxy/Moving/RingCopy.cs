@@ -14,7 +14,7 @@ internal sealed class RingCopy : IAsyncDisposable
     private const int MaxKeysInPause = 300;
     private const int MaxLastRounds = 1000;
 
-    /// <summary>After a round this short, more rounds wouldn't leave fewer changed keys.</summary>
+    /// <summary>After a round shorter than this, more rounds wouldn't leave fewer changed keys.</summary>
     private static readonly TimeSpan s_shortRound = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The duration of a pause: enough to stop the proxies, but short if this process is killed.</summary>
@@ -38,7 +38,9 @@ internal sealed class RingCopy : IAsyncDisposable
         _pause = new RingPause(context, [.. _movers.Where(mover => !receivers.Contains(mover.ServerIndex))]);
     }
 
-    /// <summary>The start of the writers' pause; null before.</summary>
+    /// <summary>
+    /// The timestamp at which the writers' pause began; null before the pause, and between two tries.
+    /// </summary>
     public long? WaitingSince { get; private set; }
 
     /// <summary>Copies all keys while clients continue.</summary>
@@ -86,7 +88,7 @@ internal sealed class RingCopy : IAsyncDisposable
             while (changedKeys > MaxKeysInPause && time.GetElapsedTime(WaitingSince.Value) < _context.Options.MaxPause);
             if (changedKeys <= MaxKeysInPause)
             {
-                // Covers the time for stopping the proxies.
+                // Renew the pause, so that it covers the time for stopping the proxies.
                 await _pause.BeginAsync(s_pauseDuration, cancellationToken);
                 return;
             }

@@ -72,7 +72,9 @@ internal sealed class RingKeyMover
         _doubtfulKeys.Clear();
     }
 
-    /// <summary>The server that a key leaves for; -1 if it doesn't leave this one.</summary>
+    /// <summary>
+    /// The index of the server to which a key moves; -1 if the key doesn't move away from this server.
+    /// </summary>
     private int NewOwner(ReadOnlySpan<byte> key)
     {
         if (_context.Change.OldOwner(key) != _source)
@@ -88,7 +90,9 @@ internal sealed class RingKeyMover
             await new KeyScan(_context.Nodes.At(member)).EachAsync(Changed.Add, cancellationToken);
     }
 
-    /// <summary>Copies keys to one server, and deletes those there that don't exist here any more.</summary>
+    /// <summary>
+    /// Copies keys to their new server, and deletes the copies of keys that no longer exist at the source.
+    /// </summary>
     private async Task CopyAgainAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {
@@ -98,7 +102,7 @@ internal sealed class RingKeyMover
             var batch = keys.GetRange(done, Math.Min(_pace.Keys, keys.Count - done));
             done += batch.Count;
 
-            // EXISTS also deletes an expired key, and so its copy.
+            // EXISTS also removes an expired key, so its copy is then deleted too.
             List<RespCommand> commands = [.. batch.Select(_copier.Size), .. batch.Select(RingCommands.Exists)];
             var replies = await _context.Nodes.ExecuteAsync(Server, commands, cancellationToken);
             var existing = new List<(ReadOnlyMemory<byte> Key, long Bytes)>(batch.Count);
@@ -181,7 +185,10 @@ internal sealed class RingKeyMover
         return false;
     }
 
-    /// <summary>Copies keys through this process: from a paused server, or if it can't reach the other one.</summary>
+    /// <summary>
+    /// Copies keys through this process, for when MIGRATE can't be used: the source is paused, uses TLS, or can't reach
+    /// the destination.
+    /// </summary>
     private async Task DumpAndRestoreAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, CancellationToken cancellationToken)
     {

@@ -11,10 +11,10 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
 /// <summary>
-/// Gives one run exclusive access to the servers, with one named connection to each. A lost connection isn't opened
-/// again: commands that were sent over it may still arrive, so the run ends, and the next one waits until the server
-/// has closed it. Of two simultaneous runs each sees the other, because it first names its connections and then checks
-/// for others.
+/// Gives one run exclusive access to the servers, with one named connection to each. A lost connection isn't reopened,
+/// because commands that were sent over it may still arrive. So the run ends, and the next run waits until the server
+/// has closed that connection. Two simultaneous runs see each other, because each first names its connections and then
+/// checks for other runs.
 /// </summary>
 internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, RingMoveOptions options) : INodes
 {

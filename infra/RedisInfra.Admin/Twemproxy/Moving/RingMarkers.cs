@@ -31,7 +31,8 @@ internal static class RingMarkers
         RingContext context, RingMoveMarker marker, Func<int, bool> receivesKeys, CancellationToken cancellationToken)
     {
         var write = ServerMarker.Move.Write($"{marker.Fingerprint}\n{RingMoveStart.Word(marker.Phase)}\n{marker.Id}");
-        // A server that only gives keys may be full, which may be the reason for the move. The others have the marker.
+        // A server that only gives keys away may be out of memory, which may be the reason for the move. Its OOM error
+        // is ignored, because the other servers have the marker.
         return Task.WhenAll(context.Members.Select(
             (member, i) => SendAsync(context.Nodes, member, write, receivesKeys(i) ? null : "OOM", cancellationToken)));
     }

@@ -20,8 +20,8 @@ public sealed record RingMoveOptions
     public long MaxBatchBytes { get; init; } = 8 * 1024 * 1024;
 
     /// <summary>
-    /// The longest pause of writers for copying the last changes before the old proxies are stopped. If it isn't
-    /// enough, writers continue, and it is tried again later. 2 s.
+    /// The longest pause of writers for copying the last changes before the old proxies are stopped. If the pause is
+    /// too short, writers continue, and the switch is tried again later. 2 s by default.
     /// </summary>
     public TimeSpan MaxPause { get; init; } = TimeSpan.FromSeconds(2);
 
@@ -34,14 +34,15 @@ public sealed record RingMoveOptions
     public TimeSpan SwitchTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// The declared number of replicas, by the name of a server. They must have the keys before the old copies are
-    /// deleted. For a server that isn't listed, the replicas count that are connected at the start. Empty by default.
+    /// The declared number of replicas, by the name of a server. The replicas must have the keys before the old copies
+    /// are deleted. For a server that isn't listed, the replicas that are connected at the start are expected. Empty by
+    /// default.
     /// </summary>
     public IReadOnlyDictionary<string, int> Replicas { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>
-    /// The fingerprint of the preview, for pools whose servers store the ring: nothing is changed if there is another
-    /// one. Null for no check.
+    /// The fingerprint of the preview, for pools whose servers store the ring. Nothing is changed if the current
+    /// fingerprint differs. Null for no check.
     /// </summary>
     public string? ExpectedFingerprint { get; init; }
 

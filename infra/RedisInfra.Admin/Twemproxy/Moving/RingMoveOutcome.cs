@@ -9,7 +9,7 @@ public sealed record RingMoveOutcome(RingMoveResult Result)
     /// <summary>Whether this run continued an earlier one.</summary>
     public bool IsResumed { get; init; }
 
-    /// <summary>Number of keys that are at another server now; in cache mode, of deleted keys.</summary>
+    /// <summary>Number of keys that are at another server now; in cache mode, the number of deleted keys.</summary>
     public long Keys => Pairs.Sum(pair => pair.Keys);
 
     /// <summary>Memory of the keys that this run copied, in bytes; each key counts once.</summary>
@@ -20,7 +20,7 @@ public sealed record RingMoveOutcome(RingMoveResult Result)
 
     /// <summary>
     /// Time from the start of the writers' pause until the new proxies were in use; zero if this run didn't stop the
-    /// old ones.
+    /// old proxies.
     /// </summary>
     public TimeSpan Pause { get; init; }
 

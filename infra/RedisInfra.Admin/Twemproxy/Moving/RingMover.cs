@@ -159,7 +159,8 @@ public sealed class RingMover(
         if (isExact)
         {
             await copy.CopyAsync(connector, cancellationToken);
-            // A bulk copy can break the link of a replica. Clients only switch to shards that survive a failover.
+            // A bulk copy can break a replica's link. Clients only switch once the copied keys would survive a
+            // failover.
             await Task.WhenAll(run.Durability.Select(wait => wait.OnReplicasAsync(cancellationToken)));
             await copy.SettleAsync(cancellationToken);
         }
@@ -226,7 +227,8 @@ public sealed class RingMover(
     }
 
     /// <summary>
-    /// Closes connections over which servers may still copy keys for a killed run; these would look like new keys.
+    /// Closes connections over which servers may still copy keys for a killed run; such late copies would look like new
+    /// keys.
     /// </summary>
     private Task EndCopiesAsync(Run run, CancellationToken cancellationToken) =>
         AtEachServerAsync(run.Context, server => RingClients.EndCopiesAsync(
@@ -263,7 +265,7 @@ public sealed class RingMover(
         /// <summary>The waits for the disk and the replicas of each server that gets keys.</summary>
         public required ImmutableArray<DurabilityWait> Durability { get; init; }
 
-        /// <summary>The id of the run; taken from the run that it continues, else a new one.</summary>
+        /// <summary>The id of the run. A run that continues an earlier run keeps the earlier id.</summary>
         public string Id { get; set; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 
         /// <summary>The latest phase that servers may have stored.</summary>

@@ -26,7 +26,7 @@ internal sealed class FencedSwitch(
     public async Task StopOldAsync(CancellationToken cancellationToken)
     {
         var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
-        // A run that continues after the switch must not take the new ring away from clients.
+        // A run that resumes after the switch must not stop the proxies that already serve the new ring.
         if (fence is { IsClosed: false, Other: not null } && RingChangePlanner.Same(fence.Ring, to))
             return;
         if (fence is not { IsClosed: true })

@@ -11,7 +11,9 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// <summary>Reads and writes the servers' fences.</summary>
 internal static class RingFences
 {
-    /// <summary>Reads the valid fence, which has the highest generation; null if no server has a fence.</summary>
+    /// <summary>
+    /// Reads the valid fence, which is the fence with the highest generation; null if no server has a fence.
+    /// </summary>
     public static async Task<RingFence?> ReadAsync(
         string pool, INodes nodes, IEnumerable<Member> members, CancellationToken cancellationToken)
     {
@@ -31,7 +33,8 @@ internal static class RingFences
         INodes nodes, ImmutableArray<Member> members, RingFence? previous, bool isClosed, RingPool ring,
         RingPool? other, CancellationToken cancellationToken)
     {
-        // With the time in it, the generation is also higher than any that a destroyed pool has left on a volume.
+        // The generation is at least the current Unix time, so it also exceeds any generation that a destroyed pool has
+        // left on a volume.
         var generation = Math.Max((previous?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
         var write = ServerMarker.Fence.Write(RingFenceText.Format(new(generation, isClosed, ring, other)));
         var replies = await Task.WhenAll(members.Select(async member =>

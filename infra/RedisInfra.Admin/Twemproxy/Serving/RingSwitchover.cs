@@ -17,16 +17,18 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// <param name="nodes">The servers; their connections must not be used by others meanwhile.</param>
 /// <param name="connector">Opens streams to the servers, for separate connections that receive changes.</param>
 /// <param name="where">The pool, for messages.</param>
-/// <param name="target">The declared ring.</param>
+/// <param name="target">The declared ring, to which the pool is changed.</param>
 public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, string where, RingPool target)
 {
-    /// <summary>The time limit for going back to the old ring, which an interruption must not prevent.</summary>
+    /// <summary>The time limit for rolling back to the old ring, which an interruption must not prevent.</summary>
     private static readonly TimeSpan s_reopenTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the servers' state.</summary>
-    /// <param name="known">Servers that should exist; it is an error if one doesn't answer.</param>
-    /// <param name="assumed">The ring that should be in use, in case no server stores one.</param>
-    /// <param name="exists">Whether another server exists that the stored ring names. By default, all do.</param>
+    /// <param name="known">Servers that should exist; it is an error if any of them doesn't answer.</param>
+    /// <param name="assumed">The ring that is assumed to be in use if no server stores a ring.</param>
+    /// <param name="exists">
+    /// Tells whether a further server that the stored ring names exists. Null means that all such servers exist.
+    /// </param>
     /// <exception cref="DiagnosticException">There is an unknown unfinished move, a joining server isn't empty, or the
     /// servers don't agree on a ring and keys are where the ring doesn't place them.</exception>
     public async Task<RingView> LookAsync(
@@ -108,8 +110,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     }
 
     /// <summary>
-    /// Refuses steps that the preview didn't show. If no steps are left, the keys must show that another run has taken
-    /// them.
+    /// Refuses steps that the preview didn't show. If no steps are left, the placement of the keys must prove that
+    /// another run has taken the previewed steps.
     /// </summary>
     /// <param name="view">The servers' state.</param>
     /// <param name="expected">The <see cref="RingView.Fingerprint"/> of the preview; null if there was none.</param>

@@ -9,7 +9,7 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 /// <param name="Steps">The steps to take.</param>
 public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep> Steps)
 {
-    /// <summary>The names of servers that hold keys, or may.</summary>
+    /// <summary>The names of the servers that exist, and so may hold keys.</summary>
     public ImmutableHashSet<string> Existing { get; init; } = [];
 
     /// <summary>The existing servers of the declared ring and of the ring that was declared before.</summary>

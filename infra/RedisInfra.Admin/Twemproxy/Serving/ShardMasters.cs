@@ -23,7 +23,7 @@ public sealed class ShardMasters(
     public bool CanReachAnnounced => connector.CanReachAnnounced;
 
     /// <inheritdoc/>
-    // Determined for each connection, because the last one may have been lost in a failover.
+    // The master is looked up for each connection, because the previous connection may have been lost in a failover.
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken) =>
         await connector.ConnectAsync(await FindMasterAsync(member, cancellationToken), cancellationToken);
 
