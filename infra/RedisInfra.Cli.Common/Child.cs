@@ -40,9 +40,9 @@ internal static class Child
     }
 
     /// <summary>
-    /// Waits for the rest of the output, but only briefly: child processes that still run may keep it open, and the
-    /// program's own lines arrive within moments. The wait is split into short pauses, because a machine that stalls
-    /// then uses up only one pause.
+    /// Waits for the rest of the output, but only briefly: child processes that still run may keep the pipes open, and
+    /// the program's own lines arrive within moments. The wait is split into short pauses, so that a stall of the
+    /// machine uses up only one pause and not the whole wait.
     /// </summary>
     private static async Task DrainOutputAsync(Task readers, CancellationToken cancellationToken)
     {

@@ -1,6 +1,6 @@
 namespace RedisInfra.Cli.Common;
 
-/// <summary>The dotnet program: the one that runs this process, so that it needn't be on the PATH.</summary>
+/// <summary>The dotnet executable that runs this process, so that dotnet needn't be on the PATH.</summary>
 internal static class DotNet
 {
     public static string Program { get; } =

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace RedisInfra.Cli.Common;
 
 /// <summary>
-/// The first Ctrl-C or SIGTERM asks the command to stop. Further ones end the process, unless the command handles them
-/// itself: a running update stops at a consistent point, however long that takes.
+/// The first Ctrl-C or SIGTERM asks the command to stop. Further signals end the process, unless the command handles
+/// them itself: a running update stops at a consistent point, however long that takes.
 /// </summary>
 internal sealed class Interrupts : IDisposable
 {

@@ -12,7 +12,7 @@ internal static class Invocation
     {
         try
         {
-            // A value may begin with "@".
+            // Response files are turned off, because a value may begin with "@".
             var parsed = create(Terminal.Open()).Parse(args, new() { ResponseFileTokenReplacer = null });
             using var interrupts = new Interrupts();
             var configuration = new InvocationConfiguration

@@ -34,10 +34,10 @@ internal static class LabKubernetes
             return;
 
         var programs = await installer.FindAsync(Tool, cancellationToken);
-        // The folder of the links may be on the PATH.
+        // Skip a program that is its own link, which happens if the folder of the links is on the PATH.
         foreach (var (link, program) in links.Zip(programs).Where(pair => pair.First != pair.Second))
         {
-            // Renamed, because another process may create the same link.
+            // Create a temporary link and rename it, because another process may be creating the same link.
             var unfinished = File.CreateSymbolicLink($"{link}.{Path.GetRandomFileName()}", program);
             File.Move(unfinished.FullName, link, overwrite: true);
         }

@@ -5,7 +5,9 @@ namespace RedisInfra.Cli.Common;
 /// <summary>The lab's scripts in infra/lab, each with its exit code and its lines.</summary>
 internal static class LabScripts
 {
-    /// <summary>The lab's folder: LAB_HOME, else one below the home folder. The scripts use the same.</summary>
+    /// <summary>
+    /// The lab's folder: LAB_HOME, or else "lab" in the user's cache. The scripts use the same folder.
+    /// </summary>
     public static string Home =>
         Environment.GetEnvironmentVariable("LAB_HOME") is { Length: > 0 } home
             ? home

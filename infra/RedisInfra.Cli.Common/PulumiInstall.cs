@@ -3,7 +3,7 @@ using RedisInfra.Cli.Common.Tools;
 
 namespace RedisInfra.Cli.Common;
 
-/// <summary>The Pulumi CLI: the user's, or else one that is installed for RedisInfra, without language hosts.</summary>
+/// <summary>The Pulumi CLI: the user's own, or else a copy without language hosts that RedisInfra installs.</summary>
 internal static class PulumiInstall
 {
     private static readonly Version s_version = new(3, 125, 0);

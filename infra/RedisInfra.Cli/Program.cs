@@ -3,8 +3,9 @@ using RedisInfra.Cli;
 using RedisInfra.Cli.Common;
 using RedisInfra.Redis.Diagnostics;
 
-// The runtime notes which code a command has needed, and compiles that on another core when it runs again. That saves a
-// sixth of a short move. Without the folder, it does neither.
+// The .NET runtime records which code a command has needed, and on the next run compiles that code on another core.
+// That saves a sixth of the time of a short move. If the cache folder doesn't exist, nothing is recorded or
+// precompiled.
 if (args is ["cluster", "rebalance" or "drain", ..])
 {
     ProfileOptimization.SetProfileRoot(UserCache.Folder);

@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace RedisInfra.Provider;
 
 /// <summary>
-/// Notices that the engine has ended: nothing accepts connections at the address that it gave on the command line.
-/// Without an address there is nothing to watch.
+/// Notices that the Pulumi engine has ended: the address that the engine passed on the command line no longer accepts
+/// connections. Does nothing if no address was passed.
 /// </summary>
 internal sealed class EngineWatch : IAsyncDisposable
 {
@@ -20,7 +20,7 @@ internal sealed class EngineWatch : IAsyncDisposable
     public static EngineWatch Start(string[] args, CancellationTokenSource gone, TimeProvider time) =>
         new(AddressIn(args), gone, time);
 
-    /// <summary>The engine passes "host:port"; older ones just a port.</summary>
+    /// <summary>The engine passes "host:port"; older engines pass only a port.</summary>
     public static IPEndPoint? AddressIn(string[] args)
     {
         foreach (var arg in args)

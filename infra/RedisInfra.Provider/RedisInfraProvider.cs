@@ -145,7 +145,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     private IResource ResourceFor(string type) => _resources.TryGetValue(type, out var resource) ? resource
         : throw new NotSupportedException($"the provider redisinfra has no resource {type}");
 
-    /// <summary>The configuration that the engine passes; there is none of our own.</summary>
+    /// <summary>The configuration keys that the engine passes. The provider has no configuration of its own.</summary>
     private sealed class Configuration
     {
         [Input("version")]

@@ -55,7 +55,8 @@ internal static class ReleaseDownload
         }
     }
 
-    // The archive's names are only compared, so it can't choose where anything is written.
+    // The names in the archive are only compared, never used as paths, so the archive can't choose where anything is
+    // written.
     private static async Task UnpackAsync(
         Stream archive, ReleaseFile file, Stream target, CancellationToken cancellationToken)
     {

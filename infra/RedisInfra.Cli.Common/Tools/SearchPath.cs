@@ -16,7 +16,7 @@ internal static partial class SearchPath
     /// <summary>Whether the PATH of this process has a program.</summary>
     public static bool Has(string program) => Find(Environment.GetEnvironmentVariable("PATH"), program) is not null;
 
-    /// <summary>Also false for a link whose target is gone.</summary>
+    /// <summary>Whether the file exists and is executable. False for a link whose target is gone.</summary>
     public static bool IsExecutable(string file)
     {
         try

@@ -1,6 +1,6 @@
 namespace RedisInfra.Cli.Common.Tools;
 
-/// <summary>Programs of others that RedisInfra runs, and where to get them.</summary>
+/// <summary>Third-party programs that RedisInfra runs, and where to get them.</summary>
 /// <param name="Name">Its name in messages, and in the name of its folder.</param>
 /// <param name="Version">The version that is installed if the PATH has none that fits.</param>
 internal sealed record Tool(string Name, Version Version)
@@ -17,7 +17,10 @@ internal sealed record Tool(string Name, Version Version)
     /// <summary>The argument that makes a program print its version.</summary>
     public string VersionArgument { get; init; } = "version";
 
-    /// <summary>The variables for that call, as NAME=VALUE. It gets a folder that is deleted afterwards.</summary>
+    /// <summary>
+    /// The environment variables for the version query, as NAME=VALUE. The function gets a temporary folder that is
+    /// deleted afterwards.
+    /// </summary>
     public Func<string, string[]> VersionVariables { get; init; } = _ => [];
 
     /// <summary>Whether later minor and major versions fit too.</summary>

@@ -4,8 +4,9 @@ using RedisInfra.Model.Errors;
 namespace RedisInfra.Cli.Common.Tools;
 
 /// <summary>
-/// Gets a tool from the first place that has it: the PATH, an earlier installation, conda-forge, or its release.
-/// An installation gets its name only when it is complete, so a folder with that name can be used without a check.
+/// Gets a tool from the first place that has it: the PATH, an earlier installation, conda-forge, or its release. An
+/// installation's folder only gets its final name when it is complete, so a folder with that name can be used without a
+/// check.
 /// </summary>
 /// <param name="cache">The folder of the installations.</param>
 /// <param name="variable">Reads an environment variable.</param>
@@ -90,7 +91,9 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         return null;
     }
 
-    /// <summary>Returns whether it is installed. Each way that fails adds its reason to the list.</summary>
+    /// <summary>
+    /// Returns whether the tool is installed now. Each installation method that fails adds its reason to the list.
+    /// </summary>
     private async Task<bool> InstallAsync(
         Tool tool, string home, List<string> tried, CancellationToken cancellationToken)
     {
@@ -107,7 +110,8 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             limit.CancelAfter(s_installTimeout);
-            // A new name each time: the micromamba of a process that was killed may still write to its folder.
+            // Use a new folder name each time, because the micromamba of a killed process may still write to the old
+            // folder.
             var unfinished = Directory.CreateDirectory($"{home}.new").FullName;
             var folder = Path.Combine(unfinished, Path.GetRandomFileName());
             try
@@ -137,7 +141,10 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         }
     }
 
-    /// <summary>Waits for another process, whose installation has a time limit. A lock ends with its process.</summary>
+    /// <summary>
+    /// Takes the lock, and waits if another process is installing the tool. That installation has a time limit, and a
+    /// lock is released when its process ends.
+    /// </summary>
     private async Task<FileStream> LockAsync(Tool tool, string file, CancellationToken cancellationToken)
     {
         var wouldBlock = OperatingSystem.IsLinux() ? 11 : 35; // EWOULDBLOCK

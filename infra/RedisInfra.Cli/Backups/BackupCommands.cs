@@ -11,8 +11,8 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Backups;
 
 /// <summary>
-/// <c>redisinfra backup list | run | verify | download [NAME]</c>. Each starts a Job, so this machine needs no access
-/// to the target.
+/// <c>redisinfra backup list | run | verify | download [NAME]</c>. Each command starts a Job, so this machine needs no
+/// access to the backup storage.
 /// </summary>
 internal sealed class BackupCommands(IAnsiConsole console)
 {
@@ -106,7 +106,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
         await using var client = await record.Pods.ConnectAsync(cancellationToken);
         var isTest = command[0] == BackupLayout.TestCommand;
         var job = BackupJob.From(await record.GetAsync(client, isTest, cancellationToken));
-        // Only what the CronJob itself would do counts for status and alerts.
+        // Only a Job that runs the same command as its CronJob stays owned by the CronJob, and so counts for status and
+        // alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
         if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)

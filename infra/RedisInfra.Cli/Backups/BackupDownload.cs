@@ -8,8 +8,8 @@ using RedisInfra.Redis.Files;
 namespace RedisInfra.Cli.Backups;
 
 /// <summary>
-/// This machine's side of a <see cref="BackupTransfer"/>. It overwrites nothing, and the folder of the backup only
-/// gets its name when all files are whole.
+/// This machine's side of a <see cref="BackupTransfer"/>. It overwrites nothing, and the backup's folder only gets its
+/// final name when all files are complete.
 /// </summary>
 /// <param name="parent">The folder in which the backup's folder is created.</param>
 internal sealed class BackupDownload(string parent)
@@ -18,7 +18,7 @@ internal sealed class BackupDownload(string parent)
 
     private readonly byte[] _secret = RandomNumberGenerator.GetBytes(BackupTransfer.TokenBytes);
 
-    /// <summary>What the Job needs to recognize this process.</summary>
+    /// <summary>The digest of this process's random token, by which the Job recognizes this process.</summary>
     public string Digest => BackupTransfer.Digest(_secret);
 
     /// <summary>The folder of the backup; null until the Job has named the backup.</summary>
@@ -71,7 +71,10 @@ internal sealed class BackupDownload(string parent)
         await tunnel.WriteAsync(new byte[1], cancellationToken);
     }
 
-    /// <summary>Whoever can write to the target chooses the names, so none may lead out of the folder.</summary>
+    /// <summary>
+    /// Reads the backup's id and manifest. Anybody who can write to the backup storage can choose the file names, so a
+    /// name that leads out of the folder is refused.
+    /// </summary>
     private static async Task<(string Id, BackupManifest Manifest)> ReadDescriptionAsync(
         Stream tunnel, CancellationToken cancellationToken)
     {

@@ -61,8 +61,8 @@ internal static class LeavingChoice
     }
 
     /// <summary>
-    /// A server that an earlier run made the others forget, but didn't reset: it has no keys, and knows only members
-    /// of this cluster, or none.
+    /// Finds a server that the cluster has forgotten in an earlier run, but that wasn't reset. Such a server has no
+    /// keys, and knows no members outside of this cluster. Null if the name isn't the address of such a server.
     /// </summary>
     private static async Task<Member?> FindForgottenAsync(
         ClusterSession session, string name, int number, CancellationToken cancellationToken)

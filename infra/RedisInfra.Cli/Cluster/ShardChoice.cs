@@ -62,7 +62,9 @@ internal static class ShardChoice
         return shards.SelectMany((shard, index) => shard.Select(member => member with { Shard = firstShard + index }));
     }
 
-    /// <summary>The member that an address or id matches, if it is exactly one.</summary>
+    /// <summary>
+    /// The member that an address or id matches. Null, with a finding, if no member or several members match.
+    /// </summary>
     private static Member? FindMember(DiscoveredCluster cluster, string option, string text, Findings findings)
     {
         var matches = cluster.Find(text);

@@ -41,7 +41,9 @@ internal static class CompletionCommand
             """,
     };
 
-    /// <summary>Adds the command, and lets --stack of all others suggest the stacks that have a file.</summary>
+    /// <summary>
+    /// Adds the command, and makes the option --stack of all other commands suggest the stacks that have a file.
+    /// </summary>
     public static void AddTo(RootCommand root)
     {
         foreach (var stack in OptionsOf(root).Where(option => option.Name == "--stack").Distinct())

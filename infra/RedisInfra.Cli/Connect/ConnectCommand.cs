@@ -72,7 +72,8 @@ internal sealed class ConnectCommand(IAnsiConsole console)
 
     private IEnumerable<Diagnostic> Check(ParseResult parsed)
     {
-        // Otherwise a misspelled --stack would become a part of the command, and that would go to another stack.
+        // Refuse words of the command before "--". Without this check, a misspelled --stack would become part of the
+        // Redis command, which would then go to another stack.
         var early = parsed.Tokens.TakeWhile(argument => argument.Type != TokenType.DoubleDash)
             .Intersect(parsed.GetResult(_command)?.Tokens ?? [], ReferenceEqualityComparer.Instance);
         if (early.FirstOrDefault() is Token word)

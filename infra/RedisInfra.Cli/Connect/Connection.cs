@@ -3,8 +3,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Cli.Connect;
 
 /// <summary>
-/// A connection to a pod. Unlike <see cref="RespConnection"/>, it has no deadlines and reads replies that nobody asked
-/// for, as BLPOP and SUBSCRIBE need it.
+/// A connection to a pod. Unlike <see cref="RespConnection"/>, it has no deadlines, as BLPOP needs, and can read
+/// replies without sending a command, as SUBSCRIBE needs.
 /// </summary>
 internal sealed class Connection(string pod, Stream stream) : IAsyncDisposable
 {

@@ -2,15 +2,21 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Cli.Connect;
 
-/// <summary>The role that a pod reports. Redirections are followed by it, not by announced addresses.</summary>
+/// <summary>
+/// The role that a pod reports. Redirections are resolved with these roles, not with the addresses that members
+/// announce.
+/// </summary>
 /// <param name="Pod">The pod's name.</param>
-/// <param name="Role">The answer to ROLE, <see cref="Proxy"/>, or why there is none.</param>
+/// <param name="Role">The answer to ROLE, <see cref="Proxy"/>, or the reason why the role is unknown.</param>
 /// <param name="Node">Its own line of CLUSTER NODES; null if it isn't in a Redis Cluster.</param>
 internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
 {
     public const string Proxy = "proxy";
 
-    /// <summary>Any proxy, any master with slots, or the only master; null if there is none.</summary>
+    /// <summary>
+    /// The pod that gets the first command: any proxy, any master with slots, or the only master; null if there is
+    /// none.
+    /// </summary>
     public static string? First(IReadOnlyList<PodRole> pods)
     {
         var entry = pods.FirstOrDefault(
@@ -22,7 +28,9 @@ internal sealed record PodRole(string Pod, string Role, NodeRecord? Node = null)
         return masters is [var only] ? only.Pod : null;
     }
 
-    /// <summary>The master that has a slot. Of two that say so, the one with the later epoch is right.</summary>
+    /// <summary>
+    /// The master that owns a slot; null if there is none. If two masters claim the slot, the higher config epoch wins.
+    /// </summary>
     public static string? Owner(IReadOnlyList<PodRole> pods, int slot) => pods
         .Where(pod => pod.Node is { IsMaster: true } node && node.Slots.Contains(slot))
         .MaxBy(pod => pod.Node!.ConfigEpoch)?.Pod;

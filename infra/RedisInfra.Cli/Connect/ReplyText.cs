@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Connect;
 /// <summary>Formats replies much as redis-cli does.</summary>
 internal static class ReplyText
 {
-    /// <summary>For programs: each value as it is, and a line end.</summary>
+    /// <summary>Formats a reply for programs: each value unchanged, followed by a line break.</summary>
     public static byte[] Raw(RespValue reply) => reply.Kind switch
     {
         RespKind.Array => [.. reply.Items.SelectMany(Raw)],
@@ -15,7 +15,9 @@ internal static class ReplyText
         _ => [.. reply.Bytes.Span, (byte)'\n'],
     };
 
-    /// <summary>For people. No value can send control sequences to their terminal.</summary>
+    /// <summary>
+    /// Formats a reply for people. Values are escaped, so that they can't send control sequences to the terminal.
+    /// </summary>
     public static byte[] Readable(RespValue reply)
     {
         // A string of several lines, such as the reply to INFO, keeps its line breaks.

@@ -6,15 +6,17 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Cli.Connect;
 
 /// <summary>
-/// Sends commands to the right pod, and follows the redirections of a Redis Cluster. A lost connection ends it: nobody
-/// knows whether the last command was carried out, and a transaction would be gone.
+/// Sends commands to the right pod, and follows the redirections of a Redis Cluster. A lost connection ends the
+/// session, because it isn't known whether the last command was carried out, and an open transaction would be gone.
 /// </summary>
 internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
 {
     private const int MaxRedirections = 5;
     private readonly Dictionary<string, Connection> _open = [];
 
-    /// <summary>The last AUTH and SELECT. They are sent again to each pod that a command goes on to.</summary>
+    /// <summary>
+    /// The last AUTH and SELECT commands. They are sent again to each pod that a command is redirected to.
+    /// </summary>
     private readonly SortedDictionary<string, RespCommand> _settings = new(StringComparer.Ordinal);
 
     private IReadOnlyList<PodRole> _roles = [];
@@ -55,7 +57,7 @@ internal sealed class Session(DeploymentPods pods) : IAsyncDisposable
     public async Task<RespValue> SendAsync(RespCommand command, CancellationToken cancellationToken)
     {
         var reply = await Current.SendAsync(command, cancellationToken);
-        // Another pod knows nothing of MULTI and WATCH.
+        // Don't follow redirections after MULTI or WATCH, because their state only exists on the current connection.
         var mayRedirect = pods.Target.Pod is null && !IsInTransaction && !_isWatching;
         if (mayRedirect)
             reply = await FollowRedirectionsAsync(command, reply, cancellationToken);

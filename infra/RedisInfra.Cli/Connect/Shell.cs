@@ -11,7 +11,9 @@ internal sealed class Shell(Session session, Stream output, TextWriter errors, b
 {
     private static readonly string[] s_endless = ["SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR"];
 
-    /// <summary>Runs the lines of the standard input. Unless a person types them, the first error ends it.</summary>
+    /// <summary>
+    /// Runs the lines of the standard input. Stops at the first error, unless the input is interactive.
+    /// </summary>
     public async Task<bool> ReadAsync(CancellationToken cancellationToken)
     {
         var isInteractive = !Console.IsInputRedirected;

@@ -77,7 +77,9 @@ internal sealed record Target(string Name, string? Pod = null, string? User = nu
         .Where(port => port.Name != StatsPort)
         .ToDictionary(port => port.Name, port => port.ContainerPort);
 
-    /// <summary>The value that an option names, or without it the only one.</summary>
+    /// <summary>
+    /// The value that an option names. If the option isn't set, there must be exactly one value, which is returned.
+    /// </summary>
     private T Choose<T>(string option, string? name, Dictionary<string, T> known)
     {
         if (name is null && known.Count == 1)

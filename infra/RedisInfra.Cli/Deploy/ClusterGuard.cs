@@ -5,10 +5,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Deploy;
 
 /// <summary>
-/// Makes sure that a Kubernetes cluster answers before anything is changed. A cluster that the stack or the user's
-/// kubeconfig names must answer itself: with the lab in its place, a deployment would go to the wrong cluster, and a
-/// destroy would forget what exists in the right one. The lab is only offered (with --yes: created) when no cluster is
-/// named.
+/// Makes sure that a Kubernetes cluster answers before anything is changed. If the stack or the user's kubeconfig names
+/// a cluster, the lab is never used in its place: a deployment would go to the wrong cluster, and a destroy would
+/// forget the objects in the right cluster. Only if no cluster is named, the lab is offered (or, with --yes, created).
 /// </summary>
 internal sealed class ClusterGuard(IClusterProbe probe)
 {
@@ -48,7 +47,9 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         }
     }
 
-    /// <summary>A kubeconfig without a current context names no cluster.</summary>
+    /// <summary>
+    /// Whether the user's kubeconfig names a cluster. A kubeconfig without a current context doesn't.
+    /// </summary>
     private bool IsConfigured(DiagnosticException refused) =>
         probe.HasKubeconfig && !refused.Diagnostics.Any(finding => finding.Is(KubernetesErrors.NoContext));
 

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Deploy;
 
-/// <summary>The machine this process runs on.</summary>
+/// <summary>Finds clusters and the lab on the machine that this process runs on.</summary>
 internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
 {
     public bool HasKubeconfig => HasOwn(

@@ -13,6 +13,6 @@ internal sealed record ClusterRequest(
     /// <summary>Whether the user has said that objects of a cluster that doesn't answer may be forgotten.</summary>
     public bool ForgetsUnreachable { get; init; }
 
-    /// <summary>Whether the stack itself names its cluster: then no other is used.</summary>
+    /// <summary>Whether the stack's configuration names a cluster. In that case no other cluster is used.</summary>
     public bool IsExplicit => Kubeconfig is not null || Context is not null;
 }

@@ -2,7 +2,9 @@ using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Cli.Deploy;
 
-/// <summary>The machine, as far as <see cref="ClusterGuard"/> needs it.</summary>
+/// <summary>
+/// What <see cref="ClusterGuard"/> needs from this machine: its kubeconfig, the lab, and the terminal.
+/// </summary>
 internal interface IClusterProbe
 {
     /// <summary>
@@ -10,7 +12,10 @@ internal interface IClusterProbe
     /// </summary>
     bool HasKubeconfig { get; }
 
-    /// <summary>Whether this is the installed tool. Only a clone has the lab.</summary>
+    /// <summary>
+    /// Whether the lab is unavailable because this is the installed .NET tool. Only a clone of the repository has the
+    /// lab.
+    /// </summary>
     bool IsWithoutLab { get; }
 
     /// <summary>The path of the lab's kubeconfig.</summary>

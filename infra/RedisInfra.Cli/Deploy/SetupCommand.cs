@@ -21,7 +21,7 @@ internal static class SetupCommand
             Console.Error.WriteLine(PulumiEnvironment.Describe(cli.Path));
             var variables = new Dictionary<string, string>(cli.Variables);
             var probe = new ClusterProbe(console);
-            // Without --yes it does what a preview does: it uses a lab that runs, and starts none.
+            // Without --yes, behave like a preview: use a running lab, but don't start a lab.
             var request = new ClusterRequest(
                 parsed.GetValue(yes) ? "up" : "preview", null, null, parsed.GetValue(yes), MayAsk: false,
                 Console.Error.WriteLine);

@@ -15,14 +15,19 @@ namespace RedisInfra.Cli.Deploy;
 /// <param name="yes">Whether to skip the confirmation.</param>
 internal sealed class Update(string verb, string[] options, bool yes, ClusterGuard guard)
 {
-    /// <summary>Options that the preview for the effects doesn't have, or must not get.</summary>
+    /// <summary>
+    /// Options that aren't passed to the preview that finds the effects, because the preview doesn't support them or
+    /// must not get them.
+    /// </summary>
     private static readonly string[] s_notForEffects =
         ["--continue-on-error", "--expect-no-changes", "--remove", "--show-full-output", "--diff"];
 
     private static readonly string[] s_details =
         ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
 
-    /// <summary>The effects of a preview as text; and why the command is refused, if it is.</summary>
+    /// <summary>
+    /// Reviews a preview. Returns its effects as text, and the reason to refuse the command (null if there is none).
+    /// </summary>
     public required Func<JsonNode, (string Text, string? Refusal)> Review { get; init; }
 
     /// <summary>Whether an option depends on the effects.</summary>
@@ -43,7 +48,10 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private bool IsUnattended => yes || Has("--json", "-j", "--non-interactive")
         || Environment.GetEnvironmentVariable("PULUMI_SKIP_CONFIRMATIONS") is not null;
 
-    /// <summary>Whether this command asks for the confirmation. The CLI only asks after a preview of its own.</summary>
+    /// <summary>
+    /// Whether redisinfra asks for the confirmation instead of the Pulumi CLI, which only asks after running its own
+    /// preview.
+    /// </summary>
     private bool AsksItself => Confirm is not null && !IsUnattended && !IsPreviewOnly && !WantsDetails;
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
@@ -56,7 +64,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
         Console.Error.WriteLine(PulumiEnvironment.Describe(stack.Cli.Path));
-        // An option may limit the update, or add to the declaration.
+        // Only an "up" without options uses a receipt, because an option may limit the update, or add to the
+        // declaration.
         var receipt = verb == "up" && options.Length == 0
             ? UpdateReceipt.Find(stack, Path.Combine(UserCache.Folder, "receipts")) : null;
         var file = ValueOf("--config-file") is { } other ? Path.Combine(folder, other) : null;
@@ -106,7 +115,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         if (IsPreviewOnly)
             return WantsDetails ? await RunPulumiAsync(run, [], cancellationToken) : ShowPreview(result, summary);
 
-        // The CLI would find out by its own preview, which is skipped.
+        // Check --expect-no-changes here. The Pulumi CLI would check it in its own preview, but that preview is
+        // skipped.
         if (summary.HasChanges && Has("--expect-no-changes"))
         {
             throw new RefusedException(

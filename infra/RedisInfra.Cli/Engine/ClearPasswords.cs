@@ -4,7 +4,9 @@ using YamlDotNet.RepresentationModel;
 
 namespace RedisInfra.Cli.Engine;
 
-/// <summary>Finds passwords in a stack file that aren't encrypted. A program can't tell them from the others.</summary>
+/// <summary>
+/// Finds passwords in a stack file that aren't encrypted. The Pulumi program can't tell them from encrypted passwords.
+/// </summary>
 internal static class ClearPasswords
 {
     public static Diagnostic? In(YamlFile file)

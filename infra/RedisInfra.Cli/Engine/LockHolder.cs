@@ -21,7 +21,10 @@ internal sealed partial record LockHolder(string User, string Host, int Id, stri
 
     public override string ToString() => $"process {Id} of {User} on {Host} since {Since}";
 
-    /// <summary>Another program may have got the same id. A killed process has no command line.</summary>
+    /// <summary>
+    /// Whether a Pulumi process has this id. On Linux the command line is checked, because another program may have
+    /// reused the id, and because a killed process has no command line.
+    /// </summary>
     private static bool IsPulumi(int id)
     {
         try

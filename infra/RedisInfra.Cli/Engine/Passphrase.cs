@@ -12,7 +12,7 @@ internal static class Passphrase
     public static bool IsSet => Environment.GetEnvironmentVariable(Variable) is not null
         || Environment.GetEnvironmentVariable(FileVariable) is { Length: > 0 };
 
-    /// <summary>The path of its file, which is created the first time.</summary>
+    /// <summary>Returns the path of the passphrase file, and creates the file on first use.</summary>
     public static string OfMachine()
     {
         var settings = Environment.GetFolderPath(

@@ -12,10 +12,15 @@ namespace RedisInfra.Cli.Engine;
 /// <param name="ToRefresh">The URNs that a refresh must check, because their objects may or may not exist.</param>
 internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> Names, IReadOnlyList<string> ToRefresh)
 {
-    /// <summary>The engine updates a resource with such an error, even if nothing has changed.</summary>
+    /// <summary>
+    /// The text for a resource's initErrors. The engine updates a resource that has such an error, even if nothing has
+    /// changed.
+    /// </summary>
     private const string Marker = "an earlier run was killed while it worked on this resource";
 
-    /// <summary>The resource whose refresh fails in another cluster.</summary>
+    /// <summary>
+    /// The type of the resource whose refresh fails if the context leads to a different Kubernetes cluster.
+    /// </summary>
     private const string IdentityCheck = "redisinfra:index:ClusterIdentityCheck";
 
     /// <summary>Null if there is nothing to settle.</summary>
@@ -77,7 +82,8 @@ internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> N
             return;
         }
 
-        // The object replaces an old one, and the resources that depend on the old one must stay behind both.
+        // The new object replaces an old object. Insert it before the old object, because the resources that depend on
+        // the old object must come after both in the state.
         resources.Insert(resources.IndexOf(old), created);
         var isOldGone = old["pendingReplacement"] is not null || (string?)old["id"] == id;
         if (isOldGone)
@@ -95,7 +101,10 @@ internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> N
     private static bool IsMarked(JsonNode resource) => resource["initErrors"] is JsonArray errors
         && errors.Any(error => (string?)error == Marker);
 
-    /// <summary>Our provider and Random can repeat a creation, and objects of Kubernetes can be refreshed.</summary>
+    /// <summary>
+    /// Whether an interrupted operation of this resource can be recovered: the redisinfra and Random providers can
+    /// repeat a creation, and Kubernetes objects can be refreshed.
+    /// </summary>
     private static bool HasKnownProvider(JsonNode resource) =>
         Package(resource) is "kubernetes" or "redisinfra" or "random";
 

@@ -6,8 +6,9 @@ using RedisInfra.Cli.Common;
 namespace RedisInfra.Cli.Engine;
 
 /// <summary>
-/// The executables by which the Pulumi CLI starts the programs that come with this one. In a clone they are links to
-/// ./redisinfra, which builds first. A .NET tool has only assemblies, so it writes a script for each.
+/// The executables through which the Pulumi CLI starts the programs that ship with redisinfra. In a clone they are
+/// links to ./redisinfra, which builds first. The installed .NET tool has only assemblies, so it writes a script for
+/// each program.
 /// </summary>
 internal static class Programs
 {
@@ -21,7 +22,9 @@ internal static class Programs
         ("resource", "redisinfra", typeof(Project).Assembly.GetName().Version!.ToString(3)),
     ];
 
-    /// <summary>Each installation of the tool has its own, so that projects can have different versions.</summary>
+    /// <summary>
+    /// Each installation of the tool has its own cache folder, so that projects can use different versions.
+    /// </summary>
     private static string Cache => Path.Combine(
         UserCache.Folder, "programs",
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(AppContext.BaseDirectory)))[..16]);
@@ -37,7 +40,10 @@ internal static class Programs
         return folder;
     }
 
-    /// <summary>Returns a PULUMI_HOME with the stand-ins. In the user's own, other projects would get them.</summary>
+    /// <summary>
+    /// Returns a separate PULUMI_HOME with the stand-in plugins. In the user's own PULUMI_HOME, other projects would
+    /// load them too.
+    /// </summary>
     public static string PrepareStandInHome()
     {
         var home = Path.Combine(Repository.Clone is { } clone ? $"{clone}/infra/stand-ins/obj" : Cache, "home");
@@ -62,14 +68,15 @@ internal static class Programs
             _ => ("pulumi-stand-ins", $" {name.Split('-')[^1]}"),
         };
         var dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../../dotnet"));
-        // Pulumi ends its plugins with kill -9, and each would leave the files for debuggers behind.
+        // Diagnostics are off, because Pulumi ends its plugins with kill -9, and each plugin would leave .NET's
+        // debugger files behind.
         var text = "#!/bin/sh\nexport DOTNET_EnableDiagnostics=0\n"
             + $"exec {Quoted(dotnet)} {Quoted($"{AppContext.BaseDirectory}{assembly}.dll")}{argument} \"$@\"\n";
         var file = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
         if (File.Exists(file) && File.ReadAllText(file) == text)
             return;
 
-        // Renamed, because another process may run it meanwhile.
+        // Write a temporary file and rename it, because another process may be running the script.
         var unfinished = $"{file}.{Path.GetRandomFileName()}";
         File.WriteAllText(unfinished, text);
         if (!OperatingSystem.IsWindows())
@@ -86,7 +93,7 @@ internal static class Programs
         }
         catch (IOException) when (File.Exists(link))
         {
-            // An earlier run made it.
+            // An earlier run has created the link.
         }
     }
 }

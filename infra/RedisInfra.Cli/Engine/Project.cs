@@ -9,7 +9,9 @@ internal sealed record Project(string Folder)
 
     public string? Backend => File.Text("backend", "url");
 
-    /// <summary>Whether it names no program, so that the one of RedisInfra reads its stack files.</summary>
+    /// <summary>
+    /// Whether the project has no program of its own, so that the program of RedisInfra reads its stack files.
+    /// </summary>
     public bool HasOnlyStackFiles
     {
         get

@@ -7,12 +7,12 @@ using RedisInfra.Model.Errors;
 namespace RedisInfra.Cli.Engine;
 
 /// <summary>
-/// Runs the Pulumi CLI. It is never killed by a cancellation, because that would leave its lock: Ctrl-C and SIGTERM
-/// reach it as Ctrl-C, and it ends when it is ready to.
+/// Runs the Pulumi CLI. A cancellation never kills the CLI, because that would leave the stack locked. Ctrl-C and
+/// SIGTERM are passed on as Ctrl-C, and the CLI ends when it is ready to.
 /// </summary>
 /// <param name="Path">The executable.</param>
-/// <param name="Folder">The folder of the project that it works on.</param>
-/// <param name="Variables">What it gets in addition to the environment of this process.</param>
+/// <param name="Folder">The folder of the project.</param>
+/// <param name="Variables">The variables that the CLI gets in addition to the environment of this process.</param>
 internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary<string, string> Variables)
 {
     private const int SigInt = 2;
@@ -24,7 +24,8 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     /// <exception cref="RefusedException">RI6063: there is no CLI that fits.</exception>
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
-        // The CLI that would be installed has no language host, and only the stand-ins bring their own.
+        // The official SDK needs the user's own Pulumi: the CLI that RedisInfra would install has no language host, and
+        // only the stand-ins include a language host.
         if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))
         {
             throw new RefusedException(CommandLineErrors.ProgramMissing.At(
@@ -57,14 +58,16 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         start.Environment.TryAdd("GOGC", "400");
         foreach (var (name, value) in Variables)
             start.Environment[name] = value;
-        // A signal to the whole group must not arrive twice: the second Ctrl-C ends the engine in the middle of a step.
+        // Start the CLI in its own session, so that a signal to the process group doesn't reach it twice. A second
+        // Ctrl-C ends the engine in the middle of a step.
         if (!SharesTerminal)
             StartThrough(start, "/usr/bin/setsid");
         // An engine that outlived a killed ./redisinfra would go on unseen, and hold the lock.
         StartThrough(start, "/usr/bin/setpriv", "--pdeathsig", "KILL");
 
         var started = new TaskCompletionSource<Process>(TaskCreationOptions.RunContinuationsAsynchronously);
-        // For the kernel, the parent is the thread that started the child. So this thread waits until the end.
+        // --pdeathsig fires when the thread that started the child ends, so a dedicated thread waits until the child
+        // has exited.
         var ended = Task.Factory.StartNew(
             () =>
             {

@@ -50,8 +50,8 @@ internal static class PulumiEnvironment
     }
 
     /// <summary>
-    /// The backend that the user has chosen, or else the project's folder; null for Pulumi Cloud by a token. A state in
-    /// the project's folder goes before a login, which may be for another project.
+    /// The backend that the user has chosen, or else the project's folder; null if an access token selects Pulumi
+    /// Cloud. A state in the project's folder takes precedence over a login, which may be for another project.
     /// </summary>
     internal static string? BackendOf(Project project, string? login, Func<string, string?> variable)
     {

@@ -9,7 +9,9 @@ namespace RedisInfra.Cli.Engine;
 /// <param name="Errors">Its standard error, if that was read. It has warnings, too.</param>
 internal sealed record PulumiResult(bool Succeeded, string Output, string Errors)
 {
-    /// <summary>Why the command didn't begin, if that is for a reason that has a code of its own.</summary>
+    /// <summary>
+    /// The diagnostic for a command that failed because the stack is locked or the passphrase is wrong; otherwise null.
+    /// </summary>
     public Diagnostic? Refusal
     {
         get

@@ -55,7 +55,7 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
         if (!mayCreate || !File.Exists(Project.FileOf(Name)))
             throw new DiagnosticException(Unknown(await KnownAsync(Cli, Project, cancellationToken)));
 
-        // The CLI writes this machine's salt into the file, which a team shares.
+        // Restore the stack file after "stack init", which writes this machine's salt into it. A team shares that file.
         var text = await File.ReadAllBytesAsync(Project.FileOf(Name), cancellationToken);
         var created = await Cli.ReadAsync(["stack", "init", "--no-select", .. Option], cancellationToken);
         await File.WriteAllBytesAsync(Project.FileOf(Name), text, CancellationToken.None);

@@ -25,7 +25,8 @@ internal sealed class StackRun : IDisposable
         _settings = settings;
         var salt = (string?)state["deployment"]?["secrets_providers"]?["state"]?["salt"];
         var namesSecretsProvider = (settings.At("encryptionsalt") ?? settings.At("secretsprovider")) is not null;
-        // Otherwise the CLI would write this machine's salt into the stack file, so it gets a copy.
+        // If the stack file names no salt and no secrets provider, the Pulumi CLI would write this machine's salt into
+        // it. So the CLI gets a temporary copy, unless the command is meant to edit the file.
         var file = editsSettings || namesSecretsProvider
             ? settings.Path
             : settings.CopyTo(_copies.FullName, salt is null ? [] : [("encryptionsalt", salt)]);
@@ -64,8 +65,13 @@ internal sealed class StackRun : IDisposable
         RetryAfterStaleLockAsync(
             () => _stack.Cli.ShowAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
 
-    /// <summary>Turns the operations that a killed run left pending into work for the next update.</summary>
-    /// <param name="hasCluster">Whether the cluster can say which of their objects exist.</param>
+    /// <summary>
+    /// Turns the operations that a killed run left pending into work for the next update. Does nothing if another run
+    /// holds the cleanup lock.
+    /// </summary>
+    /// <param name="hasCluster">
+    /// Whether a Kubernetes cluster answers, so that a refresh can find out which objects of those operations exist.
+    /// </param>
     public async Task RecoverAsync(bool hasCluster, CancellationToken cancellationToken)
     {
         if (_cleanupLock is null || PendingOperations.Settle(_state) is not { } settled)
@@ -78,7 +84,8 @@ internal sealed class StackRun : IDisposable
         var refresh = await ReadAsync(
             ["refresh", "--yes", "--skip-preview", .. settled.ToRefresh.Select(urn => $"--target={urn}")],
             cancellationToken);
-        // A refresh that fails, as it does in another cluster, may have dropped resources.
+        // A refresh that fails, for example in the wrong cluster, may have dropped resources from the state. In that
+        // case the state from before the refresh is imported again.
         var state = settled.State;
         if (refresh.Succeeded)
             state = settled.MarkAgain(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None));
@@ -103,7 +110,10 @@ internal sealed class StackRun : IDisposable
         Console.Error.Write(import.Errors);
     }
 
-    /// <summary>Runs a command again if only dead processes had locked the stack.</summary>
+    /// <summary>
+    /// Runs a command. If it fails because the stack is locked only by processes that no longer exist, removes the lock
+    /// and runs the command again.
+    /// </summary>
     private async Task<PulumiResult> RetryAfterStaleLockAsync(
         Func<Task<PulumiResult>> run, CancellationToken cancellationToken)
     {
@@ -122,8 +132,9 @@ internal sealed class StackRun : IDisposable
     }
 
     /// <summary>
-    /// Only one run on this machine may clean up: a second run could remove the new stack lock of the first. Returns
-    /// null if another run may clean up.
+    /// Takes the file lock that lets only one run on this machine clean up after a killed run. Without it, a second run
+    /// could remove the stack lock that the first run has just taken. Returns null if the file can't be locked, usually
+    /// because another run holds it.
     /// </summary>
     private static FileStream? TryTakeCleanupLock(Stack stack)
     {

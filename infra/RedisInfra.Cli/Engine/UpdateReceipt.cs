@@ -5,12 +5,12 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Engine;
 
 /// <summary>
-/// Remembers on this machine which state the last complete update has left, and for which declaration. With the same
-/// declaration and state, an update after a preview without changes would only repeat the preview's checks.
+/// Remembers on this machine which state the last complete update has left, and for which declaration. If neither has
+/// changed and the preview shows no changes, the update can be skipped: it would only repeat the preview's checks.
 /// </summary>
 /// <remarks>
-/// The preview alone doesn't prove that. It reports no change if only <c>protect</c>, a dependency or an output of the
-/// stack has changed, but the update must still write these into the state.
+/// The preview alone isn't enough to skip the update. It reports no change if only <c>protect</c>, a dependency or an
+/// output of the stack has changed, but the update must still write such a change into the state.
 /// </remarks>
 internal sealed class UpdateReceipt
 {

@@ -27,13 +27,13 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>The URN of its parent; "" for none.</summary>
     public string Parent => (string?)(Json["newState"] ?? Json["oldState"])?["parent"] ?? "";
 
-    /// <summary>The inputs before; null for a new resource.</summary>
+    /// <summary>The inputs before the step; null for a new resource.</summary>
     public JsonNode? Old => Json["oldState"]?["inputs"];
 
-    /// <summary>The inputs afterwards; null for a deleted resource.</summary>
+    /// <summary>The inputs after the step; null for a deleted resource.</summary>
     public JsonNode? New => Json["newState"]?["inputs"];
 
-    /// <summary>A replacement is up to three steps of the same resource.</summary>
+    /// <summary>Whether the step is part of a replacement, which has up to three steps for the same resource.</summary>
     public bool Replaces => Op is "replace" or "create-replacement" or "delete-replaced";
 
     /// <summary>The properties that require the replacement.</summary>
@@ -50,7 +50,7 @@ internal sealed record PlannedStep(JsonNode Json)
     /// <summary>The paths of the changed properties, also of secret ones, whose values are hidden.</summary>
     public IEnumerable<string> ChangedPaths => (Json["detailedDiff"] as JsonObject ?? []).Select(path => path.Key);
 
-    /// <summary>Whether a deletion only removes it from the state.</summary>
+    /// <summary>Whether a deletion only removes the resource from the state.</summary>
     public bool IsRetained => (bool?)Json["oldState"]?["retainOnDelete"] is true;
 
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>

@@ -102,7 +102,10 @@ internal static partial class PreviewEffects
         }
     }
 
-    /// <summary>ConfigMaps don't count: ordinary changes replace a dashboard.</summary>
+    /// <summary>
+    /// The effects of replaced resources. ConfigMaps don't count, because ordinary changes replace the ConfigMap of a
+    /// dashboard.
+    /// </summary>
     private static IEnumerable<PreviewEffect> ReplacementsIn(IEnumerable<PlannedStep> steps)
     {
         foreach (var step in steps.Where(step => step is { Replaces: true, OnlyGrowsPvcs: false, Type: not ConfigMap }))

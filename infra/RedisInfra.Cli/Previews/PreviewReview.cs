@@ -50,7 +50,7 @@ internal sealed class PreviewReview
     public bool IsAsked(ParseResult parsed) =>
         parsed.GetValue(_failOn) is { Length: > 0 } || parsed.GetValue(_markdown) is not null;
 
-    /// <summary>The effects as text; and why the command is refused, if it is.</summary>
+    /// <summary>The effects as text, and the reason to refuse the command (null if there is none).</summary>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
     public (string Text, string? Refusal) Review(ParseResult parsed, JsonNode json)
     {

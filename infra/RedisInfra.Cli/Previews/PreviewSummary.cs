@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Cli.Previews;
 
-/// <summary>A preview in the words of the Pulumi CLI, which would only show it by running it again.</summary>
+/// <summary>
+/// Formats a preview like the Pulumi CLI does. The CLI itself could only show the preview by running it again.
+/// </summary>
 /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
 internal sealed class PreviewSummary(JsonNode json)
 {

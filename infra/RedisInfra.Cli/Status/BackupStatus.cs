@@ -6,9 +6,9 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>The state of backups, as their CronJobs know it. The target isn't asked.</summary>
+/// <summary>The state of backups, as their CronJobs report it. The backup storage isn't queried.</summary>
 /// <param name="Name">The name of the deployment, or "name-pool".</param>
-/// <param name="Target">Where they are; "" if that isn't known.</param>
+/// <param name="Target">The backup storage; "" if it isn't known.</param>
 /// <param name="LastBackup">Null if none has succeeded.</param>
 /// <param name="LastTest">The last test restore that passed; null if none has.</param>
 internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? LastBackup, DateTimeOffset? LastTest)

@@ -90,8 +90,8 @@ internal static class EnsembleStatusReader
     }
 
     /// <summary>
-    /// The changes that a server is behind the leader. Changes before the last election don't count: a follower shows
-    /// its last one until the next change.
+    /// The number of changes that a server is behind the leader; null if a zxid is unknown. Changes before the last
+    /// election don't count, because a follower reports its zxid of the previous epoch until the next change.
     /// </summary>
     private static long? Lag(long? leaderZxid, long? serverZxid)
     {

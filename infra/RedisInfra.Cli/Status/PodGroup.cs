@@ -5,7 +5,7 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Selector">Their label selector.</param>
 internal sealed record PodGroup(PodLocation Location, string Selector)
 {
-    /// <summary>Reads it from the resource that gives the pods their users; null for other resources.</summary>
+    /// <summary>Reads the group from a Credentials resource; null for other resources.</summary>
     public static PodGroup? From(StateResource resource)
     {
         if (resource.Type != "redisinfra:index:Credentials")

@@ -11,7 +11,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
     /// <summary>The Secret with the servers' CA; null without TLS.</summary>
     public string? CaSecret { get; init; }
 
-    /// <summary>The identity of the cluster that it was deployed to.</summary>
+    /// <summary>The identity of the Kubernetes cluster that the deployment is in; null if the state has none.</summary>
     public string? Identity { get; init; }
 
     /// <summary>Reads the input <c>kubernetes</c> of a resource; null without a namespace.</summary>
@@ -36,7 +36,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
     public async Task<AgentReply> CallAsync(
         KubeClient client, PodAgent agent, AgentCall call, CancellationToken cancellationToken)
     {
-        // A repair copies all files first.
+        // A repair gets more time, because it first copies all files.
         var timeout = call is AgentCall.Repair ? TimeSpan.FromHours(1) : TimeSpan.FromSeconds(15);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeout);

@@ -14,10 +14,12 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
     private static readonly ImmutableArray<string> s_workloads =
         ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 
-    /// <summary>The component's own user, which needs no declared one.</summary>
+    /// <summary>
+    /// The admin user that the component always creates, so status doesn't depend on a declared user.
+    /// </summary>
     public const string User = "redisinfra-admin";
 
-    /// <summary>Its password in clear; it is only sent to Redis.</summary>
+    /// <summary>The password of the admin user in clear text. It is only sent to Redis.</summary>
     public string? Password { get; init; }
 
     /// <summary>The name of the clients' Service, which is also in the server's certificate.</summary>
@@ -28,7 +30,7 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
 
     public override string ToString() => Name;
 
-    /// <summary>Reads it from the component's children; null while its workload doesn't exist.</summary>
+    /// <summary>Reads the record from the component's children; null while its workload doesn't exist.</summary>
     public static ServerRecord? From(StateResource component, IEnumerable<StateResource> resources)
     {
         var children = resources.Where(resource => resource.Parent == component.Urn).ToList();

@@ -35,7 +35,9 @@ internal sealed record StackRecords(
     /// <summary>Where each deployment is, by its name.</summary>
     public IEnumerable<(string Name, PodLocation Location)> Locations { get; init; } = [];
 
-    /// <summary>Whether some of them are in the user's current cluster.</summary>
+    /// <summary>
+    /// Whether any deployment names no kubeconfig and no context, and so uses the user's current context.
+    /// </summary>
     public bool UseCurrentContext => Clusters.Select(cluster => cluster.Pods)
         .Concat(Servers.Select(server => server.Pods)).Concat(Pools.Select(pool => pool.Pods))
         .Concat(Sentinels.Select(set => set.Pods)).Concat(Ensembles.Select(ensemble => ensemble.Pods))

@@ -15,7 +15,9 @@ internal sealed record StackStatus(
     /// <summary>Findings about full servers, about backups, and about what couldn't be checked.</summary>
     public ImmutableArray<string> Findings { get; init; } = [];
 
-    /// <summary>Findings about servers that are nearly full, and a backup that failed. All is still ok.</summary>
+    /// <summary>
+    /// Warnings about servers that are nearly full, and about a failed backup. They don't make the status fail.
+    /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 
     public bool Ok => Findings.IsEmpty

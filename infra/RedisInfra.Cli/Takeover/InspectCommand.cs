@@ -71,7 +71,10 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         }
     }
 
-    /// <summary>Without a password, it tries those in the Secrets that the pods use.</summary>
+    /// <summary>
+    /// Reads the existing Redis, and proposes a deployment. If no password was given, tries the passwords in the
+    /// Secrets that the pods use.
+    /// </summary>
     private static async Task<Proposal> ProposeAsync(
         TakeoverRequest request, ServerAccess access, KubeClient? client, CancellationToken cancellationToken)
     {

@@ -7,16 +7,19 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Takeover;
 
-/// <summary>A deployment like an existing installation, which rehearses its takeover.</summary>
+/// <summary>
+/// A proposed deployment that resembles an existing installation, and is set to rehearse the takeover of that
+/// installation.
+/// </summary>
 internal sealed record Proposal(TakeoverRequest Request, Installation Source, SourceSurvey Survey)
 {
     private const int StrongPassword = 16;
     private const long Mebibyte = 1 << 20;
 
-    /// <summary>The Services that its clients use.</summary>
+    /// <summary>The Services that the clients of the installation use.</summary>
     public IReadOnlyList<string> Services { get; init; } = [];
 
-    /// <summary>The Secret that has its password, if one is known.</summary>
+    /// <summary>The Secret that has the installation's password; null if none is known.</summary>
     public (string Name, string Key)? Secret { get; init; }
 
     /// <summary>The length of the clients' password; 0 if they need none.</summary>
@@ -108,7 +111,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var replicas = Topology == BackupTopology.Sentinel ? Math.Max(Replicas, 1) : Replicas;
         if (Topology != BackupTopology.Standalone)
             yield return Setting.Create("ReplicasPerShard", replicas);
-        // Room for what it was allowed to hold, and for half as much again as it has.
+        // Leave room for the largest master's maxmemory, or for 1.5 times its data if that is more.
         var data = Source.Masters.Max(
             master => Math.Max(master.Info.Number("maxmemory"), master.Info.DataMemory * 3 / 2));
         var memory = Enumerable.Range(1, 1 << 12).Select(steps => steps * 512)
@@ -130,7 +133,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         var hasOpenSentinels = HasOpenSentinels && PasswordLength > 0 && Source.Ring is null;
         if (hasOpenSentinels)
             yield return Setting.Create("SentinelPassword", "");
-        // The password of another user says nothing about that of the clients.
+        // With --user, the known password is that user's, and says nothing about the length of the clients' password.
         var isShort = PasswordLength < StrongPassword && Request.User is null;
         if (PasswordLength == 0 || isShort || hasOpenSentinels)
             yield return Setting.Create("AllowWeakPasswords", true);

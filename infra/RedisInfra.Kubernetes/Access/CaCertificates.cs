@@ -8,8 +8,8 @@ namespace RedisInfra.Kubernetes;
 internal static class CaCertificates
 {
     /// <summary>
-    /// The policy for a server's certificate; null for the system's. The library's SslCaCerts isn't used: with it,
-    /// certificates for other servers are accepted.
+    /// The policy for validating a server's certificate; null to use the system's CAs. The client library's SslCaCerts
+    /// isn't used, because it accepts certificates that were issued for other servers.
     /// </summary>
     public static X509ChainPolicy? ReadPolicy(JsonObject entry, string prefix = "")
     {

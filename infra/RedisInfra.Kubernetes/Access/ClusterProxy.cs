@@ -4,8 +4,9 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
-/// The proxy to an API server, as kubectl finds it: the cluster's <c>proxy-url</c>, else HTTPS_PROXY and NO_PROXY. For
-/// NO_PROXY .NET doesn't support networks and parent domains, and it uses the proxy even for this machine.
+/// The proxy to an API server, as kubectl finds it: the cluster's <c>proxy-url</c>, else HTTPS_PROXY and NO_PROXY. The
+/// default proxy of .NET isn't enough: it doesn't support networks and parent domains in NO_PROXY, and it uses the
+/// proxy even for localhost.
 /// </summary>
 internal sealed class ClusterProxy(string? noProxy) : IWebProxy
 {

@@ -102,7 +102,8 @@ internal sealed class KubeLogin : DelegatingHandler
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            // .NET reports a cancellation, which callers would mistake for the user's.
+            // .NET reports a connect timeout as a cancellation, which callers would mistake for a cancellation by the
+            // user.
             throw new HttpRequestException($"no connection within {s_connectTimeout.TotalSeconds:0} s", exception);
         }
     }

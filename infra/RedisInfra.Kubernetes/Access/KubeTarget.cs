@@ -1,8 +1,8 @@
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
-/// A cluster as a user names it. What is omitted is as for kubectl: KUBECONFIG or ~/.kube/config, its current context,
-/// that context's namespace.
+/// A cluster as a user names it. Omitted values have kubectl's defaults: KUBECONFIG or ~/.kube/config, its current
+/// context, and that context's namespace.
 /// </summary>
 /// <param name="Kubeconfig">A path, several separated as in KUBECONFIG, or the text of a kubeconfig.</param>
 /// <param name="Context">A context of the kubeconfig.</param>
@@ -10,8 +10,8 @@ namespace RedisInfra.Kubernetes;
 public sealed record KubeTarget(string? Kubeconfig = null, string? Context = null, string? Namespace = null)
 {
     /// <summary>
-    /// The identity that the cluster must have (<see cref="KubeClient.IdentityAsync"/>), or no client is connected;
-    /// null for any.
+    /// The identity that the cluster must have (<see cref="KubeClient.IdentityAsync"/>). Connecting fails if the
+    /// cluster has another identity. Null accepts any cluster.
     /// </summary>
     public string? Identity { get; init; }
 

@@ -19,7 +19,10 @@ internal static class KubeconfigFiles
         "command",
     ];
 
-    /// <summary>Building it costs more than reading a file, and a provider reads the file for each call.</summary>
+    /// <summary>
+    /// Shared, because building a deserializer costs more than reading a file, and the provider reads the file for each
+    /// call.
+    /// </summary>
     private static readonly IDeserializer s_yaml = new DeserializerBuilder().Build();
 
     private static string Home => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);

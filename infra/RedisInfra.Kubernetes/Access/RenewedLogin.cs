@@ -52,7 +52,10 @@ internal abstract class RenewedLogin(JsonObject? credential) : ITokenProvider
         }
     }
 
-    /// <summary>Has the login renewed, unless that has happened since the refused request was sent.</summary>
+    /// <summary>
+    /// Drops a credential that was refused, so that the next request renews it. Does nothing if it was already renewed
+    /// since the refused request was sent.
+    /// </summary>
     public void Forget(AuthenticationHeaderValue? refused)
     {
         if (_credential?.Text("token") == refused?.Parameter)

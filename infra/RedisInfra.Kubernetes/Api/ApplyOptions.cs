@@ -6,7 +6,9 @@ public sealed record ApplyOptions
     /// <value>The name under which the fields are owned; default "redisinfra".</value>
     public string FieldManager { get; init; } = "redisinfra";
 
-    /// <value>Whether fields of other managers are taken over; default false: they are a conflict.</value>
+    /// <value>
+    /// Whether this manager takes ownership of other managers' fields. Default false: such fields are a conflict.
+    /// </value>
     public bool Force { get; init; }
 
     /// <value>Whether the server only computes the result; default false.</value>

@@ -1,8 +1,8 @@
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
-/// Makes a call for each of many pods or objects. One after another takes minutes from far away, and an API server
-/// refuses too many at once.
+/// Makes a call for each of many pods or objects, with limited concurrency. Sequential calls take minutes over a slow
+/// network, and an API server refuses too many calls at once.
 /// </summary>
 public static class Concurrently
 {
@@ -37,7 +37,7 @@ public static class Concurrently
         }
     }
 
-    /// <summary>The same for calls without a result.</summary>
+    /// <summary>Makes a call without a result for each item. After a failure, no more calls start.</summary>
     public static Task ForEachAsync<T>(IEnumerable<T> items, Func<T, Task> call) => SelectAsync(items, async item =>
     {
         await call(item);

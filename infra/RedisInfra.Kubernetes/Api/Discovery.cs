@@ -26,7 +26,10 @@ internal sealed class Discovery(Func<string, CancellationToken, Task<JsonObject?
             (await KindsAsync(apiVersion, cancellationToken)).FirstOrDefault(resource => resource.Kind == kind);
     }
 
-    /// <summary>Every version of the group that serves the kind, the server's preferred one first.</summary>
+    /// <summary>
+    /// Every version of the group that serves the kind, in the order in which the API server lists them (preferred
+    /// first).
+    /// </summary>
     public async Task<IReadOnlyList<string>> ServedVersionsAsync(
         string group, string kind, CancellationToken cancellationToken)
     {

@@ -4,11 +4,17 @@ namespace RedisInfra.Kubernetes;
 
 public sealed partial class KubeClient
 {
-    /// <summary>After this time, the kubeconfig's files are read again: a certificate may have been renewed.</summary>
+    /// <summary>
+    /// How long a client is shared. After that, the files that the kubeconfig names are read again, because a
+    /// certificate may have been renewed.
+    /// </summary>
     private static readonly TimeSpan s_sharedFor = TimeSpan.FromMinutes(1);
     private static readonly ConcurrentDictionary<string, KubeClient> s_shared = new();
 
-    /// <summary>Shorter than the time that many operations continue after their own check of the identity.</summary>
+    /// <summary>
+    /// How long an identity is reused without reading it again. This is shorter than the time for which many operations
+    /// keep running after their own identity check.
+    /// </summary>
     private static readonly TimeSpan s_identityLifetime = TimeSpan.FromSeconds(5);
     private long? _sharedSince;
     private SeenIdentity? _seen;

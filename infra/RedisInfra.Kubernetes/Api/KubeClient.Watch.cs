@@ -120,7 +120,8 @@ public sealed partial class KubeClient
     }
 
     /// <summary>
-    /// One watch request's events; "LOST" when the connection broke, nothing when the server ended it.
+    /// The events of one watch request. Ends with a "LOST" event if the connection broke, and without an extra event if
+    /// the server ended the watch.
     /// </summary>
     private async IAsyncEnumerable<(string Type, JsonObject Object)> ReadWatchAsync(
         KubeResource resource, string? scope, KubeSelector? selector, string version,
@@ -150,7 +151,7 @@ public sealed partial class KubeClient
 
         using var owned = response;
         using var reader = new StreamReader(await response.Content.ReadAsStreamAsync(cancellationToken));
-        // The server ends each watch after a while; one that lasts longer is a dead connection.
+        // The server ends each watch after WatchSeconds, so a watch that lasts longer has a dead connection.
         using var timer = _time.CreateTimer(
             _ => deadline.Cancel(), null, TimeSpan.FromSeconds(WatchSeconds + 30), Timeout.InfiniteTimeSpan);
         while (true)

@@ -48,8 +48,8 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
     /// <exception cref="UnreachableException">
-    /// RI4002 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or not accepted. RI4010 and
-    /// RI4011: it isn't known to have the identity of the target.
+    /// RI4002 to RI4006: no login plugin, kubeconfig or context, no answer within 30 s, or the credentials are refused.
+    /// RI4010 and RI4011: the cluster's identity isn't the expected identity, or can't be read.
     /// </exception>
     public static async Task<KubeClient> ConnectAsync(
         KubeTarget target, TimeProvider? time = null, CancellationToken cancellationToken = default)
@@ -70,14 +70,14 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Reads which cluster this is, as far as the client's namespace is concerned.</summary>
+    /// <summary>Reads the cluster's identity, which is specific to the client's namespace.</summary>
     /// <exception cref="KubeException">The server refused.</exception>
     public async Task<ClusterIdentity> IdentityAsync(CancellationToken cancellationToken)
     {
         var account = await TryGetPathAsync(
             $"api/v1/namespaces/{Uri.EscapeDataString(Context.Namespace)}/serviceaccounts/default", cancellationToken);
         var identity = new ClusterIdentity(Context, (string?)account?["metadata"]?["uid"]);
-        // A missing namespace may be created in the next moment.
+        // A missing identity isn't cached, because the namespace may be created at any moment.
         _seen = account is null ? null : new(identity, _time.GetTimestamp());
         return identity;
     }
@@ -126,7 +126,8 @@ public sealed partial class KubeClient : IAsyncDisposable
     {
         try
         {
-            // The context leads elsewhere, so the wanted cluster can't be reached. It may have been replaced.
+            // If the context leads to a different cluster, the expected cluster counts as unreachable. It may have been
+            // replaced.
             var found = RecentIdentity ?? await IdentityAsync(cancellationToken);
             if (found.Uid != identity)
                 throw new UnreachableException(found.Mismatch(identity));
@@ -216,7 +217,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends a request and returns the response with its body unread. Throws errors.</summary>
+    /// <summary>Sends a request, and returns the response with its body unread. Throws for an error status.</summary>
     private async Task<HttpResponseMessage> OpenAsync(
         HttpMethod method, string path, JsonObject? body, bool isIdempotent, CancellationToken cancellationToken,
         string mediaType = MediaTypeNames.Application.Json)

@@ -34,11 +34,13 @@ public sealed class KubeException : Exception
     /// <summary>Whether another manager owns a field that was applied.</summary>
     public bool IsFieldConflict => Causes.Any(cause => cause.Reason == "FieldManagerConflict");
 
-    /// <summary>Whether a permission is missing.</summary>
+    /// <summary>Whether the request was forbidden by RBAC or by a policy. An exceeded quota doesn't count.</summary>
     public bool IsForbidden =>
         Status == HttpStatusCode.Forbidden && Causes.Count == 0 && !Message.Contains("exceeded quota");
 
-    /// <summary>Whether it is forbidden for this user, and not by a policy for everybody.</summary>
+    /// <summary>
+    /// Whether RBAC forbids the request for this user, as opposed to a policy that forbids it for everybody.
+    /// </summary>
     public bool IsMissingPermission => IsForbidden && Message.Contains(" cannot ") && Message.Contains(" resource \"");
 
     /// <summary>Reads the body of a refusal. <paramref name="redact"/> removes secrets.</summary>

@@ -62,10 +62,12 @@ public static class KubeModels
     public static T? Find<T>(this IDictionary<string, T>? map, string key) where T : class =>
         map is not null && map.TryGetValue(key, out var value) ? value : null;
 
-    /// <summary>A map of a model, which is null if it is empty.</summary>
+    /// <summary>
+    /// A copy of a model's map; empty if the map is null, which is how models represent an empty map.
+    /// </summary>
     public static Dictionary<string, T> OrEmpty<T>(this IDictionary<string, T>? map) => map is null ? [] : new(map);
 
-    // Quantities have a parser of their own, which throws the other types.
+    // Quantities have their own parser, which throws exceptions other than JsonException.
     private static bool IsMismatch(Exception exception) => exception
         is JsonException or FormatException or ArgumentException or OverflowException or InvalidOperationException
         or NotSupportedException;

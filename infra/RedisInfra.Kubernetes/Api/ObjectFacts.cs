@@ -18,7 +18,7 @@ public static class ObjectFacts
     /// <summary>kind, or "".</summary>
     public static string Kind(this JsonObject json) => (string?)json["kind"] ?? "";
 
-    /// <summary>The decoded texts of a Secret by key.</summary>
+    /// <summary>The decoded entries of a Secret.</summary>
     public static IEnumerable<KeyValuePair<string, string>> SecretTexts(this JsonObject secret) =>
         (secret["data"] as JsonObject ?? []).Select(entry => KeyValuePair.Create(
             entry.Key, Encoding.UTF8.GetString(Convert.FromBase64String((string?)entry.Value ?? ""))));

@@ -20,7 +20,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The version of Jobs and CronJobs.</summary>
     public const string ApiVersion = "batch/v1";
 
-    /// <summary>The time after which Kubernetes deletes a Job of a process that was killed.</summary>
+    /// <summary>
+    /// The TTL of a finished Job. It lets Kubernetes delete the Job if the process that started it was killed.
+    /// </summary>
     private const int KeptSeconds = 600;
 
     /// <summary>The annotation of a kept Job with a digest of its spec.</summary>
@@ -28,22 +30,33 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The time for a deleted Job to disappear. It never does while its pod is on a failed node.</summary>
+    /// <summary>
+    /// The time limit for a deleted Job to disappear. A Job never disappears while its pod is on a failed node.
+    /// </summary>
     private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>The uid of the CronJob, if a result should count as one of its own; otherwise null.</summary>
+    /// <summary>
+    /// The uid of the CronJob, if the Job's result should count as a result of that CronJob; otherwise null.
+    /// </summary>
     public string? Owner { get; init; }
 
     /// <summary>
-    /// Whether it has exactly its <see cref="Name"/>, and stays until somebody deletes it. A later run then waits for
-    /// the same Job, unless that has failed, or still works with another spec.
+    /// Whether the Job is named exactly <see cref="Name"/>, without a random suffix, and stays until somebody deletes
+    /// it. A later run then waits for the same Job, unless that Job has failed or is still running with a different
+    /// spec.
     /// </summary>
     public bool IsKept { get; init; }
 
-    /// <summary>The agent's files for a Secret that is deleted with the Job; null: those of the spec.</summary>
+    /// <summary>
+    /// The agent's files, which go into a Secret that is deleted with the Job. Null to use the Secret that the spec
+    /// names.
+    /// </summary>
     public JsonObject? AgentFiles { get; init; }
 
-    /// <summary>Gets a tunnel to the agent when that listens. It may fail with an <see cref="IOException"/>.</summary>
+    /// <summary>
+    /// Called with a tunnel to the agent once the agent listens; null if the command needs no tunnel. It may throw an
+    /// <see cref="IOException"/>.
+    /// </summary>
     public Func<Stream, CancellationToken, Task>? Receive { get; init; }
 
     /// <summary>The labels of its pods.</summary>
@@ -67,9 +80,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     public BackupJob WithoutAccount() =>
         Changed(spec => spec.At("template", "spec")!.AsObject().Remove("serviceAccountName"));
 
-    /// <summary>The same Job with another temporary server.</summary>
-    /// <param name="image">Its image; null to keep it.</param>
-    /// <param name="memory">Its memory, as a quantity of Kubernetes.</param>
+    /// <summary>A copy of the Job with a different image and memory for its temporary Redis server.</summary>
+    /// <param name="image">The server's image; null to keep the image.</param>
+    /// <param name="memory">The server's memory, as a Kubernetes quantity.</param>
     public BackupJob WithServer(string? image, string memory) => Changed(spec =>
     {
         var server = Named(spec, "initContainers", BackupLayout.Server);
@@ -88,7 +101,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
     /// <returns>The agent's last message.</returns>
     /// <exception cref="DiagnosticException">The agent has refused, or its command has failed.</exception>
-    /// <exception cref="UnreachableException">The Job couldn't run, or couldn't use its target.</exception>
+    /// <exception cref="UnreachableException">The Job couldn't run, or couldn't use the storage.</exception>
     public async Task<string> RunAsync(
         KubeClient client, IReadOnlyList<string> command, Action<string> report,
         CancellationToken cancellationToken)
@@ -189,7 +202,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         return pods.Items is [var pod, ..] ? pod.Name() : null;
     }
 
-    /// <returns>Why the tunnel broke; null if it didn't. The agent then ends, and may know more.</returns>
+    /// <returns>
+    /// The reason why the tunnel broke; null if it didn't. After a break the agent exits, and its log may say more.
+    /// </returns>
     private static async Task<string?> TunnelAsync(
         KubeClient client, JsonObject job, Func<Stream, CancellationToken, Task> receive,
         CancellationToken cancellationToken)
@@ -233,7 +248,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         return HasSucceeded(earlier) || isStillUseful;
     }
 
-    /// <summary>The kept Job of an earlier run; null if there is none, or if it had to be deleted.</summary>
+    /// <summary>
+    /// The kept Job of an earlier run; null if there is none. A Job that can't be continued is deleted, and null is
+    /// returned.
+    /// </summary>
     private async Task<JsonObject?> FindEarlierAsync(
         KubeClient client, JsonObject manifest, CancellationToken cancellationToken)
     {

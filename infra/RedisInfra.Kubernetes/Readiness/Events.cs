@@ -14,7 +14,7 @@ internal static class Events
     public static bool MayBeAbout(this Corev1Event entry, string uid) =>
         string.IsNullOrEmpty(entry.InvolvedObject?.Uid) || entry.InvolvedObject.Uid == uid;
 
-    /// <summary>Which field has the time depends on the API that the event's author uses.</summary>
+    /// <summary>The time of the event. Which field holds it depends on the API that the event's source uses.</summary>
     public static DateTime LastSeen(this Corev1Event entry) =>
         entry.LastTimestamp ?? entry.Series?.LastObservedTime ?? entry.EventTime ?? DateTime.MinValue;
 

@@ -1,12 +1,13 @@
 namespace RedisInfra.Kubernetes.Readiness;
 
-/// <summary>Measures how long each reason has lasted. Pure: the caller passes the time.</summary>
+/// <summary>Measures how long each reason for not being ready has lasted. Pure: the caller passes the time.</summary>
 internal sealed class GraceClock(ReadinessOptions options)
 {
     private readonly Dictionary<(ReasonKind Kind, string About), TimeSpan> _since = [];
 
     /// <summary>
-    /// The reasons whose grace period is over at <paramref name="now"/>, and the time when the next one ends.
+    /// The reasons whose grace period is over at <paramref name="now"/>, and the time when the next grace period ends
+    /// (null if no grace period is running).
     /// </summary>
     public (IReadOnlyList<NotReadyReason> Expired, TimeSpan? NextDue) Update(
         IReadOnlyList<NotReadyReason> reasons, TimeSpan now)

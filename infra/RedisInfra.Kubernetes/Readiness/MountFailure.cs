@@ -1,8 +1,8 @@
 namespace RedisInfra.Kubernetes.Readiness;
 
 /// <summary>
-/// Explains the kubelet's messages about failed mounts: they have a command line, and as the reason only the output of
-/// the node's mount program. Pure.
+/// Explains the kubelet's messages about failed mounts. These messages only have the mount command and its raw output.
+/// Pure.
 /// </summary>
 internal static class MountFailure
 {

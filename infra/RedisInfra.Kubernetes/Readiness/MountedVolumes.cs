@@ -6,12 +6,15 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// <summary>Compares the data volumes that a pod has mounted with the PVCs that exist now. Pure.</summary>
 public static class MountedVolumes
 {
-    /// <summary>The two times may come from different API servers.</summary>
+    /// <summary>
+    /// The tolerance for comparing a PVC's creation time with a pod's scheduling time, which may come from different
+    /// API servers.
+    /// </summary>
     private static readonly TimeSpan s_clockSkew = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// The names of the PVCs with the pod's data. A pod without a node has mounted none, and a pod that is being
-    /// deleted can't keep any.
+    /// The names of the PVCs with the pod's data. Empty for an unscheduled pod, which has mounted nothing, and for a
+    /// terminating pod, which can't keep its volumes.
     /// </summary>
     public static IEnumerable<string> PvcNames(V1Pod pod)
     {
@@ -42,7 +45,10 @@ public static class MountedVolumes
         return null;
     }
 
-    /// <summary>A pod doesn't record the UIDs of its PVCs, but it only gets a node when all of them exist.</summary>
+    /// <summary>
+    /// Whether the PVC was created after the pod was scheduled, and so isn't the PVC that the pod has mounted. A pod
+    /// doesn't record the UIDs of its PVCs, but is only scheduled when all of them exist.
+    /// </summary>
     private static bool IsNewerThanMount(V1PersistentVolumeClaim pvc, V1Pod pod)
     {
         var scheduledAt = pod.Condition("PodScheduled")?.LastTransitionTime;

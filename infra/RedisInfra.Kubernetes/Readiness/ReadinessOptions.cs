@@ -18,20 +18,21 @@ public sealed record ReadinessOptions
     public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <value>
-    /// The same for reasons that never disappear by themselves: an invalid image name, refused by policy; default 5 s.
+    /// The grace period for reasons that never disappear by themselves, such as an invalid image name or a refusal by a
+    /// policy; default 5 s.
     /// </value>
     public TimeSpan ShortGrace { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <value>
-    /// The same for failing probes; null, the default, waits until the timeout: a Redis server isn't ready while it
-    /// loads its data.
+    /// The grace period for failing probes. Null, the default, waits until the timeout, because a Redis server isn't
+    /// ready while it loads its data.
     /// </value>
     public TimeSpan? ProbeGrace { get; init; }
 
     internal TimeSpan TimeoutOf(JsonObject target) =>
         Timeout ?? (target.Kind() == "PersistentVolumeClaim" ? s_pvcTimeout : s_defaultTimeout);
 
-    /// <summary>The grace period of a reason; null: the whole wait.</summary>
+    /// <summary>The grace period of a reason; null if the reason never ends the wait before the timeout.</summary>
     internal TimeSpan? GraceOf(NotReadyReason reason) => reason.Kind switch
     {
         ReasonKind.Failed => TimeSpan.Zero,
@@ -41,7 +42,8 @@ public sealed record ReadinessOptions
         _ => Grace,
     };
 
-    // Right after its creation a namespace has no service account and no computed quota: such refusals are temporary.
+    // Only these refusals are final. Others may be temporary: a new namespace has no ServiceAccount and no computed
+    // quota yet.
     private static bool IsFinal(string message) =>
         message.Contains("exceeded quota", StringComparison.Ordinal)
         || message.Contains("violates PodSecurity", StringComparison.Ordinal)

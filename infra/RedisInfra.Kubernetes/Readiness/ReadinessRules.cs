@@ -9,7 +9,9 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// </summary>
 public static class ReadinessRules
 {
-    /// <summary>A load balancer usually has an address by then. Afterwards, the message also says what to do.</summary>
+    /// <summary>
+    /// A load balancer usually has an address within this time. After that, the progress message also says what to do.
+    /// </summary>
     internal static readonly TimeSpan UsualLoadBalancerDelay = TimeSpan.FromSeconds(15);
 
     /// <summary>Whether there is anything to wait for once this object exists.</summary>

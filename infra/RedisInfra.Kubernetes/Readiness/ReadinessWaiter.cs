@@ -13,10 +13,11 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
 
     /// <summary>Waits until <paramref name="target"/>, as it was applied, is ready.</summary>
     /// <param name="target">The object as the server returned it.</param>
-    /// <param name="report">Receives the report, and each new reason ("warning: …"), whenever they change.</param>
+    /// <param name="report">Receives the progress whenever it changes, and each new reason once ("warning: …").</param>
     /// <returns>The object when it is ready.</returns>
-    /// <exception cref="ReadinessException">It didn't become ready in time, or a reason outlasted its grace
-    /// period.</exception>
+    /// <exception cref="ReadinessException">
+    /// It didn't become ready in time, or a reason outlasted its grace period.
+    /// </exception>
     /// <exception cref="KubeException">The server refused to let it be watched.</exception>
     public async Task<JsonObject> WaitAsync(
         JsonObject target, Action<string>? report, CancellationToken cancellationToken)
@@ -75,7 +76,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
     {
         var isTimeout = expired.Count == 0;
         var address = target.Namespace() is { } ns ? $"{ns}/{target.Name()}" : target.Name();
-        // The fatal ones first; the others may explain them.
+        // List the reasons that ended the wait first. The other reasons may explain them.
         var reasons = expired.Concat(state.Reasons.Except(expired)).ToList();
         var lines = new List<string>
         {
@@ -96,7 +97,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
         return new ReadinessException(string.Join('\n', lines), reasons, isTimeout, target);
     }
 
-    /// <summary>The last lines of the container's previous log, or else of its current one.</summary>
+    /// <summary>The last lines of the log of the container's previous run, or else of its current run.</summary>
     private async Task<IReadOnlyList<string>> LogAsync(
         JsonObject target, string pod, string container, CancellationToken cancellationToken)
     {
@@ -111,7 +112,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
             }
             catch (KubeException)
             {
-                // No such run, or no permission to read logs.
+                // The container has no such run, or the user has no permission to read logs.
             }
         }
 

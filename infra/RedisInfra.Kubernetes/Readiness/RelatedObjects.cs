@@ -2,10 +2,10 @@ using k8s.Models;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
-/// <summary>The objects that decide whether another one is ready.</summary>
+/// <summary>The objects that decide whether the awaited object is ready.</summary>
 public sealed record RelatedObjects
 {
-    /// <value>The pods its selector matches.</value>
+    /// <value>The pods that the awaited object's selector matches.</value>
     public IReadOnlyList<V1Pod> Pods { get; init; } = [];
 
     /// <value>A Deployment's ReplicaSets.</value>

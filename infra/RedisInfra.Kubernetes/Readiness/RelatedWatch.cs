@@ -33,7 +33,10 @@ internal sealed class RelatedWatch(
         [.. Objects.Select(json => (T)_models.GetValue(json, KubeModels.As<T>))];
 
     /// <summary>Watches until cancelled, and calls <paramref name="onChange"/> after each change.</summary>
-    /// <param name="isNeeded">Whether a refusal is thrown. Otherwise the kind counts as empty.</param>
+    /// <param name="isNeeded">
+    /// True: an error of the API server is thrown. False: after an error, the wait continues without more objects of
+    /// this kind.
+    /// </param>
     public async Task RunAsync(bool isNeeded, Action onChange, CancellationToken cancellationToken)
     {
         try

@@ -84,7 +84,7 @@ internal sealed class WaitRun : IAsyncDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The limit is over.
+            // The time limit has passed without a change.
         }
     }
 

@@ -96,8 +96,8 @@ internal static class WorkloadRules
     }
 
     /// <summary>
-    /// Null if the controller is going to replace the broken pod of an earlier revision. In an ordered StatefulSet,
-    /// the controller may instead wait for this very pod, forever.
+    /// Adjusts the reason why a pod of an earlier revision is broken. Returns null if the controller is going to
+    /// replace the pod. In an ordered StatefulSet, the controller may instead wait for this very pod, forever.
     /// </summary>
     private static NotReadyReason? OfOldPod(NotReadyReason reason, V1StatefulSet set)
     {

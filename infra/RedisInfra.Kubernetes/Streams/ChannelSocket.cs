@@ -81,7 +81,8 @@ internal sealed class ChannelSocket : IAsyncDisposable
     }
 
     /// <summary>
-    /// The next bytes and their channel; -1 at the end. They are valid until the next call.
+    /// The next bytes and their channel; the channel is -1 at the end of the stream. The bytes are valid until the next
+    /// call.
     /// </summary>
     public async ValueTask<(int Channel, ReadOnlyMemory<byte> Data)> ReceiveAsync(CancellationToken cancellationToken)
     {

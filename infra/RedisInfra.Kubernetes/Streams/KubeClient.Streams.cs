@@ -27,8 +27,9 @@ public sealed partial class KubeClient
         return new PortForwardStream(socket, $"pod {podNamespace}/{pod} port {port}");
     }
 
-    // A refused handshake gives no body. The same request without an upgrade runs nothing and is refused with the
-    // reason; "400" there only says that an upgrade was expected, so the refusal was about WebSockets.
+    // A refused WebSocket handshake has no body, so repeat the request without an upgrade: it runs nothing, and is
+    // refused with the reason. A "400" for this request only says that an upgrade was expected, which means that the
+    // first refusal was about WebSockets.
     private async Task ThrowRefusalAsync(
         string path, HttpStatusCode status, string error, CancellationToken cancellationToken)
     {

@@ -8,7 +8,7 @@ namespace RedisInfra.Kubernetes.Takeover;
 /// <summary>Reads what is needed to reach the servers in a namespace.</summary>
 public static class SourceNamespace
 {
-    /// <summary>Its pods and Services.</summary>
+    /// <summary>Reads the pods and Services of a namespace.</summary>
     /// <exception cref="KubeException">The server refused.</exception>
     public static async Task<PodDirectory> DirectoryAsync(
         this KubeClient client, string @namespace, CancellationToken cancellationToken)
@@ -19,7 +19,7 @@ public static class SourceNamespace
         return new(@namespace, [.. (await pods).Select(ReadPod)], [.. (await services).Items.Select(ReadService)]);
     }
 
-    /// <summary>The entries of one of its Secrets.</summary>
+    /// <summary>Reads the entries of a Secret.</summary>
     /// <exception cref="IOException">The Secret doesn't exist.</exception>
     public static async Task<IReadOnlyDictionary<string, string>> SecretAsync(
         this KubeClient client, string @namespace, string name, CancellationToken cancellationToken)
@@ -28,14 +28,16 @@ public static class SourceNamespace
         return secret?.Strings() ?? throw new IOException($"the Secret {@namespace}/{name} doesn't exist");
     }
 
-    /// <summary>It needs the JSON, because the ports of a Service are sent back in a patch.</summary>
+    /// <summary>
+    /// Reads a Service from JSON and not from a typed model, because its ports are sent back in a patch.
+    /// </summary>
     public static ServiceInfo ReadService(JsonObject json)
     {
         var service = json.As<V1Service>();
         var spec = service.Spec ?? new();
         var ports = (spec.Ports ?? [])
             .Select(port => new ServicePort(port.Name ?? "", port.Port, port.TargetPort?.Value ?? $"{port.Port}"));
-        // Depending on their settings, these tools use a label, an annotation or a finalizer.
+        // Argo CD and Flux mark their objects with a label, an annotation or a finalizer, depending on their settings.
         var metadata = $"{json["metadata"]}";
         return new(service.Name(), spec.Selector.OrEmpty(), [.. ports])
         {

@@ -11,13 +11,17 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// redisinfra:index:BackupCheck: comes before restarts and moves. A change is compared with the CronJob, which
-/// describes the last update that has succeeded. So rolling back an update that has failed needs no backup.
+/// redisinfra:index:BackupCheck: takes a backup, if one is needed, before pods restart or keys move. It compares the
+/// declaration with the deployed CronJob, which describes the last successful update. So rolling back a failed update
+/// needs no backup.
 /// </summary>
 internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.BackupCheck, BackupCheckSpec, DeclaredBackups>(inputs => new(inputs))
 {
-    /// <summary>Users and settings of running servers have changed before, because a backup needs them.</summary>
+    /// <summary>
+    /// Users and settings of running servers aren't mentioned: they change before this check, because a backup needs
+    /// them.
+    /// </summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
@@ -80,7 +84,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         }
     }
 
-    /// <summary>The Job that must run first, and the reason; null if none must.</summary>
+    /// <summary>The backup Job that must run before the change, and the reason; null if no backup is needed.</summary>
     private static async Task<(BackupJob Job, string Why)?> PlanAsync(
         IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
@@ -105,7 +109,10 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         return hasServersWithoutBackup ? (declared, "the servers already run, and have none yet") : null;
     }
 
-    /// <summary>Kubernetes keeps the PVC of an old target while a pod names it, even a pod that has ended.</summary>
+    /// <summary>
+    /// Deletes the backup pods that have ended. Kubernetes keeps the PVC of the previous backup storage as long as any
+    /// pod refers to it, even a pod that has ended.
+    /// </summary>
     private static async Task ReleasePvcAsync(
         IKubernetesObjects objects, BackupJob job, CancellationToken cancellationToken)
     {

@@ -19,7 +19,7 @@ internal sealed class DeclaredBackups(Inputs<BackupCheckSpec> inputs)
     public BackupJob Job { get; } =
         new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(BackupCheck.Args.Job)));
 
-    /// <summary>Whether both reach the same target in the same way.</summary>
+    /// <summary>Whether both declarations use the same backup storage, and access it in the same way.</summary>
     public bool HasTargetOf(DeclaredBackups other) =>
         Settings.Place == other.Settings.Place && Spec.Identity == other.Spec.Identity
         && JsonNode.DeepEquals(Job.With(Settings).Spec, other.Job.With(Settings).Spec);

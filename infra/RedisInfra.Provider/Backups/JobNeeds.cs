@@ -8,7 +8,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Backups;
 
-/// <summary>The objects without which a Job's pod would wait for ever.</summary>
+/// <summary>Checks the objects that a Job refers to. Without them, its pod would wait forever.</summary>
 internal static class JobNeeds
 {
     /// <summary>Returns a finding for each object or entry that is missing.</summary>

@@ -14,8 +14,8 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// The DataImportCheck of a restore: comes before the servers, and refuses a restore that can't be done. It asks a Job,
-/// also in a preview, because only pods can reach the target.
+/// The DataImportCheck of a restore: runs before the servers are created or changed, and refuses a restore that can't
+/// be done. The check runs in a Job, even in a preview, because only pods can reach the backup storage.
 /// </summary>
 internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImportCheck, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
@@ -53,7 +53,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
         if (!record.HasBegun)
         {
-            // The success of another restore's Job must never count for this one.
+            // Delete the Job of an earlier restore, so that its success isn't mistaken for the success of this restore.
             await objects.DeleteAsync(inputs.JobRef, cancellationToken);
             await inputs.WriteAsync(objects, record, cancellationToken);
         }
@@ -61,7 +61,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             && await objects.GetAsync(inputs.JobRef, cancellationToken) is { } job
             && !BackupJob.HasSucceeded(job.As<V1Job>()))
         {
-            // The Job must not write while its servers change.
+            // Stop the Job: it must not write keys while the servers are being changed.
             await objects.DeleteAsync(inputs.JobRef, cancellationToken);
         }
 
@@ -76,7 +76,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                 var record = await inputs.ReadRecordAsync(objects, cancellationToken);
                 var job = await objects.GetAsync(inputs.JobRef, cancellationToken);
                 var hasSucceeded = job is not null && BackupJob.HasSucceeded(job.As<V1Job>());
-                // The Job must not begin to write after the servers were asked.
+                // Delete the Job first, so that it can't begin to write after the servers were queried.
                 await objects.DeleteAsync(inputs.JobRef, cancellationToken);
                 if (record is { HasBegun: true, IsFinished: false } && !hasSucceeded)
                     await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
@@ -84,7 +84,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             },
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
 
-    /// <summary>The record only says that a Job was started. A marker in the servers says that it wrote keys.</summary>
+    /// <summary>
+    /// Warns if servers are only partly restored. The record only says that a Job was started, so this looks for the
+    /// marker that a Job leaves in each server to which it writes keys.
+    /// </summary>
     private async Task WarnOfMissingKeysAsync(
         Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken cancellationToken)
     {
@@ -95,7 +98,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             await log.WarnAsync(urn, warning.ToString());
     }
 
-    /// <summary>The record that the declared restore should have. Once begun, a restore isn't checked again.</summary>
+    /// <summary>
+    /// Checks the declared restore, and returns the record to store for it. A restore that has begun isn't checked
+    /// again.
+    /// </summary>
     private async Task<RestoreRecord> PlanAsync(
         IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
         CancellationToken cancellationToken)
@@ -105,11 +111,11 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         if (same is { HasBegun: true })
             return same;
         await RefuseKeysAsync(change, old, cancellationToken);
-        // The target can't be reached without these objects. A preview only warns, because up may create them.
+        // The backup storage can't be reached without these objects. A preview only warns, because up may create them.
         if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
             throw new UnreachableException(missing);
 
-        // A preview comes before the ServiceAccount and the agent's Secret.
+        // In a preview, the ServiceAccount and the agent's Secret may not exist yet, so the Job must run without them.
         var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
         job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
         if (await objects.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
@@ -129,7 +135,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         }
     }
 
-    /// <summary>A server that doesn't answer stops nothing here: the Job asks all again before it writes.</summary>
+    /// <summary>
+    /// Refuses the restore if a server already has keys. An unreachable server only causes a warning, because the Job
+    /// checks all servers again before it writes.
+    /// </summary>
     private async Task RefuseKeysAsync(
         Change<RestoreInputs> change, RestoreRecord? old, CancellationToken cancellationToken)
     {

@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Backups;
 
-/// <summary>A declared restore, and the objects that its check and its import share.</summary>
+/// <summary>A declared restore, and the Kubernetes objects that its DataImportCheck and its DataImport share.</summary>
 internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 {
     private const string Entry = "record";
@@ -19,7 +19,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public KubernetesSettings Kubernetes => inputs.Kubernetes;
 
-    /// <summary>The declared Job of this step.</summary>
+    /// <summary>The Job that this resource declares.</summary>
     public BackupJob Job { get; } =
         new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(DataImport.Args.Job)));
 
@@ -34,11 +34,11 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public ObjectText RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
-    /// <summary>The Job for the backup of a plan, instead of the latest one.</summary>
+    /// <summary>The Job, pinned to the backup that the plan has chosen instead of the latest backup.</summary>
     public BackupJob JobFor(RestorePlan plan) =>
         Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id } });
 
-    /// <summary>The record, which may belong to another request; null if there is none.</summary>
+    /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
     public async Task<RestoreRecord?> ReadRecordAsync(
         IKubernetesObjects objects, CancellationToken cancellationToken) =>
         BackupJson.Read<RestoreRecord>((await objects.GetAsync(RecordRef, cancellationToken)).SecretText(Entry) ?? "");
@@ -49,7 +49,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
         return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
     }
 
-    /// <summary>Both steps have work until the restore is finished.</summary>
+    /// <summary>Both the DataImportCheck and the DataImport need an update until the restore is finished.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
         ProviderEnvironment environment, [EnumeratorCancellation] CancellationToken cancellationToken)
     {

@@ -3,11 +3,11 @@ using RedisInfra.Model.Backups;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// How far a restore has come. It is in the cluster, because the state knows nothing of a killed update, and in a
-/// Secret, because it decides what the Job runs and which keys it overwrites.
+/// The progress of a restore. It is stored in Kubernetes, because the Pulumi state doesn't record a killed update. It
+/// is a Secret, because it decides what the Job runs and which keys it overwrites.
 /// </summary>
 /// <param name="Request">What was declared: see <see cref="RestoreInputs.Request"/>.</param>
-/// <param name="Plan">What that meant when it was checked.</param>
+/// <param name="Plan">The plan that the check made for this request.</param>
 internal sealed record RestoreRecord(string Request, RestorePlan Plan)
 {
     /// <summary>Whether a Job may have written keys.</summary>

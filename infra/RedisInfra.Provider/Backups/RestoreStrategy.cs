@@ -7,7 +7,8 @@ namespace RedisInfra.Provider.Backups;
 
 /// <summary>
 /// The DataImport of a restore: runs the Job that copies the keys. The Job outlives an update that is killed, and the
-/// next update waits for it. The check deletes what is left, because a failed restore isn't in the state.
+/// next update waits for the Job. The DataImportCheck deletes leftover objects, because the DataImport of a failed
+/// restore isn't in the Pulumi state.
 /// </summary>
 internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImport, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy

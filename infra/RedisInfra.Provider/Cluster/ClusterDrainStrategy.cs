@@ -28,7 +28,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 {
     private const string MovingData = "the slots and keys that move";
 
-    /// <summary>A member may need half of the usual node timeout to learn of another's new role.</summary>
+    /// <summary>
+    /// A member may need half of the usual cluster-node-timeout to learn the new role of another member.
+    /// </summary>
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
@@ -84,7 +86,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         yield return await HasOpenSlotsAsync(inputs, cancellationToken) ? Drift.Work : Drift.None;
     }
 
-    /// <summary>False also if members don't answer: the topology reports that.</summary>
+    /// <summary>
+    /// Whether a slot is open. Also false if a member is unreachable, which the Topology resource reports.
+    /// </summary>
     private Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Preview,
@@ -98,8 +102,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             _ => Task.CompletedTask, cancellationToken);
 
     /// <summary>
-    /// Finishes the open slots of an interrupted move before pods restart, because replicas don't know them. A failure
-    /// doesn't stop the update, which may correct its cause, such as a full disk.
+    /// Finishes the open slots of an interrupted move before pods restart, because replicas don't know which slots are
+    /// open. A failure here doesn't stop the update, because the update may correct the cause, such as a full disk.
     /// </summary>
     private async Task CloseSlotsAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
@@ -124,7 +128,10 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         }
     }
 
-    /// <summary>Replaces what the preview of the topology has seen, after slots have moved here.</summary>
+    /// <summary>
+    /// Updates the fingerprint that the Topology's preview has stored. The drain has moved slots since, and the
+    /// Topology would otherwise refuse its plan as outdated.
+    /// </summary>
     private void ExpectInTopology(Urn urn, ClusterInputs before, ObservedCluster after) => environment.Plans.Replace(
         PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), before.Id,
         ClusterFingerprint.OfShards(after));
@@ -197,7 +204,10 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             },
             cancellationToken);
 
-    /// <summary>Right after a failover some members don't know of it yet, so this plans several times.</summary>
+    /// <summary>
+    /// Plans the drain, and retries for a short time: right after a failover, some members don't know the new master
+    /// yet.
+    /// </summary>
     private async Task<DrainPlan> PlanAsync(
         TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {

@@ -54,8 +54,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             FormationResult.Steps => Drift.Work,
             FormationResult.Refused refused => Drift.Stuck(refused.Diagnostics),
             FormationResult.NotReady => Drift.Unsettled,
-            // Slots were moved by hand, or by a change that was rolled back half way. An adopted cluster keeps them,
-            // unless a declared shard has none.
+            // The slots are uneven if they were moved by hand, or by a change that was rolled back halfway. An adopted
+            // cluster isn't rebalanced, unless a declared shard has no slots.
             FormationResult.Adopt existing when !isAdopted || HasEmptyMaster(observed) => new Drift(
                 existing.Differences.Any(IsUnevenSlots) || HasEmptyMaster(observed),
                 [.. existing.Differences.Where(difference => !IsUnevenSlots(difference))]),
@@ -89,8 +89,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     }
 
     /// <summary>
-    /// Reads the live state; without an id when the cluster doesn't exist any more. An unreachable cluster may
-    /// still exist.
+    /// Reads the live state. An empty id tells the engine that the cluster doesn't exist any more. An unreachable
+    /// cluster is an error instead, because it may still exist.
     /// </summary>
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
@@ -153,7 +153,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
 
         var report = await new ClusterVerifier(session.Connections, desired).VerifyAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Format(moved));
-        // Uneven slots were found before they moved. Dead replicas would be reported as undeclared members.
+        // The differences were found before the rebalance, so a warning about uneven slots may be outdated. With dead
+        // replicas they are left out, because they would list those replicas as undeclared members.
         var differences = dead.Count > 0 ? [DeadReplicas.Warning(desired.Name, dead)]
             : outcome.Differences.Where(difference => moved is null || !IsUnevenSlots(difference));
         foreach (var difference in differences)
@@ -162,7 +163,10 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         TopologyOutputs.AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
     }
 
-    /// <summary>Waits until replicas that don't answer are back, or the cluster has marked them as failed.</summary>
+    /// <summary>
+    /// Waits until each unreachable replica answers again or is marked as failed by the cluster. Returns the failed
+    /// replicas; an empty list if the wait times out.
+    /// </summary>
     private async Task<IReadOnlyList<Member>> FindDeadAsync(
         Urn urn, TopologySession session, DesiredCluster desired, CancellationToken cancellationToken)
     {

@@ -4,8 +4,10 @@ using RedisInfra.Model.Cluster.Topology;
 namespace RedisInfra.Provider.Cluster;
 
 /// <summary>The changes to existing members.</summary>
-/// <param name="Leaving">The names of the members that leave. They include those whose new shard doesn't exist yet or
-/// whose old one is removed: these come back as new members.</param>
+/// <param name="Leaving">
+/// The names of the members that leave. This includes members whose new shard doesn't exist yet or whose old shard is
+/// removed: they leave, and then join again as new members.
+/// </param>
 /// <param name="Changing">The new shards of the members that stay but change their shard.</param>
 internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDictionary<string, int> Changing)
 {
@@ -37,7 +39,7 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
     }
 
     /// <summary>
-    /// The members that stay or come back in another shard: "a-2, b-2 continue"; empty when there are none.
+    /// Names the members that end up in another shard, as in "a-2, b-2 continue"; empty if there are none.
     /// </summary>
     public string Moves(IEnumerable<Member> desired)
     {
@@ -46,7 +48,7 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
         return names.Count == 0 ? "" : $"{string.Join(", ", names)} continue";
     }
 
-    /// <summary>The request that the cluster let members leave or change their shards.</summary>
+    /// <summary>The request for the drain that carries out these changes.</summary>
     public RemovalRequest Request(string cluster, IEnumerable<Member> before) =>
         RemovalRequest.Create(cluster, before, Leaving, Changing);
 }

@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Cluster;
 /// <summary>The progress of a move, on one line.</summary>
 internal static class MoveLine
 {
-    /// <summary>The slots and keys that were moved, as the end of a sentence.</summary>
+    /// <summary>The numbers of moved slots and keys, as the end of a sentence; empty if nothing was moved.</summary>
     public static string Format(RebalanceOutcome? outcome)
     {
         if (outcome is null || outcome.Moves.IsEmpty)

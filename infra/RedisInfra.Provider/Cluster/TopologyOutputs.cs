@@ -6,7 +6,7 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Provider.Cluster;
 
-/// <summary>The outputs of a cluster's Topology beside its inputs.</summary>
+/// <summary>The outputs that a cluster's Topology has in addition to its inputs.</summary>
 internal static class TopologyOutputs
 {
     /// <summary>All outputs, with the values that every successful create or update gives them.</summary>

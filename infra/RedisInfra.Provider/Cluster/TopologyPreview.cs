@@ -13,12 +13,15 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
 
-/// <summary>Reports what would be done. A preview doesn't fail because the cluster doesn't exist yet.</summary>
+/// <summary>
+/// Reports what the Topology of a Redis Cluster would do. The preview doesn't fail if the cluster doesn't exist yet.
+/// </summary>
 internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog log)
 {
-    /// <summary>Observes the cluster and reports.</summary>
-    /// <param name="old">The inputs that were declared before; null for a new cluster. Members that are missing now
-    /// are drained first.</param>
+    /// <summary>Observes the cluster and reports the plan.</summary>
+    /// <param name="old">
+    /// The inputs of the last update; null for a new cluster. Members that are no longer declared are drained first.
+    /// </param>
     public Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
         var unknown = old is not null ? "unknown until deployed"
@@ -49,7 +52,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var observed = await session.Connections.ObserveAsync(
             inputs.Spec.Desired.Members.Concat(leaving), cancellationToken);
         var hasSlots = before.Count > 0 && observed.ClaimedSlots.Count > 0;
-        // What the drain leaves behind can't be foreseen without the members that stay.
+        // The result of the drain can't be predicted while a member that stays is unreachable.
         var unreachable = observed.Unreachable.Where(view => Contains(before, view.Member)).ToList();
         var isStayingUnreachable = unreachable.Any(view => names.Contains(view.Member.Name));
         var canForesee = hasSlots && !isStayingUnreachable;
@@ -99,7 +102,8 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     }
 
     /// <summary>
-    /// The members that join or are introduced again. A member that was declared before and is empty has lost its disk.
+    /// Describes the members that join or are introduced to the others again. A member that was declared before and is
+    /// now empty has lost its disk.
     /// </summary>
     private static string Joining(
         ObservedCluster observed, DesiredCluster desired, IReadOnlyCollection<Member> before)

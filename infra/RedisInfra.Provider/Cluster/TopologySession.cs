@@ -28,8 +28,8 @@ internal sealed class TopologySession : IAsyncDisposable
     }
 
     /// <summary>
-    /// Opens connections to the members of <paramref name="before"/> while a change is under way: they have the new
-    /// login and TLS, or still the old ones.
+    /// Opens connections to the members of <paramref name="before"/> while a change is under way. The members may
+    /// already have the new login and TLS settings, or still the old settings, so both are tried.
     /// </summary>
     public static async Task<TopologySession> OpenAsync(
         ProviderEnvironment environment, ClusterInputs before, ClusterInputs declared, TimeSpan timeout,

@@ -41,7 +41,8 @@ internal static class ComponentFactory
     }
 
     /// <summary>
-    /// Every rule is checked here. The outputs of a component that refuses an input later would never get a value.
+    /// Reads the arguments and checks every rule up front. If the component refused an input later, its outputs would
+    /// never get a value.
     /// </summary>
     private static async Task<ResourceArgs> ReadAsync(
         Component component, ConstructRequest request, ComponentInputs inputs)
@@ -67,7 +68,9 @@ internal static class ComponentFactory
     private static Diagnostic WithoutRoot(Diagnostic error) =>
         error with { Argument = error.Argument == Root ? null : error.Argument![$"{Root}.".Length..] };
 
-    /// <summary>Of another program's provider, only the URN is known.</summary>
+    /// <summary>
+    /// Looks at the URNs, because nothing else is known about a provider that another program has created.
+    /// </summary>
     private static async Task<bool> HasKubernetesProviderAsync(ComponentResourceOptions options) =>
         (await Task.WhenAll(options.Providers.Select(provider => OutputUtilities.GetValueAsync(provider.Urn))))
         .Any(urn => urn.Contains("pulumi:providers:kubernetes::", StringComparison.Ordinal));

@@ -10,19 +10,23 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Construction;
 
 /// <summary>
-/// The inputs of a component as JSON, for the reader of stack files. JSON can't say that a value is unknown, is secret
-/// or comes from a resource, so that is kept by path, and given back to the arguments that are Pulumi inputs.
+/// The inputs of a component as JSON, for the reader of stack files. JSON can't express that a value is unknown, is
+/// secret or depends on a resource. These marks are stored by path, and are applied again to the arguments that are
+/// Pulumi inputs.
 /// </summary>
 internal sealed class ComponentInputs
 {
-    /// <summary>The innermost values that are unknown, secret or from a resource, until an input takes them.</summary>
+    /// <summary>
+    /// The leaf values that are unknown, secret or depend on a resource, by path. An entry is removed when it is read
+    /// into a Pulumi input, so the remaining entries belong to plain arguments.
+    /// </summary>
     private readonly Dictionary<string, PropertyValue> _marked = [];
     private readonly List<string> _secrets = [];
 
     public ComponentInputs(string root, PropertyBag inputs) =>
         Json = JsonSerializer.SerializeToElement(ToJson(root, new PropertyValue(inputs), PropertyValue.Null));
 
-    /// <summary>The values. An unknown one is null.</summary>
+    /// <summary>The input values. An unknown value is null.</summary>
     public JsonElement Json { get; }
 
     /// <summary>Whether an argument of this type can be unknown or secret.</summary>
@@ -64,7 +68,7 @@ internal sealed class ComponentInputs
                 continue;
             if (value.IsComputed)
             {
-                // The reader has seen null there.
+                // The reader saw null in place of the unknown value, so its errors about this path are misleading.
                 errors.RemoveAll(error => error.Argument == path || IsItemOf(path, error.Argument!));
                 var unknown = StackFileErrors.InputNotPlain.At(
                     subject, "The value isn't known before the deployment.", "It decides which resources exist.",
@@ -101,7 +105,7 @@ internal sealed class ComponentInputs
         return definition == typeof(InputMap<>) ? nameof(WrapMap) : null;
     }
 
-    // Apply passes on that the template is unknown or secret, and its dependencies.
+    // Apply gives the result the template's dependencies, and makes it unknown or secret if the template is.
     private static Input<T> WrapValue<T>(Output<string> template, Input<T> known) =>
         template.Apply(_ => known.ToOutput());
 

@@ -3,7 +3,8 @@ using Pulumi.Experimental;
 
 namespace RedisInfra.Provider.Construction;
 
-// The SDK marks its serializer as obsolete to say that it is experimental. It has no other way to depend on a URN.
+// The SDK marks its serializer as obsolete to say that it is experimental. The SDK offers no other way to create an
+// output that depends on a URN.
 #pragma warning disable CS0618
 
 /// <summary>Converts between outputs and the engine's values, with their secrets and dependencies.</summary>

@@ -88,7 +88,10 @@ internal sealed class PackageSchema
         };
     }
 
-    /// <summary>Adds the keys of a type's arguments. Those that lead into a group come last, after the group.</summary>
+    /// <summary>
+    /// Adds the keys of a type's arguments. Nested keys ("outer.inner") are added last, so that their group exists by
+    /// then.
+    /// </summary>
     private void Add(Type type, Group group)
     {
         foreach (var argument in Keys.ArgumentsOf(type).OrderBy(argument => Keys.NameOf(argument).Contains('.')))
@@ -185,7 +188,9 @@ internal sealed class PackageSchema
         })]),
     };
 
-    /// <summary>An abstract type has a key for each of its kinds.</summary>
+    /// <summary>
+    /// Describes a type as a group of keys. An abstract type gets one key for each of its nested types.
+    /// </summary>
     private JsonObject GroupOf(Type type)
     {
         var group = new Group();
@@ -208,7 +213,7 @@ internal sealed class PackageSchema
         return new() { ["$ref"] = $"#/types/{token}", ["plain"] = isPlain };
     }
 
-    /// <summary>The generators add "Args" by themselves.</summary>
+    /// <summary>Removes the suffix "Args", because the SDK generators add it.</summary>
     private static string NameOf(Type type) => type.DeclaringType?.Name
         + (type.Name.EndsWith("Args", StringComparison.Ordinal) ? type.Name[..^"Args".Length] : type.Name);
 

@@ -7,12 +7,15 @@ namespace RedisInfra.Provider.Monitoring;
 /// <summary>The objects that the inputs of MonitoringObjects declare.</summary>
 internal static class MonitoringManifests
 {
-    /// <summary>The input with the kinds that the check found served. It is absent if the check couldn't ask.</summary>
+    /// <summary>
+    /// The name of the input in which the check lists the kinds that the API server serves. The input is absent if no
+    /// check has reached the API server.
+    /// </summary>
     public const string ServedName = "served";
 
     extension(Inputs<MonitoringObjectsSpec> inputs)
     {
-        /// <summary>The component in messages.</summary>
+        /// <summary>The name of the component in messages.</summary>
         public string Where => $"monitoring of \"{inputs.Spec.Component}\"";
 
         public ImmutableArray<ObjectText> Objects => [.. inputs.Spec.Objects.Select(ObjectText.FromManifest)];

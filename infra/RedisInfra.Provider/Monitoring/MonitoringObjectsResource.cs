@@ -46,8 +46,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     /// <summary>
-    /// The outputs have the kinds that were served when the objects were created, the inputs only those that the check
-    /// found.
+    /// Records in the outputs which kinds were served when the objects were created. The inputs only list the kinds
+    /// that the check found.
     /// </summary>
     protected override async Task RunAsync(
         Change<Inputs<MonitoringObjectsSpec>> change, CancellationToken cancellationToken)

@@ -10,8 +10,9 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Network;
 
 /// <summary>
-/// redisinfra:index:LoadBalancerAddresses: waits until load balancers have given an address to each Service. Engines
-/// can't do it here: they also wait for a pod, and these pods must know the address before they start.
+/// redisinfra:index:LoadBalancerAddresses: waits until load balancers have given an address to each Service. Pulumi's
+/// own wait for a Service can't be used: it also waits for a pod, and these pods must know the address before they
+/// start.
 /// </summary>
 internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.LoadBalancerAddresses, LoadBalancerAddressesSpec>
@@ -28,7 +29,8 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         var hosts = await Concurrently.SelectAsync(
             services, service => WaitAsync(change, objects, service, cancellationToken));
         var addresses = services.Zip(hosts, Address).ToList();
-        // A member that leaves still has slots, and its Service is deleted after its pod.
+        // Keep the address of a leaving member while its Service exists: the member may still have slots, and its
+        // Service is deleted after its pod.
         foreach (var (service, host) in Earlier(change).Where(old => !services.Contains(old.Service)))
         {
             if (await ReadAsync(inputs, objects, service, cancellationToken) is not null)
@@ -78,11 +80,13 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
         }
     }
 
-    /// <summary>A Service in messages.</summary>
+    /// <summary>The name of a Service in messages.</summary>
     private static string Where(Inputs<LoadBalancerAddressesSpec> inputs, string service) =>
         $"Service \"{inputs.Kubernetes.Namespace}/{service}\"";
 
-    /// <summary>The DNS name or IPv4 address. Redis can't report an IPv6 address as a name.</summary>
+    /// <summary>
+    /// The DNS name or IPv4 address; null if there is none yet. Redis can't announce an IPv6 address as a host name.
+    /// </summary>
     private static string? HostOf(V1Service? service) =>
         (service?.Status?.LoadBalancer?.Ingress ?? [])
             .Select(ingress => ingress.Ip ?? ingress.Hostname)

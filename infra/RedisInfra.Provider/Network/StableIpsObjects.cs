@@ -16,7 +16,7 @@ internal static class StableIpsObjects
 
     extension(Inputs<StableIpsSpec> inputs)
     {
-        /// <summary>The IPs in messages.</summary>
+        /// <summary>The name of this resource in messages.</summary>
         public string Where => $"IPs in \"{inputs.Kubernetes.Namespace}/{inputs.Spec.Name}\"";
 
         /// <summary>Selects all Services, also those of pods that aren't declared any more.</summary>
@@ -51,7 +51,7 @@ internal static class StableIpsObjects
             inputs.List.With(LabelsOf(inputs.Spec), "data", ObjectFacts.SecretData(ips));
 
         /// <param name="pod">The name of the pod.</param>
-        /// <param name="ip">The IP to ask for; null for any.</param>
+        /// <param name="ip">The cluster IP to request; null lets Kubernetes choose.</param>
         public JsonObject ServiceOf(string pod, string? ip)
         {
             var spec = new JsonObject

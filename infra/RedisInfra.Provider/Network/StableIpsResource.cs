@@ -91,7 +91,9 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         (await GetOwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
 
-    /// <summary>Reads an object; null if it doesn't exist. Refuses one that something else has created.</summary>
+    /// <summary>
+    /// Reads an object; null if it doesn't exist. Throws if the object doesn't belong to this resource.
+    /// </summary>
     private static async Task<JsonObject?> GetOwnAsync(
         IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText address,
         CancellationToken cancellationToken)

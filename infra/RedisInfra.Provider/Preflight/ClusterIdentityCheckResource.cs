@@ -9,9 +9,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// redisinfra:index:ClusterIdentityCheck: with a mark, it proves that the Kubernetes provider and this one use the same
-/// cluster, however each was configured. Without a mark, it only gives <see cref="IdentityGuard"/> a place in the order
-/// of deletes.
+/// redisinfra:index:ClusterIdentityCheck: proves that the Kubernetes provider and the redisinfra provider use the same
+/// cluster, however each was configured. It looks for the mark, a ConfigMap that the Kubernetes provider has created. A
+/// check without a mark only gives <see cref="IdentityGuard"/> a place in the order of deletions.
 /// </summary>
 internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environment)
     : Resource<Components.ClusterIdentityCheck, ClusterIdentityCheckSpec>
@@ -32,7 +32,10 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
             $"The Kubernetes provider has created {mark.Words}, and the redisinfra provider doesn't find it."));
     }
 
-    /// <summary>The last check is deleted before all other resources, so its refusal keeps all of them.</summary>
+    /// <summary>
+    /// Refuses to delete a protected deployment. The deployment's last ClusterIdentityCheck is deleted before all other
+    /// resources, so its refusal keeps all of them.
+    /// </summary>
     protected override async Task RemoveAsync(
         Urn urn, Inputs<ClusterIdentityCheckSpec> inputs, CancellationToken cancellationToken)
     {

@@ -5,8 +5,8 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// The identities that the clusters of this run must have. Each connection reads the kubeconfig again, and somebody may
-/// select another context while an update runs.
+/// The identity that each Kubernetes cluster must have during this run. Each connection reads the kubeconfig again, and
+/// somebody may select another context while an update runs.
 /// </summary>
 internal sealed class ClusterPins
 {
@@ -20,7 +20,9 @@ internal sealed class ClusterPins
     public KubernetesSettings Pinned(KubernetesSettings settings) =>
         _identities.TryGetValue(settings.Target, out var identity) ? settings with { Identity = identity } : settings;
 
-    /// <summary>An environment that connects to no other clusters.</summary>
+    /// <summary>
+    /// A copy of the environment whose connections refuse a cluster that doesn't have the pinned identity.
+    /// </summary>
     public ProviderEnvironment Pinned(ProviderEnvironment environment) => environment with
     {
         OpenKubernetes = (settings, token) => environment.OpenKubernetes(Pinned(settings), token),

@@ -13,7 +13,9 @@ internal sealed record DeploymentNeeds : PreflightSpec
     /// <summary>The cluster; null while it isn't known.</summary>
     public KubernetesSettings? Kubernetes { get; }
 
-    /// <summary>While some inputs of a preflight aren't known, the others are checked all the same.</summary>
+    /// <summary>
+    /// Reads the inputs that are known, so that they can be checked while other inputs are still unknown.
+    /// </summary>
     public static DeploymentNeeds From(PropertyBag bag) =>
         new(bag.ReadKnown<PreflightSpec>(SpecJson.InputName) ?? new(), KubernetesSettings.In(bag));
 }

@@ -5,12 +5,15 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
 
-/// <summary>Recognizes a component whose first update failed. It has no data, so its place may be corrected.</summary>
+/// <summary>
+/// Recognizes a component whose first update failed. Such a component has no data, so its Kubernetes cluster and its
+/// immutable arguments may still be corrected.
+/// </summary>
 internal static class FailedCreation
 {
     /// <summary>
-    /// Whether the cluster says that the component has no Service, and no pod that was ever ready. The Service alone
-    /// isn't proof enough: somebody may have deleted it. False if the cluster doesn't say.
+    /// Whether the component has no Service, and no pod that was ever ready. A missing Service alone proves nothing,
+    /// because somebody may have deleted it. False if the Kubernetes cluster doesn't answer.
     /// </summary>
     public static Task<bool> IsProvedAsync(
         ProviderEnvironment environment, ReadFacts readFacts, KubernetesSettings settings, PreflightSpec recorded,

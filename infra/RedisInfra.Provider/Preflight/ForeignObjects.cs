@@ -22,7 +22,8 @@ internal static class ForeignObjects
 
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
         var found = new List<LabelledObject>();
-        // While the labels stay the same, only pods that have appeared since can do new harm.
+        // If the namespace and the labels haven't changed, only pods that have appeared since the last update can cause
+        // a new conflict, so workloads and Services aren't listed.
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
             var sets = await ListWorkloadsAsync<V1StatefulSet>(objects, cancellationToken);
@@ -39,7 +40,10 @@ internal static class ForeignObjects
         return [.. conflicts.Find(declared.Subject, found)];
     }
 
-    /// <summary>Not every topology needs the permission for both kinds. Their pods are checked in any case.</summary>
+    /// <summary>
+    /// Returns an empty list without the RBAC permission: not every topology needs access to both StatefulSets and
+    /// Deployments. The pods of these workloads are checked in any case.
+    /// </summary>
     private static async Task<IReadOnlyList<T>> ListWorkloadsAsync<T>(
         IKubernetesObjects objects, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>

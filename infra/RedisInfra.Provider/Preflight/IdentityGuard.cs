@@ -9,20 +9,22 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// Stands before the operations of all resources. It records the identity of a resource's cluster among its outputs,
-/// and refuses to act on another cluster, or on one whose identity can't be read (ADR 0021).
+/// Wraps the operations of all resources. It records the identity of a resource's Kubernetes cluster in the resource's
+/// outputs, and refuses to act on a different cluster, or on a cluster whose identity can't be read (ADR 0021).
 /// </summary>
 internal sealed class IdentityGuard(
     ProviderEnvironment environment, EngineLog log, ClusterPins pins, ReadFacts readFacts)
 {
-    /// <summary>The output with the identity of the cluster, which all resources that are in one have.</summary>
+    /// <summary>
+    /// The name of the output with the cluster's identity. Every resource in a Kubernetes cluster has this output.
+    /// </summary>
     private const string Output = "clusterIdentity";
 
     /// <summary>The time in which Kubernetes gives a new namespace its ServiceAccount.</summary>
     private static readonly TimeSpan s_accountTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Longer than a login may take.</summary>
+    /// <summary>The time limit for reading the identity. It is longer than a login may take.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>The identity of a cluster, or the reason why it can't be read.</summary>
@@ -32,8 +34,9 @@ internal sealed class IdentityGuard(
     }
 
     /// <summary>
-    /// A preview works without a cluster. But all resources of a component wait for its preflight, so one that can't be
-    /// checked is updated, which fails unless it can be checked then.
+    /// Runs a diff, which must also work while the cluster is unreachable. If the identity can't be read, the Preflight
+    /// is reported as changed. All resources of a component wait for the Preflight, and its update fails unless the
+    /// identity can be read by then.
     /// </summary>
     public async Task<DiffResponse> DiffAsync(
         DiffRequest request, Func<Task<DiffResponse>> diff, CancellationToken cancellationToken)
@@ -69,10 +72,12 @@ internal sealed class IdentityGuard(
     }
 
     /// <summary>Creates or updates a resource.</summary>
-    /// <param name="inputs">Its new inputs.</param>
-    /// <param name="oldOutputs">Its outputs so far; empty when it is new.</param>
-    /// <param name="preview">Whether nothing is changed.</param>
-    /// <param name="apply">Does it, and returns the outputs, to which the identity is added.</param>
+    /// <param name="inputs">The new inputs.</param>
+    /// <param name="oldOutputs">The outputs of the last update; empty for a new resource.</param>
+    /// <param name="preview">Whether this is a preview.</param>
+    /// <param name="apply">
+    /// Creates or updates the resource, and returns the outputs, to which the identity is added.
+    /// </param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task ApplyAsync(
         PropertyBag inputs, PropertyBag oldOutputs, bool preview,
@@ -98,7 +103,7 @@ internal sealed class IdentityGuard(
                 identity = expected;
         }
 
-        // The namespace of a preflight may not exist before it has run.
+        // The identity may still be null after this line: a Preflight may have to create its namespace first.
         identity ??= await AdoptAsync(settings, cancellationToken);
         var newOutputs = await apply();
         newOutputs[Output] = new PropertyValue(identity ?? await WaitAsync(settings, cancellationToken));
@@ -133,7 +138,10 @@ internal sealed class IdentityGuard(
         }
     }
 
-    /// <summary>True for the recorded cluster; false if the user says that it is gone. Refuses all else.</summary>
+    /// <summary>
+    /// True if the settings lead to the recorded cluster. False if the user has said that the cluster is gone, or that
+    /// an unreachable cluster may be forgotten. Throws in all other cases.
+    /// </summary>
     private async Task<bool> IsThereAsync(
         KubernetesSettings settings, string recorded, bool forgetsUnreachable, CancellationToken cancellationToken)
     {
@@ -147,7 +155,10 @@ internal sealed class IdentityGuard(
         return true;
     }
 
-    /// <summary>The identity for a resource without one: that of the others in this run, or the cluster's.</summary>
+    /// <summary>
+    /// Reads and pins the identity for a resource that has recorded none. It must match the identity that other
+    /// resources have pinned in this run. Null if the namespace or its ServiceAccount doesn't exist yet.
+    /// </summary>
     private async Task<string?> AdoptAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
         var expected = pins.Pinned(settings).Identity;
@@ -189,7 +200,7 @@ internal sealed class IdentityGuard(
         return new Observation(found, unread);
     }
 
-    /// <summary>An update connects with the old settings, too.</summary>
+    /// <summary>Pins the identity for the old and the new settings, because an update connects with both.</summary>
     private void Pin(KubernetesSettings old, KubernetesSettings settings, string identity)
     {
         pins.Set(old, identity);

@@ -17,7 +17,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     private static readonly (string ApiVersion, string Kind)[] s_monitoring =
         [("monitoring.coreos.com/v1", "PrometheusRule"), ("monitoring.coreos.com/v1", "ServiceMonitor")];
 
-    /// <summary>All other kinds that the provider creates, except PVCs: they may have data.</summary>
+    /// <summary>All other kinds that the provider creates. PVCs are left out, because they may hold data.</summary>
     private static readonly (string ApiVersion, string Kind)[] s_others =
         [("cert-manager.io/v1", Certificate), ("v1", "Pod"), ("v1", "Service"), ("v1", "ConfigMap"), ("v1", "Secret")];
 
@@ -66,8 +66,8 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     }
 
     /// <summary>
-    /// An object that shows that the deployment isn't gone; null if there is none. Then only the preflight is deleted
-    /// or replaced, or another state has deployed the same name.
+    /// Names an object that shows that the deployment still exists; null if there is none. Such an object exists if
+    /// only the Preflight is deleted or replaced, or if another Pulumi state has deployed the same name.
     /// </summary>
     private static async Task<string?> UserAsync(
         IKubernetesObjects objects, DeploymentNeeds inputs, CancellationToken cancellationToken)
@@ -91,7 +91,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
         {
             var place = new ObjectText(apiVersion, kind, found.Namespace()!, found.Name(), "");
             await objects.DeleteAsync(place, cancellationToken);
-            // cert-manager leaves the Secret, which has a private key.
+            // cert-manager doesn't delete a Certificate's Secret, which contains a private key.
             if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)
                 await objects.DeleteAsync(new("v1", "Secret", place.Namespace, secret, ""), cancellationToken);
         }

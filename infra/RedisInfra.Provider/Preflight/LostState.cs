@@ -10,8 +10,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// Finds a deployment that exists although its preflight is new. All of its objects are created after the preflight is
-/// in the state, so an update that failed or was killed never looks like this.
+/// Detects a lost Pulumi state: the deployment exists in Kubernetes although its Preflight is new. A failed or killed
+/// update never looks like this, because all objects are created after the Preflight is in the state.
 /// </summary>
 internal static class LostState
 {
@@ -77,7 +77,8 @@ internal static class LostState
                     + "and PULUMI_K8S_UPSERT_EXISTING_OBJECTS=true.");
         }
 
-        // The mark is created before anything is generated.
+        // The ConfigMap "mark" is created before any password is generated, so if only the mark exists, no password is
+        // lost.
         if (!hasCopies && found.Keys.Any(address => address != mark))
         {
             return StateErrors.CannotAdopt.At(
@@ -110,8 +111,9 @@ internal static class LostState
     }
 
     /// <summary>
-    /// Without the old declaration, nothing would move the keys of members that go. StatefulSets may only be missing
-    /// if the first update never came as far as the Service.
+    /// Describes the StatefulSets whose size differs from the declaration. Without the old declaration, no drain would
+    /// move the keys of members that are removed. A StatefulSet may only be missing if the first update stopped before
+    /// it created the Service.
     /// </summary>
     private static IEnumerable<string> OtherSizes(
         DeploymentNeeds needs, IEnumerable<V1StatefulSet> sets, bool isComplete)

@@ -5,7 +5,9 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
 
-/// <summary>Checks that the nodes have enough places for Spread = Required.</summary>
+/// <summary>
+/// Checks that there are enough topology domains ("places": nodes or zones, for example) for Spread = Required.
+/// </summary>
 internal static class PlaceRules
 {
     /// <summary>Null if there are enough places, or if the nodes aren't known.</summary>
@@ -16,7 +18,8 @@ internal static class PlaceRules
         var usable = nodes.Where(node => node.Accepts(needs)).ToList();
         var places = PlacesOf(usable, needs.Key);
         var closed = needs.IsEven ? ClosedPlaces(nodes, places, needs) : [];
-        // A place that takes no pods stays at 0, and then no other may have more than 1.
+        // A topology domain that accepts no pods stays at 0 pods, so an even spread allows at most 1 pod in each other
+        // domain.
         var canShareAPlace = needs.IsEven && closed.Count == 0;
         if (places.Count >= (canShareAPlace ? 1 : needs.Count))
             return null;
@@ -40,8 +43,8 @@ internal static class PlaceRules
     }
 
     /// <summary>
-    /// The places of nodes that are selected but don't take the pods. The scheduler respects selectors when it counts
-    /// places, but not taints (nodeTaintsPolicy is Ignore by default).
+    /// The topology domains whose nodes match the node selector but don't accept the pods. When the scheduler counts
+    /// domains, it respects selectors but not taints (nodeTaintsPolicy is Ignore by default).
     /// </summary>
     private static List<string> ClosedPlaces(IReadOnlyList<NodeFact> nodes, List<string> open, PlacesNeed needs) =>
         [.. PlacesOf(nodes.Where(node => node.IsSelectedBy(needs)), needs.Key).Except(open)];

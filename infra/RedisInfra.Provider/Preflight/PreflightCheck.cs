@@ -34,7 +34,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
         List<Diagnostic> findings = [.. changed, .. found];
-        // A cluster that can't be asked was reported above, or will be with the pods that aren't ready.
+        // An unreachable cluster isn't reported here: it was reported above, or will be by the search for unready pods.
         var conflicts = await environment.AskAsync(
             Timeouts.Preview,
             token => ForeignObjects.FindAsync(environment, recorded, allNeeds, token),
@@ -46,7 +46,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             return findings;
         }
 
-        // A cluster that can't be asked was reported above. The update insists on an answer.
+        // An unreachable cluster was reported above. The update repeats this check, and fails without an answer.
         if (await environment.AskAsync(
             Timeouts.Preview, token => LostState.FindAsync(environment, allNeeds, token),
             _ => Task.CompletedTask, cancellationToken) is { } lost)

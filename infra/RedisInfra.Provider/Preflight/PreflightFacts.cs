@@ -32,14 +32,15 @@ internal sealed record PreflightFacts
     public Answer<string> Namespace { get; init; } = Answer<string>.NotAsked;
 
     /// <summary>
-    /// Whether the component's Service exists and is ours: then all of the component was created once. Null when that
-    /// isn't known.
+    /// Whether the component's Service exists and is managed by RedisInfra, which means that the whole component was
+    /// created at some time. Null if that isn't known.
     /// </summary>
     public bool? Stands { get; init; }
 
     /// <summary>
-    /// The DNS domain of the cluster's pods; "" when its kubelets have none. Few users may ask a kubelet, so a missing
-    /// answer isn't reported: a member that has lost its place in a cluster finds the others without it.
+    /// The DNS domain of the cluster's pods; "" if its kubelets have none. Few users may query a kubelet, so a missing
+    /// answer isn't reported: a member that has lost contact with its Redis Cluster finds the other members without the
+    /// domain.
     /// </summary>
     public Answer<string> ClusterDomain { get; init; } = Answer<string>.NotAsked;
 
@@ -49,8 +50,8 @@ internal sealed record PreflightFacts
         Answer<IReadOnlyList<VolumeClass>>.NotAsked;
 
     /// <summary>
-    /// The classes that existing volumes name, "" for none. PVCs bind them even without a StorageClass of that name;
-    /// only asked when there is none.
+    /// The storage class names of the existing PersistentVolumes; "" for a volume without a class. A PVC binds to such
+    /// a volume even if no StorageClass has that name. Only read if a needed StorageClass is missing.
     /// </summary>
     public Answer<IReadOnlyList<string>> VolumeClasses { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
 
@@ -69,7 +70,7 @@ internal sealed record PreflightFacts
     public Answer<IReadOnlyList<MissingPermission>> Rights { get; init; } =
         Answer<IReadOnlyList<MissingPermission>>.NotAsked;
 
-    /// <summary>The questions without an answer, with the reasons.</summary>
+    /// <summary>The checks that couldn't be made, with the reasons.</summary>
     public IEnumerable<(string What, string Why)> Gaps
     {
         get

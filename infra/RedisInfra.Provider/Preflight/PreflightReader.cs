@@ -15,8 +15,8 @@ internal delegate Task<PreflightFacts> ReadFacts(
 /// <summary>Asks the cluster for everything that a preflight needs to know. Changes nothing.</summary>
 internal sealed class PreflightReader(KubeClient client, string @namespace)
 {
-    /// <summary>Opens the Kubernetes API and asks.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">It can't be opened.</exception>
+    /// <summary>Connects to the Kubernetes API and reads the facts.</summary>
+    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">The client can't be created.</exception>
     public static async Task<PreflightFacts> ReadAsync(
         KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken)
     {

@@ -12,9 +12,10 @@ namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
 /// redisinfra:index:Preflight: comes before all other objects of a component. Its check makes sure that the cluster has
-/// what they need; its state has what was checked already. It creates the namespace when that is asked for, but never
-/// deletes it, because that would delete PVCs and everything else in it. Pods that aren't ready could block an
-/// update: see <see cref="UnreadyPods"/>. It is deleted last, together with all <see cref="Leftovers"/>.
+/// what those objects need, and its state records what was already checked. It creates the namespace on request, but
+/// never deletes the namespace, because that would delete the PVCs and everything else in it. It also watches unready
+/// pods, which could block an update: see <see cref="UnreadyPods"/>. The Preflight is deleted last, together with all
+/// <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
     : Resource<Components.Preflight, PreflightSpec>
@@ -26,8 +27,8 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
     /// <summary>
-    /// Checks a new deployment. The engine stops at the first check that fails, but it runs creations side by side: so
-    /// the findings of all new deployments are reported together.
+    /// Checks a new deployment here, and not in Check. The engine stops at the first Check that fails, but runs
+    /// creations in parallel, so the findings of all new deployments are reported together.
     /// </summary>
     public override async Task<CreateResponse> CreateAsync(
         CreateRequest request, CancellationToken cancellationToken)
@@ -68,7 +69,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     }
 
     /// <summary>
-    /// Another namespace is checked again, but nothing is replaced. Pods that aren't ready force an update.
+    /// A change of the namespace is an update, never a replacement. Pods that aren't ready force an update.
     /// </summary>
     public override DiffResponse Diff(DiffRequest request)
     {
@@ -91,7 +92,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             throw new DiagnosticException(lost);
         }
 
-        // The check goes on if the cluster doesn't answer, so the update asks again.
+        // Check passes if the cluster doesn't answer, so the update looks for conflicts again.
         if (await ForeignObjects.FindAsync(environment, old, needs, cancellationToken) is [_, ..] conflicts)
             throw new DiagnosticException([.. conflicts]);
 

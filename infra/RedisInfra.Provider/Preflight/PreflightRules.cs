@@ -94,7 +94,8 @@ internal static class PreflightRules
         if (!facts.Rights.TryGet(out var missing))
             yield break;
 
-        // A namespace that doesn't exist has no permissions of its own, and one that exists needn't be created.
+        // If the namespace exists, the permission to create it isn't needed. If it doesn't exist, only that permission
+        // counts, because no Role can exist in the namespace yet.
         var hasNamespace = !facts.Namespace.TryGet(out var phase) || phase == Active;
         var relevant = missing.Where(permission => hasNamespace != (permission.Resource == Namespaces));
         foreach (var scope in relevant.GroupBy(permission => permission.IsClusterWide).OrderBy(group => group.Key))

@@ -23,8 +23,8 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
     private static readonly TimeSpan s_watchTimeout = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// The names of the pods that aren't ready; none when the cluster doesn't answer. The time limit is longer than
-    /// that of questions that only inform: a pod that is missed here could block the update.
+    /// The names of the StatefulSet pods that aren't ready; empty if the cluster doesn't answer. The time limit is
+    /// longer than for merely informative queries, because a pod that is missed here could block the update.
     /// </summary>
     public async Task<IReadOnlyList<string>> FindAsync(
         Urn urn, KubernetesSettings settings, string selector, CancellationToken cancellationToken)
@@ -43,8 +43,8 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
     }
 
     /// <summary>
-    /// Watches pods until each is ready or replaced, or the engine has ended. Nothing waits for this: the StatefulSets
-    /// change after it has started.
+    /// Watches pods until each is ready or replaced, or the engine has ended. The caller doesn't await this task,
+    /// because the StatefulSets only change after the Preflight has finished.
     /// </summary>
     public async Task WatchAsync(Urn urn, KubernetesSettings settings, string selector, IEnumerable<string> names)
     {

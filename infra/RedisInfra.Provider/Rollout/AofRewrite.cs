@@ -8,19 +8,21 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Rollout;
 
-/// <summary>Has a server write a new append-only file, which holds the keys and not their history.</summary>
+/// <summary>Makes a server rewrite its AOF, so that the file holds the current keys and not their history.</summary>
 internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <exception cref="DiagnosticException">RI4814: it has failed, or hasn't ended in time.</exception>
+    /// <exception cref="DiagnosticException">RI4814: the rewrite has failed, or hasn't ended in time.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_timeout, s_pollInterval, time);
-        // A rewrite that already runs may have begun before keys were deleted.
+        // Wait for a rewrite that is already running: it doesn't count, because it may have begun before keys were
+        // deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
-        // Nothing switches this off again by itself, and the next start converts the file if it has to.
+        // If the AOF is off, this call switches it on. It then stays on, and the next start converts the file if
+        // necessary.
         var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
         if (reply.Outcome != AgentOutcome.Done)
             throw Failed($"the server answers {reply.Message.TrimEnd('.')}");

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed class DataCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataCheck, DataCheckSpec>
 {
-    /// <summary>The input that the check sets.</summary>
+    /// <summary>The name of the input in which the check stores the id of the change.</summary>
     private const string ChangeName = "change";
 
     protected override async Task<PropertyBag> CheckAsync(
@@ -33,7 +33,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             return bag;
         }
 
-        // A preview of a new deployment works without a cluster. The update insists on an answer.
+        // A preview of a new deployment works without a cluster. The update repeats the review, and fails without an
+        // answer.
         var hasFolderWork = false;
         var restart = await environment.AskAsync(
             old is null ? Timeouts.Preview : Timeouts.Plan,
@@ -52,12 +53,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
 
-    /// <summary>Only the update needs the consent. An unknown value would hide the order of restarts.</summary>
+    /// <summary>
+    /// Reports false while the consent is unknown, because only the update needs the real value. An unknown output
+    /// would keep the preview from showing the order of restarts.
+    /// </summary>
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, Inputs<DataCheckSpec>? inputs) =>
         [("allowsLoss", new(DeclaredChange.From(bag)?.Consent?.AllowsEmptyRestart ?? false))];
 
-    /// <summary>Looks again, because a check goes on without an answer, and may not start a test pod.</summary>
+    /// <summary>
+    /// Repeats the review, because Check passes when the servers are unreachable, and isn't allowed to start a test
+    /// pod.
+    /// </summary>
     protected override async Task RunAsync(Change<Inputs<DataCheckSpec>> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
@@ -77,8 +84,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
         await review.PrepareAsync(restart, either.Token);
 
-        // The test pod and the rewrites can take minutes. For a single server this is the last look, because Kubernetes
-        // itself deletes its pod.
+        // Check the data again, because the test pod and the AOF rewrites can take minutes. For a standalone server
+        // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
             Refuse((await review.ObserveDataAsync(old, either.Token)).Risks);
 
@@ -91,7 +98,10 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         }
     }
 
-    /// <summary>Its workloads are deleted before it, so no agent needs the assignment any more.</summary>
+    /// <summary>
+    /// Deletes the Secret with the folder assignment. The workloads are deleted before this resource, so no agent needs
+    /// the assignment any more.
+    /// </summary>
     protected override async Task RemoveAsync(
         Urn urn, Inputs<DataCheckSpec> inputs, CancellationToken cancellationToken)
     {
@@ -121,7 +131,10 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         return FolderReview.Differs(observation.Current, plan.Assignment);
     }
 
-    /// <summary>A preview creates no pod. The update refuses what does not fit, unless that is allowed.</summary>
+    /// <summary>
+    /// Reports that existing volumes will be inspected by the update, because a preview creates no pod. The update
+    /// refuses data that doesn't fit, unless allowDataLoss allows it.
+    /// </summary>
     private Task ReportUninspectedAsync(Urn urn, FolderReview folders, FolderObservation observation)
     {
         var members = Amounts.List(observation.Uninspected.Select(found => found.Member));
@@ -149,7 +162,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     {
         foreach (var risk in restart.Risks)
         {
-            // While the change isn't known, neither is its code: the update asks for it.
+            // While the id of the change is unknown, its consent code is unknown too, so only the update can ask for
+            // consent.
             var refusal = risk.Kind == RiskKind.Outage ? risk.Finding : restart.Inputs.Consent?.Refusal(risk);
             if (refusal is not null)
             {
@@ -173,7 +187,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         await log.UncheckedAsync(urn, restart.Gaps);
     }
 
-    /// <summary>The id stays while the workloads do, so an interrupted change continues with the same consent.
+    /// <summary>
+    /// The id of the change. It stays the same as long as the declared workloads do, so an interrupted change continues
+    /// with the same consent.
     /// </summary>
     private static PropertyValue ChangeOf(CheckRequest request)
     {

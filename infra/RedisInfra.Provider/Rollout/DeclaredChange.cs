@@ -22,11 +22,12 @@ internal sealed record DeclaredChange(DataCheckSpec Spec, KubernetesSettings Kub
     /// <summary>The digest of each workload's template, by its name; null while they aren't known.</summary>
     public ImmutableDictionary<string, string>? Digests { get; init; }
 
-    /// <summary>What is allowed; null while the change isn't known.</summary>
+    /// <summary>The risks that the user has accepted; null while the id of the change isn't known.</summary>
     public Consent? Consent { get; init; }
 
     /// <summary>
-    /// Null while too little is known. Digests and annotations may be unknown: they say that pods restart, but not how.
+    /// Reads the inputs; null while the spec, the pod spec or the cluster is unknown. Digests and annotations may be
+    /// unknown, because they only tell that pods restart, not how.
     /// </summary>
     public static DeclaredChange? From(PropertyBag bag)
     {

@@ -9,27 +9,31 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// The pod template of servers, and the pods with which it is tried. The template stays JSON, because those pods are
-/// copies that are applied. Pure.
+/// The pod template of servers, and the test and dry-run pods that are derived from it. The template stays JSON,
+/// because the derived pods are copies that are sent to the API server. Pure.
 /// </summary>
 internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonObject Spec)
 {
     private const decimal TestPodMemory = 128 << 20;
     private const int MaxLifetimeSeconds = 900;
 
-    /// <summary>The volumes with files that a server reads when it starts. All others have data, or places in it.
+    /// <summary>
+    /// The volumes with files that a server reads when it starts. All other volumes hold data, or positions in that
+    /// data.
     /// </summary>
     private static readonly string[] s_files = ["config", PodLayout.Access, PodLayout.Agent];
 
-    /// <summary>The spec for reading.</summary>
+    /// <summary>The spec as a typed model, only for reading.</summary>
     public V1PodSpec TypedSpec => Spec.As<V1PodSpec>();
 
     public bool IsRedis => (string?)ServerOf(Spec)["name"] == ServerContainers.Redis;
 
-    /// <summary>The user that it runs as; null if the cluster chooses one.</summary>
+    /// <summary>The pod's runAsUser; null if the cluster chooses the user.</summary>
     public JsonNode? User => Spec["securityContext"]?["runAsUser"];
 
-    /// <summary>What the user has added that can keep a server from starting, as a text for comparisons.</summary>
+    /// <summary>
+    /// The user's additions to the pod that can keep a server from starting, as one string for comparisons.
+    /// </summary>
     public string Additions => string.Join(
         ' ',
         [
@@ -41,7 +45,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     private IEnumerable<JsonObject> AddedVolumes =>
         Items(Spec["volumes"]).Where(volume => !ReservedNames.Volumes.Contains(NameOf(volume)));
 
-    /// <summary>The container of a pod's spec that runs its server; an empty one if there is none.</summary>
+    /// <summary>The server's container in a pod spec; an empty object if there is none.</summary>
     public static JsonObject ServerOf(JsonNode? spec)
     {
         var all = Items(spec?["containers"]).ToList();
@@ -56,7 +60,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     public static IEnumerable<JsonObject> Items(JsonNode? list) => (list as JsonArray ?? []).OfType<JsonObject>();
 
-    /// <summary>Null if the template has no such volume, for example because a claim template provides it.</summary>
+    /// <summary>Null if the template has no such volume, for example because a PVC template provides it.</summary>
     public JsonObject? VolumeNamed(string name) =>
         Items(Spec["volumes"]).FirstOrDefault(volume => NameOf(volume) == name);
 
@@ -66,8 +70,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         volume => new() { ["name"] = volume, ["persistentVolumeClaim"] = new JsonObject { ["claimName"] = name } });
 
     /// <summary>
-    /// A small pod that is ready if the server starts. No Service or workload selects it. It has no sidecars, because
-    /// they would take its empty server for a real one.
+    /// A small pod that becomes ready if the server starts. No Service or workload selects it. It has none of the
+    /// user's sidecars, because they would mistake its empty server for a real member.
     /// </summary>
     public JsonObject AsTestPod(string @namespace, string name)
     {
@@ -102,7 +106,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
             return pod;
         Remove(agent["lifecycle"] as JsonObject ?? [], "preStop");
         spec["initContainers"] = new JsonArray([.. before.Select(container => container.DeepClone()), agent]);
-        // ZooKeeper needs the other servers, so only its images are tried. A pod that has ended well counts as ready.
+        // A ZooKeeper server can't start without its peers, so only its images are tested. A pod that has exited
+        // successfully counts as ready.
         if (IsRedis)
         {
             agent["args"] = new JsonArray(ServerKind.TestPod.Command());
@@ -117,8 +122,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
     }
 
     /// <summary>
-    /// Changes a copy of the declared pod so that it runs once and not for long, no Service or workload selects it, and
-    /// the places of the servers' pods don't matter to it.
+    /// Changes a copy of the declared pod so that it runs only once and has a deadline, no Service or workload selects
+    /// it, and it is scheduled regardless of where the servers' pods run.
     /// </summary>
     public static void MakeShortLived(JsonObject pod, string instance, string component)
     {
@@ -134,7 +139,10 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         Remove(spec["affinity"] as JsonObject ?? [], "podAffinity", "podAntiAffinity");
     }
 
-    /// <summary>For a pod without a server whose readiness would show that the agent has started.</summary>
+    /// <summary>
+    /// A startup probe for the agent. A pod without a Redis server needs it, because no readiness probe shows there
+    /// that the agent has started.
+    /// </summary>
     public static JsonObject AgentStartupProbe() => new()
     {
         ["httpGet"] = new JsonObject { ["path"] = PodLayout.LivePath, ["port"] = PodLayout.ProbePort },
@@ -143,8 +151,8 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
         ["failureThreshold"] = 120,
     };
 
-    /// <param name="volumes">The volumes that it keeps.</param>
-    /// <param name="other">Creates each other volume that is mounted.</param>
+    /// <param name="volumes">The volumes that the pod keeps.</param>
+    /// <param name="other">Creates a substitute for each other mounted volume.</param>
     private JsonObject Pod(
         string @namespace, string name, IEnumerable<JsonObject> volumes, Func<string, JsonObject> other)
     {

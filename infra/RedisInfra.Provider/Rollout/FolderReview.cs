@@ -22,7 +22,7 @@ internal sealed class FolderReview(
 {
     private string Namespace => inputs.Kubernetes.Namespace;
 
-    /// <summary>Whether allowDataLoss has a word that could apply to a folder.</summary>
+    /// <summary>Whether allowDataLoss has an entry that could apply to a data folder.</summary>
     public bool HasConsent => Consent.MayApplyToFolders(inputs.Spec.AllowDataLoss);
 
     /// <summary>The Secret with the assignment; null if no folder outlives its pod.</summary>
@@ -31,17 +31,18 @@ internal sealed class FolderReview(
             ? new("v1", "Secret", inputs.Kubernetes.Namespace, name, "")
             : null;
 
-    /// <summary>Whether the agents would be told anything new.</summary>
+    /// <summary>Whether the next assignment differs from the current assignment, or none exists yet.</summary>
     public static bool Differs(FolderAssignment? current, FolderAssignment next) =>
         current is null || ToJson(current) != ToJson(next);
 
-    /// <summary>Asks the agents that haven't accepted their folders. It creates nothing.</summary>
+    /// <summary>Queries the agents that haven't accepted their folders yet. Creates nothing.</summary>
     public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
     {
         var current = await ReadAssignmentAsync(cancellationToken);
         var allPods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var existing = allPods.Where(pod => !pod.IsTerminating() && MemberOf(pod) is not null).ToList();
-        // A ready pod has accepted its folders. It only has to say which installation that is if the Secret is gone.
+        // A ready pod has accepted its folders. It is only queried if the assignment is missing, to learn which
+        // installation its folders belong to.
         var asked = existing.Where(pod => current is null || !PodDiagnosis.IsReady(pod));
         var replies = await Concurrently.SelectAsync(asked, async pod => (Pod: pod, Folders: await AskAsync(pod)));
         var answers = replies.Where(reply => reply.Folders is not null).Select(reply => (reply.Pod, reply.Folders!))
@@ -50,7 +51,8 @@ internal sealed class FolderReview(
         var unseen = inputs.Spec.Members.Except(answers.Select(answer => MemberOf(answer.Pod)!));
         if (current is not null)
         {
-            // The agents of members that exist guard their own folders, so a dead node holds up no update here.
+            // Skip existing members: their agents guard their own folders, and so a dead node doesn't block the update
+            // here.
             var membersOfWorkloads = await ListMembersOfWorkloadsAsync(cancellationToken);
             unseen = unseen.Except(existing.Select(pod => MemberOf(pod)!)).Except(membersOfWorkloads);
         }
@@ -120,7 +122,10 @@ internal sealed class FolderReview(
         return $"{time}-{$"{Guid.NewGuid():N}"[..6]}";
     }
 
-    /// <summary>Null for a pod that isn't declared. The pod of a Deployment has a random name.</summary>
+    /// <summary>
+    /// The name of the member that a pod runs; null if the pod isn't declared. The pod of a Deployment has a random
+    /// name, and always runs the only member.
+    /// </summary>
     private string? MemberOf(V1Pod pod) => inputs.Spec.Kind == "Deployment"
         ? inputs.Spec.Members.FirstOrDefault()
         : inputs.Spec.Members.FirstOrDefault(member => member == pod.Name());

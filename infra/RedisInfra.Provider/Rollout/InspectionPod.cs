@@ -49,7 +49,9 @@ internal static class InspectionPod
         (string?)container["name"] is { } name && ReservedNames.Containers.Contains(name)
         && name.EndsWith(PodLayout.FolderCommand, StringComparison.Ordinal);
 
-    /// <summary>The name of the folder on an NFS export follows from this variable.</summary>
+    /// <summary>
+    /// Sets POD_NAME to the member's name, because the name of the folder on an NFS export is derived from it.
+    /// </summary>
     private static void NameMember(JsonObject container, string member)
     {
         var variable = DeclaredPod.Items(container["env"]).First(variable => (string?)variable["name"] == "POD_NAME");

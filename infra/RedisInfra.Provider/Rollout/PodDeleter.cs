@@ -17,7 +17,10 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 {
     private const string Instance = "app.kubernetes.io/instance";
 
-    /// <summary>Containers with data come first, because somebody's sidecar may have one of these names too.</summary>
+    /// <summary>
+    /// The names of server containers. Redis and ZooKeeper come before Sentinel, because a user's sidecar in a pod with
+    /// data may have one of these names too.
+    /// </summary>
     private static readonly string[] s_servers =
         [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
 
@@ -25,7 +28,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     public bool IsLossAllowed { get; init; }
 
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
-    /// <returns>Null if it was deleted; otherwise why it stays.</returns>
+    /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, V1StatefulSet set, CancellationToken cancellationToken)
     {
         if (ServerOf(pod) == ServerContainers.Sentinel)
@@ -47,7 +50,8 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         if (await VolumeFaults.FindAsync(objects, pod, cancellationToken) is [var fault, ..])
             return fault.Refusal(pod.Name());
 
-        // A drain may evict the copy at this moment. The budget of both pods only lets one of them go.
+        // A node drain may be evicting the pod with the copy right now. So evict instead of deleting: the
+        // PodDisruptionBudget that covers both pods lets only one of them go.
         if (needsCopy && data.IsReady)
         {
             var isEvicted = await objects.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken);
@@ -70,7 +74,10 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         };
     }
 
-    /// <summary>Asks no more pods than necessary, and the pods of the same StatefulSet first.</summary>
+    /// <summary>
+    /// Whether other ready pods have a copy of the pod's data. Queries as few pods as possible, beginning with the pods
+    /// of the same StatefulSet.
+    /// </summary>
     private async Task<bool> HasCopyAsync(
         Durability declared, PodData data, V1Pod pod, CancellationToken cancellationToken)
     {

@@ -16,7 +16,8 @@ internal static class PodRules
     private static readonly string[] s_resources = ["memory", "cpu"];
 
     /// <summary>
-    /// The refusal of a dry run. A quota that is only exceeded doesn't count: the dry run asks for one pod more.
+    /// The risk for a dry run that Kubernetes has refused. Null for an exceeded quota, because the dry run counts as an
+    /// additional pod.
     /// </summary>
     public static Risk? Refused(string subject, KubeException refusal)
     {
@@ -26,7 +27,10 @@ internal static class PodRules
         return new(RiskKind.Doubt, DataErrors.PodsRejected.At(subject, text));
     }
 
-    /// <summary>The first quota that has no room for the new pods when the old ones are gone.</summary>
+    /// <summary>
+    /// The risk for the first quota that has no room for the new pods once the old pods are gone; null if all quotas
+    /// have room.
+    /// </summary>
     public static Risk? Quota(
         string subject, DeclaredPod declared, IReadOnlyList<V1Pod> pods, IEnumerable<V1ResourceQuota> quotas)
     {
@@ -55,7 +59,10 @@ internal static class PodRules
         return null;
     }
 
-    /// <summary>Kubernetes gives the files on other volumes to the pod's group, but not those on NFS.</summary>
+    /// <summary>
+    /// The risk that the new pods run as a user who doesn't own the files on NFS; null if the user stays the same.
+    /// Kubernetes gives the pod's group access to the files on other volumes, but not on NFS.
+    /// </summary>
     public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<V1Pod> pods)
     {
         var user = UserOf(declared.TypedSpec);
@@ -111,7 +118,7 @@ internal static class PodRules
     private static decimal Allocatable(V1Node node, string resource) =>
         (node.Status?.Allocatable).Find(resource)?.ToDecimal() ?? 0;
 
-    /// <summary>What a pod counts for in an entry of a quota, such as "pods" or "requests.memory".</summary>
+    /// <summary>How much of a quota entry, such as "pods" or "requests.memory", a pod uses.</summary>
     private static decimal Usage(V1PodSpec? spec, V1PodSpec declared, string name) => name.Split('.') switch
     {
         ["pods" or "count/pods"] => 1,

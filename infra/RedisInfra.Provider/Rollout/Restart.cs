@@ -16,16 +16,16 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
     /// <summary>All servers that share the keys.</summary>
     public IReadOnlyList<RunningServer> Servers { get; init; } = [];
 
-    /// <summary>The reasons to refuse it that can be found without creating anything.</summary>
+    /// <summary>The reasons to refuse the restart that can be found without creating anything.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
 
     /// <summary>What couldn't be checked.</summary>
     public IReadOnlyList<Unchecked> Gaps { get; init; } = [];
 
     /// <summary>
-    /// Whether a test pod runs first. It does when servers stop for an image or an agent that never ran here, for
-    /// another way to pull, or for other modules or additions to the pod; and when the only copy stops for another
-    /// redis.conf.
+    /// Whether a test pod must run first. This is the case if ready servers restart with an image or an agent that none
+    /// of them runs yet, with another pull policy or other pull secrets, or with other modules or additions to the pod.
+    /// It is also the case if a server without replicas restarts with another redis.conf.
     /// </summary>
     public bool NeedsTestPod
     {
@@ -42,11 +42,14 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
         }
     }
 
-    /// <summary>The maxmemory in bytes of the servers that restart with less. Their data was checked.</summary>
+    /// <summary>
+    /// The current maxmemory values, in bytes, of the servers whose declared maxmemory is lower. The review has checked
+    /// the data of these servers.
+    /// </summary>
     public IReadOnlyList<long> LoweredMaxMemory =>
         [.. Servers.Select(MaxMemoryOf).Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order()];
 
-    /// <summary>What only a test pod can tell; null for nothing.</summary>
+    /// <summary>The question that only a test pod can answer, for a message; null if there is none.</summary>
     public string? Open
     {
         get

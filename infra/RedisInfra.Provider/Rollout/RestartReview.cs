@@ -36,7 +36,7 @@ internal sealed class RestartReview(
         await pods.DisposeAsync();
     }
 
-    /// <summary>Finds what restarts, and what speaks against it. It creates nothing.</summary>
+    /// <summary>Finds the pods that restart, and the risks of restarting them. Creates nothing.</summary>
     public async Task<Restart> ObserveAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
         var restart = await ObserveDataAsync(old, cancellationToken);
@@ -46,7 +46,7 @@ internal sealed class RestartReview(
 
         var gaps = restart.Gaps.ToList();
         List<Risk?> risks = [.. restart.Risks, await DryRunAsync(gaps, cancellationToken)];
-        // A cluster that chooses the user chooses the same user again.
+        // If no runAsUser is declared before or after the change, the cluster chooses the same user again.
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
         if (inputs.Spec.IsOnNfs && declaresUser)
             risks.Add(PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting));
@@ -91,7 +91,10 @@ internal sealed class RestartReview(
         }
     }
 
-    /// <summary>Starts a server without data, and compares the data with what that server really is.</summary>
+    /// <summary>
+    /// Starts a test pod without data, and checks the existing data against the version and the modules that the test
+    /// server reports.
+    /// </summary>
     public async Task<Restart> TryAsync(
         Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
@@ -117,7 +120,7 @@ internal sealed class RestartReview(
         };
     }
 
-    /// <summary>Makes the files fit for the restart, one server after another.</summary>
+    /// <summary>Rewrites the AOF of each server that needs it before the restart, one server after another.</summary>
     public async Task PrepareAsync(Restart restart, CancellationToken cancellationToken)
     {
         foreach (var name in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
@@ -128,7 +131,9 @@ internal sealed class RestartReview(
         }
     }
 
-    /// <summary>Null if the user may not list the kind. That is added to the gaps.</summary>
+    /// <summary>
+    /// Lists the objects of a kind. Without the RBAC permission, returns null and records that in the gaps.
+    /// </summary>
     private async Task<IReadOnlyList<T>?> TryListAsync<T>(List<Unchecked> gaps, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {

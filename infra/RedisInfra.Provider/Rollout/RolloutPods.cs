@@ -23,7 +23,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>The time for the controller to see a change. It includes the election of another controller.</summary>
     private static readonly TimeSpan s_controllerTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Enough for a second election.</summary>
+    /// <summary>Long enough for a second election if the first election fails.</summary>
     private static readonly TimeSpan s_switchoverTimeout = TimeSpan.FromSeconds(15);
     private readonly Inputs<RolloutSpec> _inputs;
     private readonly IKubernetesObjects _objects;
@@ -62,7 +62,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         var outdated = new List<RolloutPod>();
         foreach (var (index, set) in sets.Index())
         {
-            // An update that was interrupted may have applied a template that the state doesn't know.
+            // An interrupted update may have applied a template that isn't in the Pulumi state.
             var applied = set.GetAnnotation(TemplateAnnotation.Key);
             var willChange = changed is not null
                 && (changed.Contains(set.Name()) || (applied is not null && applied != digests[set.Name()]));
@@ -84,7 +84,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         {
             if (!pod.IsReady || !states.TryGetValue(pod.Name, out var state))
                 return pod;
-            // Without an answer the order is less good, but every order is safe.
+            // If a pod doesn't report its role, the restart order may not be the best, but every order is safe.
             return await _environment.AskAsync(
                 Timeouts.Read,
                 token => WithRoleAsync(pod, state, token),
@@ -108,8 +108,11 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<IReadOnlyList<string>> UnreadyAsync(CancellationToken cancellationToken) =>
         [.. (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).Select(pod => pod.Name())];
 
-    /// <summary>Deletes pods at the same time, each unless data would be lost with it.</summary>
-    /// <returns>For each pod its object, if it had one, and why it stays, if it does.</returns>
+    /// <summary>Deletes pods concurrently, but keeps each pod whose deletion would lose data.</summary>
+    /// <returns>
+    /// For each name: the pod before the deletion (null if it didn't exist), and the reason why the pod was kept (null
+    /// if it wasn't).
+    /// </returns>
     public async Task<(string Name, V1Pod? Old, Diagnostic? Refusal)[]> TryDeleteAsync(
         IEnumerable<RolloutPod> step, CancellationToken cancellationToken)
     {
@@ -124,8 +127,10 @@ internal sealed class RolloutPods : IAsyncDisposable
         });
     }
 
-    /// <summary>Waits until another pod of its workload has been promoted in place of a deleted master.</summary>
-    /// <returns>Whether one has in time, and the workloads in which no pod was deleted are still ready.</returns>
+    /// <summary>Waits until a replica in the same StatefulSet has been promoted in place of a deleted master.</summary>
+    /// <returns>
+    /// True if a replica was promoted in time, and the StatefulSets in which no pod was deleted are still ready.
+    /// </returns>
     public async Task<bool> AwaitSwitchoverAsync(
         RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
@@ -179,7 +184,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     }
 
     /// <summary>Waits until all pods are ready.</summary>
-    /// <returns>Whether they were ready at once.</returns>
+    /// <returns>True if all pods were ready without waiting.</returns>
     /// <exception cref="ReadinessException">One doesn't become ready.</exception>
     /// <exception cref="TimeoutException">One that stops isn't replaced.</exception>
     public async Task<bool> AwaitAllAsync(

@@ -7,8 +7,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
-/// redisinfra:index:Rollout: restarts the pods whose StatefulSet has another template, in a safe order. Kubernetes
-/// doesn't know which pod is a master, and updates all StatefulSets at the same time.
+/// redisinfra:index:Rollout: restarts the pods whose StatefulSet has a new template, in a safe order. Kubernetes can't
+/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Rollout, RolloutSpec>

@@ -24,7 +24,7 @@ internal sealed class RolloutWork(
     /// <summary>The time limit for one pod, as in the official provider for Kubernetes.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long a pod that can't be deleted safely is tried again: a replica may just be connecting.</summary>
+    /// <summary>How long to retry a pod that can't be deleted safely. Its replica may just be connecting.</summary>
     private static readonly TimeSpan s_copyTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
@@ -96,8 +96,10 @@ internal sealed class RolloutWork(
         }
     }
 
-    /// <summary>Deletes the pods of a round, until something goes wrong. The others are left for the next.</summary>
-    /// <returns>Why a pod stays for its data; null if none does.</returns>
+    /// <summary>
+    /// Deletes the pods of a round, and stops at the first problem. The remaining pods are left for the next round.
+    /// </summary>
+    /// <returns>The reason why a pod was kept to protect its data; null if no pod was.</returns>
     private async Task<Diagnostic?> DeleteAsync(ImmutableArray<RolloutPod> round, CancellationToken cancellationToken)
     {
         RolloutPod? last = null;

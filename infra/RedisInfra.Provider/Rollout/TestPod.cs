@@ -16,7 +16,10 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
     private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>What the Redis server in it reports, if it has one; or why it doesn't start.</summary>
+    /// <summary>
+    /// Runs the pod. Returns what its Redis server reports (null if it has no Redis server), or the reason why the pod
+    /// doesn't start.
+    /// </summary>
     public async Task<(DataSummary? Found, string? Failure)> RunAsync(
         JsonObject pod, bool isRedis, Action<string> report, CancellationToken cancellationToken)
     {
@@ -67,7 +70,7 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         .Select(text => string.Join(' ', text.Split('\n', StringSplitOptions.RemoveEmptyEntries).TakeLast(3)))
         .FirstOrDefault();
 
-    /// <summary>Waits until it is gone, because it counts against quotas until then.</summary>
+    /// <summary>Deletes the pod and waits until it is gone, because it counts against quotas until then.</summary>
     private Task DeleteAsync(ObjectText address, CancellationToken cancellationToken) => environment.TryAsync(
         Timeouts.Read,
         async token =>

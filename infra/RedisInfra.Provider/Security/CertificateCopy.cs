@@ -6,7 +6,9 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Security;
 
-/// <summary>The outputs of a GeneratedCertificate as one string, for the generated values of its deployment.</summary>
+/// <summary>
+/// The outputs of a GeneratedCertificate as one string, which is stored in the deployment's Secret NAME-generated.
+/// </summary>
 internal static class CertificateCopy
 {
     public const string Key = "certificate";
@@ -35,7 +37,9 @@ internal static class CertificateCopy
     public static PropertyBag Read(string copy) => JsonSerializer.Deserialize<Dictionary<string, string>>(copy)!
         .ToImmutableDictionary(output => output.Key, output => new PropertyValue(output.Value));
 
-    /// <summary>Whether these outputs are from a copy, whose certificate has the declared names and lifetime.</summary>
+    /// <summary>
+    /// Whether the outputs were read from a stored copy, and its certificate has the declared names and lifetime.
+    /// </summary>
     public static bool Fits(GeneratedCertificateSpec spec, PropertyBag outputs) =>
         outputs.Text(Declared) == TextOf(spec);
 

@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Security;
 /// <param name="Files">Its files as text; null if it doesn't exist.</param>
 internal sealed record CertificateFact(string Secret, ImmutableDictionary<string, string>? Files)
 {
-    /// <summary>The file with the certificate authority.</summary>
+    /// <summary>The file with the CA certificate.</summary>
     public const string Authority = "ca.crt";
 
     private const string Certificate = "tls.crt", Key = "tls.key";
@@ -19,7 +19,9 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
     public static CertificateFact Read(string name, V1Secret? secret) =>
         new(name, secret?.Strings().ToImmutableDictionary());
 
-    /// <summary>The reason why servers or their clients can't use it, and what to do; null if they can.</summary>
+    /// <summary>
+    /// The reason why servers or their clients can't use the certificate, and what to do; null if they can use it.
+    /// </summary>
     /// <param name="hosts">The names that the certificate must match.</param>
     /// <param name="now">The present time.</param>
     public (string Why, string Fix)? ProblemFor(IEnumerable<string> hosts, DateTimeOffset now)

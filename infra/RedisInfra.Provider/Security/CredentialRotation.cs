@@ -89,13 +89,13 @@ internal sealed class CredentialRotation(
             servers, pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
     }
 
-    /// <summary>Waits until each pod uses a revision of the Secret, or has no server that could use another.</summary>
+    /// <summary>Waits until each pod either uses a revision of the Secret or has no running server.</summary>
     /// <param name="revision">The revision of the Secret's content.</param>
     /// <param name="isUnchanged">
     /// Whether the Secret had this content before. Pods that aren't ready then get little time, because the update of
     /// their workload comes next, and may be the rollback that repairs them.
     /// </param>
-    /// <returns>The answers of pods that don't use it.</returns>
+    /// <returns>The answers of the pods that haven't confirmed the revision.</returns>
     public async Task<IReadOnlyList<PodAnswer>> SpreadAsync(
         string revision, bool isUnchanged, CancellationToken cancellationToken)
     {

@@ -7,13 +7,15 @@ using RedisInfra.Model.Security;
 
 namespace RedisInfra.Provider.Security;
 
-/// <summary>The content of a Credentials.</summary>
+/// <summary>The files in the Secret of a Credentials resource.</summary>
 /// <param name="Users">The files with the users that servers accept.</param>
 /// <param name="Files">The files with the passwords with which pods log in.</param>
 internal sealed record CredentialsContent(
     ImmutableSortedDictionary<string, string> Users, ImmutableSortedDictionary<string, string> Files)
 {
-    /// <summary>The file that changes with every other one. Pods confirm it.</summary>
+    /// <summary>
+    /// The file with the digest of all other files. Pods confirm this revision when they have applied the content.
+    /// </summary>
     public const string RevisionFile = "revision";
 
     private const string Deployment = "deployment";
@@ -23,8 +25,8 @@ internal sealed record CredentialsContent(
     private const string ProxyPassword = "password";
 
     /// <summary>
-    /// The files that say what servers accept, like the users, and how those of two contents are joined. All other
-    /// files are for logging in.
+    /// The files that, like the user files, say what servers accept. Each has a function that merges the old and the
+    /// new value, so that servers accept both. The remaining files are for logging in, or are settings.
     /// </summary>
     private static readonly Dictionary<string, Func<string, string, string>> s_accepted = new()
     {
@@ -34,18 +36,22 @@ internal sealed record CredentialsContent(
         [ProxyPassword] = (old, desired) => Joined('\n', old, desired),
     };
 
-    /// <summary>Whether a file has settings. Pods don't depend on each other's, so they change at once.</summary>
+    /// <summary>
+    /// Whether a file has settings. No pod depends on the settings of another pod, so settings change in the first
+    /// step.
+    /// </summary>
     public static bool IsSettings(string file) => file.EndsWith("settings", StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether both belong to the same deployment. A second state would give running servers other passwords.
+    /// Whether both contents belong to the same deployment. If they don't, a second Pulumi state is about to give
+    /// running servers different passwords.
     /// </summary>
     public bool IsOfSameDeployment(CredentialsContent other) =>
         Files.GetValueOrDefault(Deployment) == other.Files.GetValueOrDefault(Deployment);
 
     /// <summary>
-    /// Whether a change to <paramref name="desired"/> restarts twemproxy: HAProxy starts or stops in front of it, or
-    /// isn't there while the password changes.
+    /// Whether a change to <paramref name="desired"/> restarts twemproxy. It does if HAProxy is added or removed in
+    /// front of twemproxy, or if the password changes while there is no HAProxy.
     /// </summary>
     public bool ClosesConnections(CredentialsContent desired)
     {
@@ -68,10 +74,10 @@ internal sealed record CredentialsContent(
     private bool HasHaproxy => Files.GetValueOrDefault("proxy-ports", "").Contains("haproxy", StringComparison.Ordinal);
 
     /// <summary>
-    /// The contents that lead from this one to <paramref name="desired"/> while clients and pods use the servers: first
-    /// servers accept both, then pods use the new passwords, and at last servers refuse the old ones. A stopped change
-    /// continues from the content that it reached, also back to where it began. That content may come first again,
-    /// because nobody knows whether all pods have confirmed it.
+    /// The steps from this content to <paramref name="desired"/> that keep clients and pods working: first servers
+    /// accept the old and the new passwords, then pods use the new passwords, and finally servers refuse the old
+    /// passwords. An interrupted change continues, or is rolled back, from the content that it reached. That content
+    /// may be the first step again, because it isn't known whether all pods have confirmed it.
     /// </summary>
     public IEnumerable<CredentialsContent> To(CredentialsContent desired)
     {
@@ -92,10 +98,14 @@ internal sealed record CredentialsContent(
         return steps.DistinctBy(step => step.Revision);
     }
 
-    /// <summary>Whether pods log in with a file, so that it may only change when all servers accept both.</summary>
+    /// <summary>
+    /// Whether pods log in with a file. Such a file may only change once all servers accept both its old and its new
+    /// value.
+    /// </summary>
     private static bool StaysInFirstStep(KeyValuePair<string, string> file)
     {
-        // The first certificate can't wait: servers need it to open the port that others use in the next step.
+        // The first certificate must be written in the first step: servers need it to open the TLS port, which other
+        // pods use in the second step.
         var isFirstCertificate = file is { Key: "tls.crt" or "tls.key", Value: "" };
         if (isFirstCertificate || IsSettings(file.Key))
             return false;

@@ -11,11 +11,11 @@ internal static class CredentialsObjects
 {
     extension(Inputs<CredentialsSpec> inputs)
     {
-        /// <summary>The place of the Secret.</summary>
+        /// <summary>The address of the Secret.</summary>
         public ObjectText Secret =>
             new("v1", "Secret", inputs.Kubernetes.Namespace, inputs.Require<string>(nameof(Args.Name)), "");
 
-        /// <summary>The Secret in messages.</summary>
+        /// <summary>The name of the Secret in messages.</summary>
         public string Where => $"Secret \"{inputs.Secret.Namespace}/{inputs.Secret.Name}\"";
 
         /// <summary>The declared content.</summary>

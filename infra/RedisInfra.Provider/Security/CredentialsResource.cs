@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Security;
 
 /// <summary>
 /// redisinfra:index:Credentials: a Secret that pods mount and whose changes reach them while they run. A change is
-/// several contents, one after the other, and each only when all running pods use the one before.
+/// written in several steps, and each step only after all running pods have confirmed the previous step.
 /// </summary>
 internal sealed class CredentialsResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Credentials, CredentialsSpec>
@@ -31,15 +31,16 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         foreach (var warning in drift.Warnings)
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
-        // A broken pod must not stop the refresh that finds what it lacks.
+        // Only ready pods must answer. A broken pod must not stop the refresh, which may find the missing object that
+        // broke it.
         if (ServerDrift.UncheckedPods(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } notChecked)
             throw new DiagnosticException(notChecked.At(request.Urn) with { Severity = Severity.Error });
         return await base.ReadAsync(request, cancellationToken);
     }
 
     /// <summary>
-    /// Finds changes by hand, and a change that failed half way: the engine doesn't know of it when the stack file is
-    /// rolled back.
+    /// Finds manual changes, and a change that failed halfway. The engine doesn't see such a change once the stack file
+    /// is rolled back.
     /// </summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<CredentialsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -130,14 +131,14 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     }
 
     /// <summary>
-    /// Stops at a step that pods haven't confirmed. If the declared content is that of the last successful update,
-    /// broken pods don't stop it: this resource comes before the workloads, whose update may repair them.
+    /// Throws if pods haven't confirmed a step. Unready pods are tolerated if the declared content is the same as in
+    /// the last successful update: this resource comes before the workloads, whose update may repair those pods.
     /// </summary>
     private async Task RequireConfirmationAsync(
         Change<Inputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
     {
         var isDeclaredAsBefore = change.Old?.Content.Revision == change.Inputs.Content.Revision;
-        // The first step of the way back still has what the pod refused.
+        // The first step of a rollback still contains what the pod has refused, so a refusal is expected there.
         var mayRefuse = isDeclaredAsBefore && step == 1 && steps > 1;
         if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)
         {

@@ -13,9 +13,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Security;
 
 /// <summary>
-/// redisinfra:index:GeneratedCertificate: a certificate for servers, signed by a CA of its own. Both are in the
-/// state, and the deployment has a copy. An update renews the certificate when less than a third of its time is left.
-/// Applications trust the CA, so only another revision replaces it.
+/// redisinfra:index:GeneratedCertificate: a certificate for servers, signed by its own CA. Both are in the Pulumi
+/// state, and a Secret of the deployment has a copy. An update renews the certificate when less than a third of its
+/// lifetime is left. Applications trust the CA, so the CA is only replaced when the declared revision changes.
 /// </summary>
 internal sealed class GeneratedCertificateResource(
     ProviderEnvironment environment, EngineLog log, GeneratedValues copies)
@@ -24,11 +24,13 @@ internal sealed class GeneratedCertificateResource(
     /// <summary>A certificate is renewed when its lifetime divided by this number is left.</summary>
     private const int RenewalDivisor = 3;
 
-    /// <summary>A CA is valid for this time, and for at least <see cref="MinCertificatesPerCa"/> in a row.</summary>
+    /// <summary>
+    /// A CA is valid for this many days, and for at least <see cref="MinCertificatesPerCa"/> certificate lifetimes.
+    /// </summary>
     private const int CaDays = 30 * 365;
     private const int MinCertificatesPerCa = 3;
 
-    /// <summary>The end of a CA is announced at least this long before.</summary>
+    /// <summary>The warning about an expiring CA begins at least this many days in advance.</summary>
     private const int NoticeDays = 365;
 
     public override DiffResponse Diff(DiffRequest request)
@@ -58,7 +60,7 @@ internal sealed class GeneratedCertificateResource(
         yield return lacksCopy ? Drift.Work : Drift.None;
     }
 
-    /// <summary>Reports a CA that stays, and ends too early.</summary>
+    /// <summary>Reports if the update keeps a CA that has expired or expires soon.</summary>
     protected override async Task PreviewAsync(
         Change<Inputs<GeneratedCertificateSpec>> change, CancellationToken cancellationToken)
     {
@@ -134,7 +136,10 @@ internal sealed class GeneratedCertificateResource(
         }
     }
 
-    /// <summary>A certificate that ends with its CA gains nothing from a renewal.</summary>
+    /// <summary>
+    /// Whether the certificate must be renewed. A valid certificate that expires together with its CA isn't renewed,
+    /// because the new certificate couldn't last longer.
+    /// </summary>
     private bool IsDue(PropertyBag outputs)
     {
         var (start, end) = Lifetime(outputs, "certificate");

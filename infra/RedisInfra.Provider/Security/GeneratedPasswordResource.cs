@@ -8,8 +8,9 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Security;
 
 /// <summary>
-/// redisinfra:index:GeneratedPassword: the initial password, unless the deployment has a copy of an earlier one. From
-/// then on the state decides, and an update restores the copy.
+/// redisinfra:index:GeneratedPassword: uses the input "initial" as the password, unless the deployment's Secret has a
+/// copy of an earlier password. From then on the password in the Pulumi state counts, and an update restores the copy
+/// if it differs.
 /// </summary>
 internal sealed class GeneratedPasswordResource(GeneratedValues copies, EngineLog log)
     : Resource<Components.GeneratedPassword, GeneratedPasswordSpec>

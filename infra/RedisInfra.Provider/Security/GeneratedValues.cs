@@ -9,17 +9,21 @@ namespace RedisInfra.Provider.Security;
 
 /// <summary>
 /// The Secret NAME-generated, with a copy of each password and certificate that was generated for a deployment. A new
-/// resource takes its value from there, so a new state never gives running servers other ones (ADR 0023).
+/// resource takes its value from this Secret, so losing the Pulumi state doesn't change passwords or certificates (ADR
+/// 0023).
 /// </summary>
 internal sealed class GeneratedValues(ProviderEnvironment environment)
 {
     /// <summary>The last part of the Secret's name.</summary>
     public const string Role = "generated";
 
-    /// <summary>Resources change the Secret one after another, because each writes all of it.</summary>
+    /// <summary>Serializes changes of the Secret, because each change writes the whole Secret.</summary>
     private static readonly SemaphoreSlim s_writeLock = new(1);
 
-    /// <summary>What this run has written. A replaced resource is deleted after its successor was created.</summary>
+    /// <summary>
+    /// The keys that this run has written, which must not be removed again. When a resource is replaced, the old
+    /// resource is deleted after the new resource has written the same key.
+    /// </summary>
     private readonly HashSet<(ObjectText Secret, string Key)> _written = [];
 
     /// <summary>The copy of a value; null if there is none.</summary>
@@ -47,7 +51,9 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
             },
             cancellationToken);
 
-    /// <summary>Removes a copy. The Secret is deleted with the last one.</summary>
+    /// <summary>
+    /// Removes the copy of a value, unless this run has written it. Deletes the Secret when it becomes empty.
+    /// </summary>
     public Task ForgetAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken) =>
         ChangeAsync(
             settings,

@@ -13,7 +13,7 @@ internal static class IssuedCertificateObjects
         /// <summary>The Secret that cert-manager writes.</summary>
         public ObjectText Secret => new("v1", "Secret", inputs.Certificate.Namespace, inputs.Certificate.Name, "");
 
-        /// <summary>The Certificate in messages.</summary>
+        /// <summary>The name of the Certificate in messages.</summary>
         public string Where => $"Certificate \"{inputs.Certificate.Namespace}/{inputs.Certificate.Name}\"";
     }
 }

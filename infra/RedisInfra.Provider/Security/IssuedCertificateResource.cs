@@ -66,7 +66,7 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.Authority]);
         });
 
-    /// <summary>cert-manager leaves the Secret, which has a private key.</summary>
+    /// <summary>Also deletes the Secret: it contains a private key, and cert-manager would leave it behind.</summary>
     protected override Task RemoveAsync(
         Urn urn, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
@@ -103,7 +103,9 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         }
     }
 
-    /// <summary>The message of the condition that isn't met.</summary>
+    /// <summary>
+    /// The message of the Certificate's Ready condition, if that condition isn't true; otherwise null.
+    /// </summary>
     private static string? Output(JsonObject? certificate) =>
         (certificate?["status"]?["conditions"] as JsonArray ?? [])
             .Where(condition => (string?)condition?["type"] == "Ready" && (string?)condition?["status"] != "True")

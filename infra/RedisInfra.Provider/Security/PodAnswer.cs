@@ -10,7 +10,9 @@ internal sealed record PodAnswer(string Pod, bool IsReady, AgentReply Reply)
 
     public bool IsRefused => Reply.Outcome == AgentOutcome.Refused;
 
-    /// <summary>Whether no server runs: its container waits, for example for a master.</summary>
+    /// <summary>
+    /// Whether the pod runs no server because its container is still waiting, for example for a master.
+    /// </summary>
     public bool HasNoServer => !IsReady && Reply.Outcome == AgentOutcome.NoServer;
 
     /// <summary>The reason why the pod didn't carry out the call.</summary>

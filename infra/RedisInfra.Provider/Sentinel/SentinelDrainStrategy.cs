@@ -38,7 +38,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             cancellationToken);
     }
 
-    /// <summary>Does nothing for a new set: it has no earlier members that could leave.</summary>
+    /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         if (change.Old is { } old && !change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
@@ -76,7 +76,8 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     }
 
     /// <summary>
-    /// Servers still have the passwords that they were started with, unless an earlier run has set the new ones.
+    /// Connects with the old passwords. If they are denied, an earlier run has already set the new passwords, and this
+    /// connects again with the new passwords.
     /// </summary>
     private async Task<SentinelSession> OpenAsync(
         SentinelInputs old, SentinelInputs inputs, CancellationToken cancellationToken)

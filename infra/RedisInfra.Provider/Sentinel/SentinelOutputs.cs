@@ -4,7 +4,7 @@ using RedisInfra.Model.Sentinel.Declared;
 
 namespace RedisInfra.Provider.Sentinel;
 
-/// <summary>The outputs of a Sentinel set's Topology beside its inputs.</summary>
+/// <summary>The outputs that a Sentinel set's Topology has in addition to its inputs.</summary>
 internal static class SentinelOutputs
 {
     /// <summary>All outputs, with the values that every successful create or update gives them.</summary>

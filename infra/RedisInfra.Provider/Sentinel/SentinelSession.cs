@@ -49,7 +49,7 @@ internal sealed class SentinelSession : IAsyncDisposable
         Nodes, set.MasterName, set.Members.Concat(before?.Members ?? []).Distinct(),
         set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
 
-    /// <summary>Whether Kubernetes says that none of their pods exists.</summary>
+    /// <summary>Whether Kubernetes says that no pod of the set's members and Sentinels exists.</summary>
     public async Task<bool> ArePodsGoneAsync(DeclaredSet set, CancellationToken cancellationToken)
     {
         if (_pods is null)

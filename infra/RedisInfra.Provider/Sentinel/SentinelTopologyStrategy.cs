@@ -84,7 +84,8 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     }
 
     /// <summary>
-    /// Reads the live state; without an id when no pod exists any more. A set that can't be reached may still exist.
+    /// Reads the live state. An empty id tells the engine that the set is gone, because none of its pods exists. An
+    /// unreachable set is an error instead, because it may still exist.
     /// </summary>
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {

@@ -7,12 +7,15 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Sentinel;
 
-/// <summary>The common part of a set's Drain and Topology: observes, previews and works.</summary>
+/// <summary>
+/// The code that a set's Drain and Topology share: observes the set, previews a plan, and carries the plan out.
+/// </summary>
 internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
-    /// The pods exist when this begins. Sentinel needs about 20 s for a failover whose first attempt fails. Agents
-    /// forget a removed Sentinel when the kubelet has updated their list of Sentinels, which can take 90 s.
+    /// The time limit for waiting without progress; the pods already exist by then. Sentinel needs about 20 s for a
+    /// failover whose first attempt fails. Agents forget a removed Sentinel when the kubelet has updated their list of
+    /// Sentinels, which can take 90 s.
     /// </summary>
     private static readonly TimeSpan s_progressTimeout = TimeSpan.FromMinutes(3);
 

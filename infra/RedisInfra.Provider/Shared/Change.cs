@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Inputs">The declared inputs.</param>
 /// <param name="Old">The inputs that were declared before; null when the resource is new.</param>
 /// <param name="OldOutputs">The outputs before the change; empty when the resource is new.</param>
-/// <param name="Outputs">The new outputs: those that were expected, to be completed.</param>
+/// <param name="Outputs">The new outputs. They start with the expected values, and the resource adds the rest.</param>
 /// <param name="Timeout">The time limit; zero when none is set.</param>
 internal sealed record Change<TInputs>(
     Urn Urn, TInputs Inputs, TInputs? Old, PropertyBag OldOutputs, Dictionary<string, PropertyValue> Outputs,
@@ -22,8 +22,8 @@ internal sealed record Change<TInputs>(
     public TimeSpan TimeoutOr(TimeSpan defaultTimeout) => Timeout > TimeSpan.Zero ? Timeout : defaultTimeout;
 
     /// <summary>
-    /// Fails a preview whose move is refused for lack of memory, unless the servers restart before the move: they may
-    /// get more.
+    /// Fails a preview whose move is refused for lack of memory, unless the servers restart before the move, because
+    /// the restart may give them more memory.
     /// </summary>
     public void RefuseWhatDoesNotFit(IEnumerable<Diagnostic> refusals)
     {

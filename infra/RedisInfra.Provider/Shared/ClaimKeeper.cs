@@ -7,7 +7,8 @@ namespace RedisInfra.Provider.Shared;
 internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
-    /// Deletes the PVCs of members that left, when that is declared. PVCs that are kept belong to emptied members.
+    /// Deletes the PVCs of members that have left, if the declaration asks for that. PVCs that are kept belong to
+    /// members that were drained.
     /// </summary>
     /// <param name="before">The members before the change; null when there were none.</param>
     public async Task RemoveLeftAsync(
@@ -40,10 +41,10 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
         string.Join(", ", members.Select(member => $"{folder.TrimEnd('/')}/{member}"));
 
     /// <summary>
-    /// Keeps or deletes the PVCs of all members when <paramref name="whose"/> is deleted. The resource that calls
-    /// this comes before the StatefulSets and so is deleted after them: when a StatefulSet still exists, only that
-    /// resource is replaced or deleted, and the PVCs stay. Kubernetes deletes nothing on an NFS server, so the
-    /// message says where the files are.
+    /// Keeps or deletes the PVCs of all members when the deployment that <paramref name="whose"/> names is deleted. The
+    /// calling resource is created before the StatefulSets, and so is deleted after them. If a StatefulSet still
+    /// exists, only the calling resource is being replaced or deleted, and the PVCs stay. Kubernetes deletes nothing on
+    /// an NFS server, so the message says where the files are.
     /// </summary>
     public async Task EndAsync(
         Urn urn, string whose, KubernetesSettings? settings, IEnumerable<string> members,

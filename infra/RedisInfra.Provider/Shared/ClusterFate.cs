@@ -3,20 +3,24 @@ using static RedisInfra.Provider.Shared.Variables;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// What the user says has become of a cluster. The variables name identities, so one that stays set has no effect on
-/// other deployments, or on this one once it has a new identity.
+/// What the user says, through environment variables, has happened to a Kubernetes cluster. The variables name cluster
+/// identities. So a variable that stays set affects neither other deployments nor this deployment once it has recorded
+/// a new identity.
 /// </summary>
 internal static class ClusterFate
 {
     /// <summary>Whether the cluster doesn't exist any more.</summary>
     public static bool IsGone(string identity) => Entries("REDISINFRA_CLUSTER_GONE").Contains(identity);
 
-    /// <summary>The identity of the cluster that has the objects of the recorded one now; usually its own.</summary>
+    /// <summary>
+    /// The identity of the cluster to which the objects of the given cluster have moved; the given identity if they
+    /// haven't moved.
+    /// </summary>
     public static string Successor(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
         .Select(entry => entry.Split('=', StringSplitOptions.TrimEntries))
         .FirstOrDefault(pair => pair is [var old, { Length: > 0 }] && old == identity)?[1] ?? identity;
 
-    /// <summary>The clusters that the user has declared to be gone, or to have moved to this one.</summary>
+    /// <summary>The clusters that the user has declared to be gone, or to have moved to the given cluster.</summary>
     public static IEnumerable<string> Predecessors(string identity) => Entries("REDISINFRA_CLUSTER_MOVED")
         .Select(entry => entry.Split('=')[0].Trim()).Where(old => Successor(old) == identity)
         .Concat(Entries("REDISINFRA_CLUSTER_GONE"));

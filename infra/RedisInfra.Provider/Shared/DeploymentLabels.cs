@@ -4,8 +4,8 @@ using RedisInfra.Kubernetes;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// The labels of all objects that the provider creates for a deployment. They name its namespace, too, because objects
-/// for monitoring may be in another one.
+/// The labels of all objects that the provider creates for a deployment. They also name the deployment's namespace,
+/// because monitoring objects may be in a different namespace.
 /// </summary>
 internal static class DeploymentLabels
 {

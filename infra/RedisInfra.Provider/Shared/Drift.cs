@@ -19,7 +19,7 @@ internal sealed record Drift(bool? HasWork, ImmutableArray<Diagnostic> Warnings)
     public static Drift Stuck(params IEnumerable<Diagnostic> why) =>
         new(false, [.. why.Select(finding => finding with { Severity = Severity.Warning })]);
 
-    /// <summary>Nobody knows whether there is a difference, so <c>up</c> has to look again.</summary>
+    /// <summary>It isn't known whether there is a difference, so <c>up</c> has to check again.</summary>
     public static Drift Unknown(params IEnumerable<Unchecked> parts) => Work with { Unchecked = [.. parts] };
 
     /// <summary>The parts that couldn't be looked at.</summary>

@@ -5,12 +5,14 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// Finds out whether servers need an update although their declaration hasn't changed. What can't be looked at counts
-/// as changed, so that --expect-no-changes fails. It isn't an error, because the update may be what repairs it.
+/// Finds out whether servers need an update although their declaration hasn't changed. Anything that can't be checked
+/// counts as changed, so that --expect-no-changes fails. It isn't an error, because the update may repair the cause.
 /// </summary>
 internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 {
-    /// <summary>Right after a failover some servers don't know of it yet.</summary>
+    /// <summary>
+    /// The time for the servers to agree. Right after a failover, some servers don't know the new master yet.
+    /// </summary>
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 

@@ -5,7 +5,8 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 /// <remarks>
 /// The input stays in the state, so it is a counter and not a flag. A refresh compares the state with itself, and must
-/// find no change. A check that finds the work of an interrupted update counts on, and so causes another update.
+/// find no change. A check that finds work left by an interrupted update increments the counter, and so causes another
+/// update.
 /// </remarks>
 internal static class ForcedUpdate
 {
@@ -18,7 +19,10 @@ internal static class ForcedUpdate
         return newInputs.SetItem(Name, new(count + 1));
     }
 
-    /// <summary>The old inputs to compare with. A counter that is gone means that the work is done.</summary>
+    /// <summary>
+    /// The old inputs to compare with. If the new inputs have no counter, no update is forced, so the old counter is
+    /// ignored.
+    /// </summary>
     public static PropertyBag Baseline(PropertyBag oldInputs, PropertyBag newInputs) =>
         newInputs.ContainsKey(Name) ? oldInputs : oldInputs.Remove(Name);
 }

@@ -12,7 +12,9 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <summary>The object; null when it doesn't exist.</summary>
     Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken);
 
-    /// <summary>The namespace's objects of a kind whose labels match; null: all.</summary>
+    /// <summary>
+    /// The namespace's objects of a kind that match the label selector; all of them if the selector is null.
+    /// </summary>
     Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken);
 
@@ -20,7 +22,7 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task ApplyAsync(JsonObject value, CancellationToken cancellationToken);
 
     /// <summary>Asks the server whether it would accept the object: a dry run.</summary>
-    /// <exception cref="RedisInfra.Kubernetes.KubeException">It wouldn't.</exception>
+    /// <exception cref="RedisInfra.Kubernetes.KubeException">The API server refuses the object.</exception>
     Task TryAsync(JsonObject value, CancellationToken cancellationToken);
 
     /// <summary>Waits until the object is ready.</summary>

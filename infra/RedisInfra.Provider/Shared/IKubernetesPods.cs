@@ -22,13 +22,15 @@ internal interface IKubernetesPods : IAsyncDisposable
     Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Makes the kubelet write the current content of Secrets into a pod now. Otherwise it takes up to two minutes.
+    /// Makes the kubelet write the current content of Secrets into a pod now, instead of within two minutes.
     /// </summary>
-    /// <param name="mark">A text that is different each time, for an annotation: any change of the pod has this
-    /// effect.</param>
+    /// <param name="mark">
+    /// A string that is different each time. It is written to an annotation, because any change of the pod makes the
+    /// kubelet refresh its volumes.
+    /// </param>
     Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken);
 
-    /// <summary>The texts in a Secret; none when it doesn't exist.</summary>
+    /// <summary>The entries of a Secret as strings; empty if the Secret doesn't exist.</summary>
     Task<IReadOnlyDictionary<string, string>> SecretAsync(string name, CancellationToken cancellationToken);
 
     /// <summary>The names of the StatefulSets that the selector matches.</summary>

@@ -20,8 +20,8 @@ internal interface IResource
     Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Observes the resource's servers repeatedly. They may need an update although the declaration hasn't changed: one
-    /// has lost its disk, or addresses have changed. Changes nothing.
+    /// Observes the resource's servers repeatedly. They may need an update although the declaration hasn't changed, for
+    /// example because a server has lost its disk or addresses have changed. Changes nothing.
     /// </summary>
     /// <param name="request">The declared inputs, which haven't changed, and the last outputs.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>

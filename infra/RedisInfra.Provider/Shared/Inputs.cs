@@ -2,10 +2,12 @@ using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>The inputs of a resource, once they are known: its record, and the inputs beside the record.</summary>
+/// <summary>The inputs of a resource, once they are known: its spec record, and its other inputs.</summary>
 /// <typeparam name="TSpec">The input record.</typeparam>
 /// <param name="bag">The inputs as the engine sent them.</param>
-/// <param name="other">During an update, the old inputs for the new ones, and the new inputs for the old ones.</param>
+/// <param name="other">
+/// The inputs on the other side of an update: the old inputs if this object has the new inputs, and vice versa.
+/// </param>
 internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other)
 {
     /// <summary>The inputs as the engine sent them.</summary>
@@ -21,11 +23,11 @@ internal sealed class Inputs<TSpec>(PropertyBag bag, PropertyBag other)
 
     public string Id => $"{KubernetesOrNull?.Namespace}/{KubernetesOrNull?.Deployment}";
 
-    /// <summary>An input beside the record; the default value if it isn't set.</summary>
+    /// <summary>An input outside of the spec record; the default value if it isn't set.</summary>
     /// <param name="name">Its property in the arguments: <c>nameof(XArgs.Password)</c>.</param>
     public T? Find<T>(string name) => Bag.Read<T>(name);
 
-    /// <summary>An input beside the record that must be set.</summary>
+    /// <summary>A required input outside of the spec record.</summary>
     public T Require<T>(string name) => Bag.Require<T>(name);
 
     /// <summary>The value of an input on the other side of an update; the default value if there is none.</summary>

@@ -16,14 +16,14 @@ internal static class KubernetesFailures
         }
         catch (KubeException exception)
         {
-            // A failed request says nothing about the objects, with or without an explanation.
+            // A failed request says nothing about the objects, so it counts as unreachable and not as refused.
             throw new UnreachableException(explain(exception.Message.TrimEnd('.')));
         }
     }
 
     /// <summary>
-    /// Deletes objects after the workloads that used them. An unreachable cluster isn't an error here: the engine only
-    /// gets this far without one if the user asked it to forget the workloads.
+    /// Deletes objects after the workloads that used them. An unreachable cluster isn't an error here: in that case the
+    /// engine only gets this far if the user has told it to forget the workloads.
     /// </summary>
     public static async Task CleanUpAsync(
         this ProviderEnvironment environment, KubernetesSettings kubernetes, Func<IKubernetesObjects, Task> delete,

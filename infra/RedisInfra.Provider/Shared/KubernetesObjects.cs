@@ -63,7 +63,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         }
     }
 
-    // By default, a Job would leave its pods running.
+    // Deletes with background propagation, because by default a deleted Job leaves its pods running.
     public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) => _client.DeleteAsync(
         value.ApiVersion, value.Kind, value.Namespace, value.Name, new() { PropagationPolicy = "Background" },
         cancellationToken);

@@ -7,7 +7,7 @@ using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Pods and claims of one namespace, through the Kubernetes API.</summary>
+/// <summary>Pods and PVCs of one namespace, through the Kubernetes API.</summary>
 internal sealed class KubernetesPods : IKubernetesPods
 {
     private readonly KubeClient _client;

@@ -7,8 +7,9 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Context">The context of the kubeconfig; null for its current one.</param>
 /// <param name="Kubeconfig">The kubeconfig's path or text; null for kubectl's default.</param>
 /// <param name="ClaimSelector">The label selector of the members' PVCs; null when they have none.</param>
-/// <param name="KeepsClaims">Whether PVCs outlive the cluster.</param>
-/// <param name="FilesAt">The folder of an NFS server that has the members' folders, "server:/path"; null without one.
+/// <param name="KeepsClaims">Whether the PVCs are kept when the deployment is deleted or members leave.</param>
+/// <param name="FilesAt">
+/// The folder of an NFS server that has the members' folders, "server:/path"; null without one.
 /// </param>
 internal sealed record KubernetesSettings(
     string Namespace, string? Context, string? Kubeconfig, string? ClaimSelector, bool KeepsClaims,
@@ -20,7 +21,9 @@ internal sealed record KubernetesSettings(
     /// <summary>The Secret with the members' CA; null without TLS.</summary>
     public string? CaSecret { get; init; }
 
-    /// <summary>The identity that the cluster must have; null for any. It isn't an input, but set for each connection.
+    /// <summary>
+    /// The identity that the cluster must have; null accepts any cluster. It isn't an input, but is set for each
+    /// connection.
     /// </summary>
     public string? Identity { get; init; }
 
@@ -50,8 +53,8 @@ internal sealed record KubernetesSettings(
     }
 
     /// <summary>
-    /// The settings for pods that still have the TLS of <paramref name="before"/>, or already the declared one. With a
-    /// CA, servers without TLS are reached too.
+    /// Settings that reach pods whether they still have the TLS setup of <paramref name="before"/> or already have the
+    /// declared setup. Settings with a CA also reach servers without TLS.
     /// </summary>
     public KubernetesSettings WithTlsOf(KubernetesSettings? before) =>
         this with { CaSecret = before?.CaSecret ?? CaSecret };

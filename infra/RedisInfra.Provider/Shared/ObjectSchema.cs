@@ -29,14 +29,16 @@ internal sealed class ObjectSchema
     /// <summary>The input whose change replaces the resource; null for none.</summary>
     public string? Identity => With<IdentityAttribute>().SingleOrDefault();
 
-    /// <summary>The outputs of a resource beside its inputs.</summary>
+    /// <summary>The outputs that a resource has in addition to its inputs.</summary>
     public IReadOnlyList<string> Outputs => field ??=
     [
         .. _type.GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
             .Select(property => property.GetCustomAttribute<OutputAttribute>()?.Name).OfType<string>().Except(Inputs),
     ];
 
-    /// <summary>The official SDK doesn't make the values of an [Input] public.</summary>
+    /// <summary>
+    /// Read by reflection, because the official SDK doesn't expose the name and the required flag of an [Input].
+    /// </summary>
     private (string Name, bool IsRequired, MemberInfo Member)[] Members => field ??= [.. ReadMembers()];
 
     /// <typeparam name="T">A <see cref="RedisInfraResource{TSelf,TArgs}"/>, or arguments.</typeparam>

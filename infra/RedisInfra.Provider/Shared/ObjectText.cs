@@ -7,10 +7,10 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Text">The manifest as JSON; "" if the record is only the address of an object.</param>
 internal sealed record ObjectText(string ApiVersion, string Kind, string Namespace, string Name, string Text)
 {
-    /// <summary>Its kind as the property <c>served</c> has it.</summary>
+    /// <summary>The API version and the kind, in the form that the input <c>served</c> uses.</summary>
     public string ServedAs => $"{ApiVersion}/{Kind}";
 
-    /// <summary>The object in messages.</summary>
+    /// <summary>The name of the object in messages.</summary>
     public string Words => $"{Kind} {Namespace}/{Name}";
 
     /// <summary>Whether both are the same object, whatever their content.</summary>
@@ -21,7 +21,7 @@ internal sealed record ObjectText(string ApiVersion, string Kind, string Namespa
     public static ObjectText FromManifest(JsonObject manifest) => new(
         $"{manifest["apiVersion"]}", manifest.Kind(), manifest.Namespace()!, manifest.Name(), manifest.ToJsonString());
 
-    /// <summary>An object in this place that has these labels and one more field, such as its spec.</summary>
+    /// <summary>A manifest for this address, with these labels and one more field, such as the spec.</summary>
     public JsonObject With(JsonNode labels, string field, JsonNode content) => new()
     {
         ["apiVersion"] = ApiVersion,

@@ -5,8 +5,9 @@ using Pulumi;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// Keeps the fingerprint of what a preview saw until the update that follows, which may be another process. A
-/// fingerprint older than an hour is ignored: somebody else saw that preview. When one is lost, nothing is compared.
+/// Keeps the fingerprint of what a preview saw until the following update, which may run in another process. A
+/// fingerprint older than an hour is ignored, because it is taken to be from somebody else's preview. If a fingerprint
+/// is lost, the update doesn't compare its plan with the preview.
 /// </summary>
 internal sealed class PlanMemory(TimeProvider time, string? folder = null)
 {
@@ -41,7 +42,7 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            // Nothing is compared then.
+            // Without the file, the update doesn't compare its plan with the preview.
         }
     }
 

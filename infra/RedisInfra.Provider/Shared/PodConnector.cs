@@ -20,9 +20,10 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     public bool CanReachAnnounced => false;
 
     /// <summary>
-    /// Opens the way to the servers of a resource: tunnels, or direct connections if they aren't on Kubernetes.
+    /// Creates the connector for the servers of a resource: tunnels, or direct connections if the servers aren't on
+    /// Kubernetes.
     /// </summary>
-    /// <returns>The connector, and the opened Kubernetes API; null if it isn't needed.</returns>
+    /// <returns>The connector, and the opened Kubernetes API, which is null for direct connections.</returns>
     public static async Task<(IMemberConnector Reach, IKubernetesPods? Pods)> OpenAsync(
         ProviderEnvironment environment, KubernetesSettings? settings, CancellationToken cancellationToken)
     {

@@ -8,7 +8,7 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="IsOver">Whether its containers have ended for good.</param>
 internal sealed record PodState(string Name, bool IsRunning, bool IsOver)
 {
-    /// <summary>The container that runs the server; "" if it has none with such a name.</summary>
+    /// <summary>The name of the container that runs the server; "" if no container has the name of a server.</summary>
     public string Container { get; init; } = "";
 
     /// <summary>The Secret with the credential of its agent.</summary>
@@ -16,7 +16,7 @@ internal sealed record PodState(string Name, bool IsRunning, bool IsOver)
 
     public PodAgent Agent => new(Name, Container, AgentSecret);
 
-    /// <summary>Whether it has that container, and Services send clients to it.</summary>
+    /// <summary>Whether the pod has a server container, and is ready.</summary>
     public bool IsReady { get; init; }
 
     /// <summary>The Secrets that it mounts.</summary>

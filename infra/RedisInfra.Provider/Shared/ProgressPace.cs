@@ -1,8 +1,8 @@
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// Decides when progress is worth another message. Without a terminal, the engine writes each as a line of its log: so
-/// there is at most one a second, and one for every 2 % of the time that the work has taken.
+/// Throttles progress messages, because without a terminal the engine writes each message as a line of its log. The
+/// pause between two messages is one second or 2 % of the elapsed time, whichever is longer.
 /// </summary>
 internal sealed class ProgressPace(TimeProvider time)
 {

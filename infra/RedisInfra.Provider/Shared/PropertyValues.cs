@@ -52,8 +52,8 @@ internal static class PropertyValues
     ];
 
     /// <summary>
-    /// Every changed input is an update; another namespace, or another <paramref name="identity"/>, is a replacement.
-    /// While these aren't known yet, nothing is replaced.
+    /// Any changed input causes an update. A change of the namespace or of the input that <paramref name="identity"/>
+    /// names causes a replacement, but only once the new value is known.
     /// </summary>
     public static DiffResponse Difference(PropertyBag old, PropertyBag desired, string? identity = null)
     {

@@ -6,19 +6,24 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// The lifecycle of a resource. Subclasses add the preview, the work, and the work when it is deleted. Each of these
-/// first observes the current state, so it continues where an interrupted run stopped.
+/// The lifecycle of a resource. Subclasses implement the preview, the creation or update, and the deletion. Each
+/// operation first observes the current state, so it continues where an interrupted run stopped.
 /// </summary>
-/// <typeparam name="TDeclaration">Its class among the components, which declares its inputs and outputs.</typeparam>
-/// <typeparam name="TSpec">Its input record.</typeparam>
-/// <typeparam name="TInputs">What it works with: the record together with the inputs beside it.</typeparam>
-/// <param name="combine">Creates that from inputs that are known.</param>
+/// <typeparam name="TDeclaration">
+/// The resource's class in the components, which declares its inputs and outputs.
+/// </typeparam>
+/// <typeparam name="TSpec">The spec record among the inputs.</typeparam>
+/// <typeparam name="TInputs">The type in which the subclass gets the spec and the other inputs.</typeparam>
+/// <param name="combine">Creates that type from inputs that are known.</param>
 internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec>, TInputs> combine) : IResource
     where TDeclaration : CustomResource where TInputs : class
 {
     public ObjectSchema Schema { get; } = ObjectSchema.For<TDeclaration>();
 
-    /// <summary>The outputs beside the inputs. They are unknown in a preview, unless they are expected.</summary>
+    /// <summary>
+    /// The outputs that aren't copies of inputs. They are unknown in a preview, unless <c>Expect</c> gives them a
+    /// value.
+    /// </summary>
     protected virtual IEnumerable<string> ComputedOutputs => Schema.Outputs;
 
     /// <summary>Reports what would be done. A preview doesn't fail because nothing exists yet.</summary>
@@ -30,7 +35,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
     protected abstract Task RunAsync(Change<TInputs> change, CancellationToken cancellationToken);
 
-    /// <summary>Does what remains to be done when the resource is deleted.</summary>
+    /// <summary>Cleans up when the resource is deleted.</summary>
     protected virtual Task RemoveAsync(Urn urn, TInputs inputs, CancellationToken cancellationToken) =>
         Task.CompletedTask;
 
@@ -106,12 +111,13 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     public virtual IAsyncEnumerable<Drift> WatchAsync(DiffRequest request, CancellationToken cancellationToken) =>
         Read(request.NewInputs) is { } inputs ? WatchAsync(inputs, cancellationToken) : AsyncEnumerable.Empty<Drift>();
 
-    /// <summary>Null when something is wrong or not known yet.</summary>
+    /// <summary>Reads the inputs; null if an input is invalid or not known yet.</summary>
     protected TInputs? Read(PropertyBag bag, List<CheckFailure>? failures = null, PropertyBag? other = null)
     {
         var malformed = Schema.Check(bag).ToList();
         failures?.AddRange(malformed);
-        // The digests of the workloads may be unknown: they only have to change.
+        // The digests of the workloads may be unknown, because their only purpose is to trigger an update when they
+        // change.
         var hasUnknown = bag.Any(input => input.Key != "workloads" && PropertyValues.HasUnknown(input.Value));
         if (malformed.Count > 0 || hasUnknown)
             return null;
@@ -127,8 +133,8 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         }
     }
 
-    /// <summary>Inputs that were checked before.</summary>
-    /// <exception cref="InvalidOperationException">They aren't complete.</exception>
+    /// <summary>Reads inputs that were checked before.</summary>
+    /// <exception cref="InvalidOperationException">An input is invalid or unknown.</exception>
     protected TInputs Require(PropertyBag bag, PropertyBag? other = null)
     {
         var failures = new List<CheckFailure>();
@@ -137,7 +143,9 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
             : string.Join(Environment.NewLine, failures.Select(failure => failure.Reason)));
     }
 
-    /// <summary>The outputs: the inputs, with passwords as secrets, and what is expected of the others.</summary>
+    /// <summary>
+    /// The outputs: the inputs, with passwords marked as secrets, and the expected values of the other outputs.
+    /// </summary>
     protected Dictionary<string, PropertyValue> OutputsOf(PropertyBag bag, TInputs? inputs)
     {
         var outputs = new Dictionary<string, PropertyValue>(bag, StringComparer.Ordinal);
@@ -154,7 +162,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         return outputs;
     }
 
-    /// <summary>Engines that send no old inputs send them among the outputs.</summary>
+    /// <summary>The old inputs. If the engine doesn't send them, they are taken from the old outputs.</summary>
     protected PropertyBag OldOf(PropertyBag inputs, PropertyBag outputs) => inputs.IsEmpty ? InputsIn(outputs) : inputs;
 
     /// <summary>The old inputs that a diff compares with. See <see cref="ForcedUpdate"/>.</summary>

@@ -5,8 +5,8 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// Asks a Redis server itself what it holds, while its agent is down. Without an answer its pod is never deleted, so
-/// an agent that keeps crashing could be neither rolled back nor replaced.
+/// Queries a Redis server directly for what it holds, while its agent is down. A pod is never deleted without that
+/// answer, so without this class an agent that keeps crashing could be neither rolled back nor replaced.
 /// </summary>
 /// <param name="pod">The name of the pod.</param>
 /// <param name="files">The passwords and certificates that the pod mounts.</param>
@@ -15,8 +15,8 @@ internal sealed class ServerWithoutAgent(
     string pod, IReadOnlyDictionary<string, string> files, Func<int, CancellationToken, Task<Stream>> connect)
 {
     /// <summary>
-    /// The reply that the agent would give to <see cref="AgentCall.Describe"/>. Only if both ports refuse the
-    /// connection, it says that no server runs: the server then still waits for its agent.
+    /// The reply that the agent would give to <see cref="AgentCall.Describe"/>. It only says that no server runs if
+    /// both the plain port and the TLS port refuse the connection: the server is then still waiting for its agent.
     /// </summary>
     public async Task<AgentReply> DescribeAsync(CancellationToken cancellationToken)
     {
@@ -35,7 +35,8 @@ internal sealed class ServerWithoutAgent(
             }
             catch (Exception exception) when (exception is RedisConnectionException or RedisErrorException)
             {
-                // Only failures of this connection are caught: one of the API server says nothing about the server.
+                // Only failures of the Redis connection are caught. A failure of the API server says nothing about the
+                // Redis server.
                 if (!IsRefused(exception))
                     failure ??= exception.Message;
             }
@@ -46,7 +47,9 @@ internal sealed class ServerWithoutAgent(
             : new(AgentOutcome.Unavailable, $"its agent is down, and asking its server failed: {failure}");
     }
 
-    /// <summary>A tunnel only has the message of the container runtime, and no error code.</summary>
+    /// <summary>
+    /// Looks at the message, because a tunnel only passes on the container runtime's message, and no error code.
+    /// </summary>
     public static bool IsRefused(Exception exception) =>
         exception.GetBaseException().Message.Contains("connection refused", StringComparison.OrdinalIgnoreCase);
 

@@ -5,7 +5,7 @@ using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>The declared servers of a Drain or a Topology, and the way to them.</summary>
+/// <summary>The declared servers of a Drain or a Topology, and how to connect to them.</summary>
 /// <param name="Spec">The input record, with complete hosts.</param>
 /// <param name="Access">The login.</param>
 /// <param name="Kubernetes">The cluster and the namespace; null if servers are reached directly, as in tests.</param>
@@ -32,7 +32,10 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
         return new(domain is null ? inputs.Spec : inputs.Spec.WithDomain(domain), access, inputs.KubernetesOrNull);
     }
 
-    /// <summary>During an update, servers have the old login first, and then the new one.</summary>
+    /// <summary>
+    /// The login on the other side of an update; null if there is none. During an update, servers accept the old login
+    /// first, and the new login later.
+    /// </summary>
     private static Login? OtherLogin(Inputs<TSpec> inputs)
     {
         var password = inputs.FindOther<string>(nameof(TopologyArgs.Password));

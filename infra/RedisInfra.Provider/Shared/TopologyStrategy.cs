@@ -11,7 +11,9 @@ internal abstract class TopologyStrategy<TDeclaration, TSpec>()
 {
     public string Kind => TSpec.Kind;
 
-    /// <summary>Whether another name in the record means other servers, so that the resource is replaced.</summary>
+    /// <summary>
+    /// Whether a different name in the spec means different servers, so that the resource is replaced.
+    /// </summary>
     protected virtual bool IsIdentifiedByName => false;
 
     /// <summary>Not every kind has every output, so each strategy names its own in <c>Expect</c>.</summary>
@@ -25,7 +27,9 @@ internal abstract class TopologyStrategy<TDeclaration, TSpec>()
         return diff;
     }
 
-    /// <summary>The record with incomplete hosts, which is known earlier than the other inputs; null until then.
+    /// <summary>
+    /// The spec, whose hosts still lack their domain. It is known earlier than the other inputs; null while it is
+    /// unknown.
     /// </summary>
     protected static TSpec? SpecIn(PropertyBag bag) => bag.Read<TSpec>(SpecJson.InputName);
 

@@ -5,9 +5,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>
-/// A part of an existing deployment that couldn't be looked at. That never counts as fine: its effect is "unknown".
+/// A part of an existing deployment that couldn't be checked. It never counts as healthy: its effect is "unknown".
 /// </summary>
-/// <param name="What">The part, as the object of "check".</param>
+/// <param name="What">The part, worded so that it completes "RedisInfra couldn't check ...".</param>
 /// <param name="Why">The reason.</param>
 internal sealed record Unchecked(string What, string Why)
 {

@@ -18,9 +18,11 @@ internal sealed record ExpansionPlan(
     /// <summary>Whether there is nothing to do.</summary>
     public bool IsEmpty => Grows.IsEmpty && !LetsGo;
 
-    /// <param name="old">The inputs that were declared before; null when there were none. Then an existing StatefulSet
-    /// may be somebody else's, and isn't replaced.</param>
-    /// <param name="facts">The cluster's objects; none when it couldn't be asked.</param>
+    /// <param name="old">
+    /// The inputs of the last update; null if there was none. In that case an existing StatefulSet may belong to
+    /// somebody else, and isn't replaced.
+    /// </param>
+    /// <param name="facts">The cluster's objects; empty if the cluster couldn't be reached.</param>
     public static ExpansionPlan Create(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
     {
         List<(VolumeClaim Claim, string Size)> tooSmall = [];

@@ -12,7 +12,7 @@ internal interface IVolumeClaims : IAsyncDisposable
     /// <summary>The PVCs that exist.</summary>
     Task<IReadOnlyList<VolumeClaim>> FindAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken);
 
-    /// <summary>The storage classes; null when we may not see them.</summary>
+    /// <summary>The storage classes; null without the RBAC permission to list them.</summary>
     Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken);
 
     /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>

@@ -15,7 +15,7 @@ internal sealed record ServerClaim(
 {
     public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
 
-    /// <summary>The PVC in messages.</summary>
+    /// <summary>The name of the PVC in messages.</summary>
     public string Where => $"claim \"{Id}\"";
 
     public ObjectText Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");

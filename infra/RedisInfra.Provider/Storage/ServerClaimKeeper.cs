@@ -85,7 +85,10 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
         $"PVC {inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
         + "kept and reserved for it: see docs/how-to/deleted-pvc.md");
 
-    /// <summary>The workload is deleted first. If it still exists, only this resource is replaced or deleted.</summary>
+    /// <summary>
+    /// Whether the server's workload still exists. A destroy deletes the workload first, so if it exists, only this
+    /// resource is being replaced or deleted.
+    /// </summary>
     private static async Task<bool> HasServerAsync(
         IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
     {
@@ -105,7 +108,8 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
             }
             catch (KubeException exception) when (exception.IsForbidden && (isAnswered || kind == "StatefulSet"))
             {
-                // The user only needs the permission for the kind that is declared. Without either, nobody knows.
+                // The user only needs the permission for the kind that is declared. If both kinds are forbidden, the
+                // answer is unknown, and the second exception isn't caught.
             }
         }
 

@@ -3,13 +3,13 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>The cluster's objects that matter to a VolumeExpansion.</summary>
+/// <summary>The Kubernetes objects that an ExpansionPlan is made from.</summary>
 internal sealed record VolumeFacts
 {
-    /// <summary>The PVCs of the declared pods that are there.</summary>
+    /// <summary>The existing PVCs of the declared pods.</summary>
     public ImmutableArray<VolumeClaim> Claims { get; init; } = [];
 
-    /// <summary>The storage classes; null when we may not see them.</summary>
+    /// <summary>The storage classes; null if they weren't read, for example without the RBAC permission.</summary>
     public IReadOnlyList<VolumeClass>? Classes { get; init; }
 
     public VolumeClaim? Find(string name) => Claims.FirstOrDefault(claim => claim.Name == name);

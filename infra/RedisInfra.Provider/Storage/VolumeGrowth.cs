@@ -10,8 +10,8 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>
-/// Plans, reports and carries out the growth of PVCs. When a run is killed, the next one sees at the PVCs what was
-/// done.
+/// Plans, reports and carries out the growth of PVCs. After a killed run, the next run reads from the PVCs what was
+/// already done.
 /// </summary>
 internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog log)
 {

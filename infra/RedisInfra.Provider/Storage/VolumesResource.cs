@@ -103,7 +103,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         }
         catch (KubeException exception) when (exception.IsForbidden && (old is null || !inputs.Spec.Differs(old)))
         {
-            // Without another size, the permission to read PVCs isn't needed.
+            // The permission to read PVCs is only needed when the declared volumes change.
             await _growth.ReportUncheckedAsync(urn, inputs.Spec, exception.Message);
             return;
         }

@@ -13,7 +13,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>The annotations that would make Helm or kubectl take a Service for its own.</summary>
+    /// <summary>The annotations that would make Helm or kubectl treat a Service as its own.</summary>
     private static readonly string[] s_ownerAnnotations =
     [
         "meta.helm.sh/release-name", "meta.helm.sh/release-namespace",
@@ -52,7 +52,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             : client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, service, options, cancellationToken));
     }
 
-    /// <summary>Waits until Kubernetes leads a Service to our pods, and to no others.</summary>
+    /// <summary>Waits until the endpoints of a Service are pods of this deployment only.</summary>
     /// <exception cref="IOException">That doesn't happen in time.</exception>
     public async Task AwaitAsync(
         Alias alias, IReadOnlySet<string> ours, TimeProvider time, CancellationToken cancellationToken)

@@ -10,7 +10,8 @@ using Alias = RedisInfra.Model.Takeover.Alias;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>
-/// redisinfra:index:Aliases: keeps the other names of a deployment. Only a takeover changes a Service of somebody else.
+/// redisinfra:index:Aliases: manages the Services that give a deployment additional names. It leaves a Service of
+/// another owner alone: only a takeover changes such a Service.
 /// </summary>
 internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Aliases, AliasRoutes>

@@ -18,7 +18,9 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 {
     private const string Entry = "record";
 
-    /// <summary>Running pods stay, and new ones are never scheduled.</summary>
+    /// <summary>
+    /// The patch that freezes a StatefulSet of the source: running pods stay, and new pods are never scheduled.
+    /// </summary>
     private const string HoldPatch = """
         { "spec": {
             "updateStrategy": { "type": "OnDelete", "rollingUpdate": null },
@@ -27,7 +29,10 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private readonly AliasServices _aliases = new(client, inputs.Kubernetes, inputs.Routes);
 
-    /// <summary>The record as this run knows it. The API server refuses to replace another version.</summary>
+    /// <summary>
+    /// The record's Secret as this run last read or wrote it; null if it didn't exist. Writes send its resourceVersion,
+    /// so the API server refuses them if somebody else has changed the record.
+    /// </summary>
     private JsonObject? _known;
 
     private KubernetesSettings Own => inputs.Kubernetes;
@@ -80,7 +85,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         var json = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord);
         var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, json));
         var secret = DeploymentLabels.On(Place.With(DeploymentLabels.Common(Own), "data", data), Own);
-        // A version that no object has only allows to create it.
+        // If no Secret was read, send a resourceVersion that no object has: the request can then only create the
+        // Secret.
         secret["metadata"]!["resourceVersion"] = _known?.ResourceVersion() ?? "1";
         if (_known is not null)
             secret["metadata"]!["uid"] = _known.Uid();
@@ -130,7 +136,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken);
         foreach (var selector in record.Proxies)
         {
-            // Their workloads replace them. A pod without one is the user's to delete.
+            // Restart the proxies by deleting their pods, which their workloads replace. The user must delete a pod
+            // that has no workload.
             var proxies = await client.ListAsync(
                 "v1", "Pod", Request.Namespace, new KubeSelector(selector), cancellationToken);
             await Concurrently.ForEachAsync(
@@ -196,7 +203,10 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private PodConnector Tunnels(PodDirectory directory) => new(client, directory.Namespace);
 
-    /// <summary>The pods of RedisInfra mount the password of a user that may do everything.</summary>
+    /// <summary>
+    /// The access to a RedisInfra deployment. It uses the password of the admin user, which the deployment's pods
+    /// mount.
+    /// </summary>
     private async Task<ServerAccess> OfDeploymentAsync(
         PodDirectory directory, string name, CancellationToken cancellationToken)
     {

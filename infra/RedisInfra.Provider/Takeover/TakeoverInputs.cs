@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;
 
-/// <summary>A declared takeover, which its check and its import carry out in parts.</summary>
+/// <summary>A declared takeover. Its DataImportCheck and its DataImport each carry out a part of it.</summary>
 internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
 {
     public KubernetesSettings Kubernetes => inputs.Kubernetes;
@@ -47,7 +47,10 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
         await act(run, linked.Token);
     }
 
-    /// <summary>Both steps have work until the switch is done, so each update repeats a rehearsal.</summary>
+    /// <summary>
+    /// Both the DataImportCheck and the DataImport need an update until the switch is done, so each update repeats a
+    /// rehearsal.
+    /// </summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
         ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken cancellationToken)
     {

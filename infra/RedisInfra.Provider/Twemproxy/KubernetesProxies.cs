@@ -7,12 +7,15 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Twemproxy;
 
-/// <summary>The proxies' pods: the agent in each asks its shards again.</summary>
+/// <summary>
+/// Controls the proxies through their pods, by telling the agent in each pod to read the ring from the shards again.
+/// </summary>
 internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, string pool, TimeProvider time)
     : IRingProxies
 {
     /// <summary>
-    /// Kubernetes reports a running container within this time. A later proxy asks the shards by itself.
+    /// Kubernetes reports a running container within this time. A proxy that starts later reads the ring from the
+    /// shards by itself.
     /// </summary>
     private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);

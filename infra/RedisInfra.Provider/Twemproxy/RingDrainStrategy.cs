@@ -61,8 +61,8 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     }
 
     /// <summary>
-    /// Refuses to give replicas to existing shards, or to take them away: other pods would serve these shards, and they
-    /// start empty.
+    /// Refuses to change existing shards from no replicas to replicas, or the reverse: different pods would then serve
+    /// these shards, and those pods start empty.
     /// </summary>
     private static void RefuseOtherServers(RingInputs old, RingInputs desired, List<CheckFailure> failures)
     {

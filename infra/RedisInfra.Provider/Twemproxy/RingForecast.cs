@@ -52,7 +52,7 @@ internal static class RingForecast
         return (int)Math.Round(100 * (1 - stays), MidpointRounding.AwayFromZero);
     }
 
-    /// <summary>"about 33 %".</summary>
+    /// <summary>The share of the keys that change their shard, as in "about 33 % of its keys".</summary>
     public static string Share(RingPool old, RingPool desired) =>
         string.Create(CultureInfo.InvariantCulture, $"about {Percent(old, desired)} % of its keys");
 

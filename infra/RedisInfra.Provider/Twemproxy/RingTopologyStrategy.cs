@@ -8,8 +8,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Twemproxy;
 
 /// <summary>
-/// The Topology of a twemproxy pool: runs after the shards' workload has changed and before the proxies' does. It makes
-/// the moves that need new shards, and records in all shards which ring is served.
+/// The Topology of a twemproxy pool: runs after the shards' workload has changed and before the proxies' workload
+/// changes. It makes the moves that need new shards, and records in all shards which ring is served.
 /// </summary>
 internal sealed class RingTopologyStrategy(ProviderEnvironment environment, EngineLog log)
     : TopologyStrategy<Components.Topology, PoolSpec>
@@ -40,7 +40,8 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
         }
         catch (DiagnosticException refused) when (refused is not UnreachableException)
         {
-            // The update may repair the shards first. If it doesn't, it is refused here.
+            // Only warn, because the update may repair the shards before it reaches this resource. If it doesn't, this
+            // resource refuses the update.
             return Drift.Stuck(refused.Diagnostics) with { HasWork = true };
         }
     }

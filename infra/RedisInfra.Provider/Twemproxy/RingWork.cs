@@ -54,7 +54,9 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             await log.InfoAsync(urn, $"{inputs.Where}: {Summary(inputs, outcome)}");
     }
 
-    /// <summary>Refuses a view without steps if the preview showed a move whose keys haven't moved.</summary>
+    /// <summary>
+    /// For a view without steps: throws if the preview showed a move, and the keys of that move haven't moved.
+    /// </summary>
     public Task RefuseSkippedMoveAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
@@ -62,7 +64,10 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         return session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
     }
 
-    /// <summary>Reports what would be done, unless the pool's other resource does and reports it.</summary>
+    /// <summary>
+    /// Reports the steps that this resource would carry out. Both the Drain and the Topology call this, and each move
+    /// is reported by only one of them.
+    /// </summary>
     public Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
@@ -117,8 +122,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     }
 
     /// <summary>
-    /// The replicas that each shard must have. The same update may add or remove some before or after the move, so only
-    /// those count that both declarations have.
+    /// The number of replicas that each shard must have. The same update may add or remove replicas before or after the
+    /// move, so the smaller of the old and the new number counts.
     /// </summary>
     private static Dictionary<string, int> ReplicaCounts(RingInputs inputs, RingInputs? old) =>
         inputs.Spec.Members.Concat((old ?? inputs).Spec.Members)

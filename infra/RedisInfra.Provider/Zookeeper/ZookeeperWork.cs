@@ -73,7 +73,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             }
             else if (view is not { Configuration: { } configuration, Split: null })
             {
-                // If that lasts, up runs, and reports it.
+                // If the ensemble stays unsettled, the update runs and reports the problem.
                 yield return Drift.Unsettled;
             }
             else
@@ -104,7 +104,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         if (reported.Count == 0)
             return;
 
-        // The Drain has removed the votes of leaving servers before linked server joins.
+        // The Drain has removed the votes of leaving servers before any server joins.
         foreach (var step in steps.Where(step => step is ZookeeperStep.Leave && joins))
             configuration = step.Apply(configuration);
         var votes = ZookeeperPlanner.Sizes(configuration, reported);

@@ -3,7 +3,7 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 /// <summary>The values of `--method`.</summary>
 internal enum MethodChoice
 {
-    /// <summary>The best one that all masters support.</summary>
+    /// <summary>The best method that all masters support.</summary>
     Auto,
 
     /// <summary>SETSLOT and MIGRATE, which every version supports.</summary>

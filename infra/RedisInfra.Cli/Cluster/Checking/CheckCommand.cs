@@ -42,8 +42,8 @@ internal static class CheckCommand
         var cluster = session.Cluster;
         var status = await ClusterStatusReader.DescribeAsync(
             cluster.Name, session.Nodes, cluster.Observed, cancellationToken);
-        // The status already has the problems that members reported about each other. Only those that kept them from
-        // reporting are added.
+        // The status already has the problems that members reported about each other. Only the problems that kept
+        // members from reporting are added.
         var problems = cluster.Problems
             .Where(problem => problem.Is(CommandLineErrors.DifferentClusters)
                 || problem.Is(CommandLineErrors.MembersDisagree))

@@ -57,7 +57,8 @@ internal static class RepairCommand
                 output.Report(line);
         }
 
-        // Problems that disappear by themselves are only watched.
+        // A plan that only waits for a problem to disappear by itself isn't idle: the repairer runs, and watches the
+        // problem.
         var isIdle = plan.Steps.IsEmpty && plan.Waiting is null;
         if (isIdle || settings.IsDryRun)
         {
