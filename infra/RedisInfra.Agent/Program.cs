@@ -17,7 +17,7 @@ switch (args)
     case [BackupLayout.RunCommand]:
         return await BackupCommand.RunAsync(BackupRun.RunAsync);
     case [BackupLayout.CheckCommand]:
-        return await BackupCommand.RunAsync(TargetCheck.RunAsync);
+        return await BackupCommand.RunAsync(BackupStorageCheck.RunAsync);
     case [BackupLayout.ListCommand]:
         return await BackupCommand.RunAsync(BackupCommand.ListAsync);
     case [BackupLayout.TestCommand, .. { Length: <= 1 } id]:

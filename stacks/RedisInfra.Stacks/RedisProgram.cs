@@ -20,9 +20,9 @@ internal static class RedisProgram
             var outputs = new Dictionary<string, object?>
             {
                 ["endpoints"] = endpoints.ToDictionary(entry => entry.Name, entry => entry.Endpoint),
-                ["connectionStrings"] = Declared(endpoints, entry => entry.ConnectionString),
+                ["connectionStrings"] = OutputsByEndpoint(endpoints, entry => entry.ConnectionString),
             };
-            if (Declared(endpoints, entry => entry.CaCertificate) is { Count: > 0 } caCertificates)
+            if (OutputsByEndpoint(endpoints, entry => entry.CaCertificate) is { Count: > 0 } caCertificates)
                 outputs["caCertificates"] = caCertificates;
             return outputs;
         }
@@ -33,7 +33,7 @@ internal static class RedisProgram
         }
     }
 
-    private static Dictionary<string, Output<string>> Declared(
+    private static Dictionary<string, Output<string>> OutputsByEndpoint(
         IEnumerable<StackEndpoint> endpoints, Func<StackEndpoint, Output<string>?> output) =>
         endpoints.Where(entry => output(entry) is not null).ToDictionary(entry => entry.Name, entry => output(entry)!);
 

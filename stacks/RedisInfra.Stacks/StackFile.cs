@@ -88,17 +88,17 @@ internal sealed class StackFile
         if (reader.Text("version") is not { } text)
             return null;
         if (reader.Has("image"))
-            reader.Found.AddConflict(reader.PathOf("image"), "`version` is set", "An image has its own version.");
+            reader.Findings.AddConflict(reader.PathOf("image"), "`version` is set", "An image has its own version.");
 
         var parts = text.Split('-', 2)[0].Split('.');
         if (parts.Length != 3 || !parts.All(part => int.TryParse(part, out _)))
         {
-            reader.Found.AddMalformed(
+            reader.Findings.AddMalformed(
                 reader.PathOf("version"), text, "an exact version", "Write three numbers, such as \"8.8.2\".");
         }
         else if (int.Parse(parts[0], CultureInfo.InvariantCulture) < 7)
         {
-            reader.Found.Add(
+            reader.Findings.Add(
                 ArgumentErrors.OutOfRange, reader.PathOf("version"), $"The version {text} is too old.",
                 "Redis can only announce its host name since 7.0.", "Use 7.0.0 or newer.");
         }
@@ -111,7 +111,7 @@ internal sealed class StackFile
         if (reader.Group("passwordSecret") is not { Exists: true } group)
             return null;
         if (reader.Has("password"))
-            reader.Found.AddConflict(group.Path, "`password` is set", "A deployment has only one password.");
+            reader.Findings.AddConflict(group.Path, "`password` is set", "A deployment has only one password.");
 
         foreach (var missing in new[] { "name", "key" }.Where(key => !group.Has(key)))
             group.Missing(missing, "The password is the value of one key of a Secret.");
@@ -128,7 +128,8 @@ internal sealed class StackFile
         {
             if (!group.Has(key))
                 return;
-            group.Found.Add(ArgumentErrors.Conflict, group.PathOf(key), "This key has no effect.", cause, "Remove it.");
+            group.Findings.Add(
+                ArgumentErrors.Conflict, group.PathOf(key), "This key has no effect.", cause, "Remove it.");
         }
 
         var monitoring = reader.Group("monitoring");
@@ -166,7 +167,7 @@ internal sealed class StackFile
             foreach (var second in sharing.Skip(1))
             {
                 var first = sharing.First();
-                reader.Found.Add(
+                reader.Findings.Add(
                     ArgumentErrors.Duplicate, reader.PathOf($"{second.Deployment}.{second.Key}"),
                     $"The node port {sharing.Key} is already used by `{first.Deployment}.{first.Key}`.",
                     remedy: "Choose another port, or leave it out to get a free one.");
@@ -207,7 +208,7 @@ internal sealed class StackFile
         {
             if (image is not null && !ValueRules.IsPinned(image))
             {
-                ValueRules.Pinned(reader.PathOf(key), image, _violations);
+                ValueRules.RequirePinnedImage(reader.PathOf(key), image, _violations);
                 // The error is reported once, not again for each deployment with this image.
                 images[key] = key == "valkey" ? Images.Valkey : Images.Redis;
             }

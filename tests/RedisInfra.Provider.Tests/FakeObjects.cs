@@ -32,13 +32,13 @@ internal sealed class FakeObjects : IKubernetesObjects
     /// <summary>Adds an object to the namespace "prod", for a deployment that may be in another one.</summary>
     public JsonObject Add(string kind, string name, string deployment = "cache", string home = "prod")
     {
-        var place = new ObjectText("v1", kind, "prod", name, "");
+        var place = new KubeObjectRef("v1", kind, "prod", name, "");
         var labels = new JsonObject
         {
             ["app.kubernetes.io/instance"] = deployment,
             ["app.kubernetes.io/managed-by"] = "redisinfra",
         };
-        return Standing[place.Words] = DeploymentLabels.On(
+        return Standing[place.DisplayName] = DeploymentLabels.On(
             place.With(labels, "spec", new JsonObject()),
             new(home, null, null, null, true) { Deployment = deployment });
     }
@@ -62,10 +62,10 @@ internal sealed class FakeObjects : IKubernetesObjects
         IsThere ? Task.FromResult(Served.Contains($"{apiVersion}/{kind}"))
             : Task.FromException<bool>(new IOException("nobody answers"));
 
-    public async Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken)
+    public async Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken)
     {
         await CallMeter.CountAsync();
-        return Forbidden.Contains(value.Kind) ? throw NotAllowed : Standing.GetValueOrDefault(value.Words);
+        return Forbidden.Contains(value.Kind) ? throw NotAllowed : Standing.GetValueOrDefault(value.DisplayName);
     }
 
     public async Task<IReadOnlyList<JsonObject>> ListAsync(
@@ -85,11 +85,11 @@ internal sealed class FakeObjects : IKubernetesObjects
         if (Refusal is not null)
             throw Refusal;
         var metadata = value["metadata"]!;
-        var text = new ObjectText(
+        var text = new KubeObjectRef(
             (string)value["apiVersion"]!, (string)value["kind"]!, (string?)metadata["namespace"] ?? "",
             (string)metadata["name"]!, value.ToJsonString());
         Assert.Contains(text.ServedAs, Served);
-        Standing[text.Words] = value;
+        Standing[text.DisplayName] = value;
         return Task.CompletedTask;
     }
 
@@ -102,18 +102,18 @@ internal sealed class FakeObjects : IKubernetesObjects
         return Refusal is null ? Task.CompletedTask : throw Refusal;
     }
 
-    public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken)
+    public Task DeleteAsync(KubeObjectRef value, CancellationToken cancellationToken)
     {
         Assert.Contains(value.ServedAs, Served);
-        Standing.Remove(value.Words);
+        Standing.Remove(value.DisplayName);
         Deleted?.Invoke(value);
         return CallMeter.CountAsync();
     }
 
     public Task DeletePodAsync(string pod, string uid, CancellationToken cancellationToken)
     {
-        var place = new ObjectText("v1", "Pod", "prod", pod, "");
-        var isSamePod = Standing.GetValueOrDefault(place.Words)?.Uid() == uid;
+        var place = new KubeObjectRef("v1", "Pod", "prod", pod, "");
+        var isSamePod = Standing.GetValueOrDefault(place.DisplayName)?.Uid() == uid;
         return isSamePod ? DeleteAsync(place, cancellationToken) : Task.CompletedTask;
     }
 
@@ -128,7 +128,7 @@ internal sealed class FakeObjects : IKubernetesObjects
     }
 
     /// <summary>What a controller does after an object has been deleted.</summary>
-    public Action<ObjectText>? Deleted { get; set; }
+    public Action<KubeObjectRef>? Deleted { get; set; }
 
     /// <summary>The reason why an object never becomes ready; null when it does.</summary>
     public Func<JsonObject, Exception?> WhyNotReady { get; set; } = _ => null;

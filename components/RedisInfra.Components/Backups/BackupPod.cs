@@ -188,7 +188,7 @@ internal sealed class BackupPod
         if (UserOf(command) is { } user)
             volumes.Add(_scope.Credentials.VolumeForJob(user));
         if (Remote.Claim is { } pvc)
-            volumes.Add(VolumeBuilder.Claimed(TargetVolume, pvc));
+            volumes.Add(VolumeBuilder.FromPvc(TargetVolume, pvc));
         if (_args.EncryptionSecret is { } secret)
         {
             volumes.Add(new VolumeArgs

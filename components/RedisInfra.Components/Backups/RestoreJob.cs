@@ -96,7 +96,7 @@ internal sealed class RestoreJob
             Backup = _args.Backup,
             Files = _args.Files,
             MaxMemory = config.Budget.Data,
-            Databases = DatabasesOf(_source.Topology, config.Extra),
+            Databases = DatabasesOf(_source.Topology, config.RestartDirectives),
             Ring = ring,
         });
         return Output.Tuple(_pod.SettingsOf(_source, folder), request)

@@ -69,8 +69,8 @@ internal sealed record ClusterExternal(
         foreach (var member in scope.Layout.Members)
         {
             var port = NodePortOf(scope.Spec, args.FirstNodePort!.Value, member);
-            Client(scope, args, member, args.Published(Ports(scope, port)));
-            var inner = Inner(scope, member, Ports(scope, port));
+            Client(scope, args, member, args.WithNodePorts(Ports(scope, port)));
+            var inner = DeclareInternalService(scope, member, Ports(scope, port));
             addresses.Add(Output.Tuple(host, inner.Spec).Apply(
                 pair => new ExternalAddress(member.Pod, pair.Item1, pair.Item2?.ClusterIP, port, port + 1)));
             clientPorts.Add(PortsOf(scope).ClientPort(port));
@@ -95,7 +95,8 @@ internal sealed record ClusterExternal(
     /// A Service for the other members. Replicas connect to the port that their master announces, which is its node
     /// port here. The cluster bus isn't reachable from outside.
     /// </summary>
-    private static Service Inner(ClusterScope scope, ClusterMember member, IEnumerable<ServicePortArgs> ports)
+    private static Service DeclareInternalService(
+        ClusterScope scope, ClusterMember member, IEnumerable<ServicePortArgs> ports)
     {
         var args = new RedisServiceArgs { IpFamilyPolicy = scope.Args.Service.IpFamilyPolicy, IsEarly = true };
         var busPorts = ClusterIps.BusPorts.Select(

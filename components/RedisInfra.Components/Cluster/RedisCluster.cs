@@ -107,7 +107,7 @@ public sealed class RedisCluster : RedisComponent
 
     private static void DeclareMonitoring(ClusterScope scope, ClusterWorkloads members)
     {
-        var monitored = new Monitored(
+        var monitored = new MonitoredServers(
             scope.Layout.Members.Length, IsCluster: true, HasReplicas: scope.Spec.ReplicasPerShard > 0,
             IsPersistent: !scope.Spec.Persistence.IsNone);
         var route = RedisExporter.Route(scope, scope.Layout.Members.Select(member => member.Pod), scope.Domain);

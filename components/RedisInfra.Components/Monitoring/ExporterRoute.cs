@@ -3,10 +3,12 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>How Prometheus asks an exporter for the metrics of one pod: a relabeling rule.</summary>
-/// <param name="Value">The address of a pod, with <see cref="Pod"/> as a placeholder for the pod's name.</param>
+/// <param name="Value">
+/// The address of a pod, with <see cref="PodNamePlaceholder"/> as a placeholder for the pod's name.
+/// </param>
 internal sealed record ExporterRoute(Output<string> Value)
 {
-    public const string Pod = "${1}";
+    public const string PodNamePlaceholder = "${1}";
 
     public const string Path = "/scrape";
 
@@ -17,5 +19,5 @@ internal sealed record ExporterRoute(Output<string> Value)
     public IEnumerable<string> Pods { get; init; } = [];
 
     public Output<string> AddressOf(string pod) =>
-        Value.Apply(address => address.Replace(Pod, pod, StringComparison.Ordinal));
+        Value.Apply(address => address.Replace(PodNamePlaceholder, pod, StringComparison.Ordinal));
 }

@@ -29,7 +29,7 @@ internal static class MonitoringManifests
             endpoint["path"] = ExporterRoute.Path;
             endpoint["relabelings"] = new JsonArray(
                 Relabeling(ExporterRoute.PodName, "__param_target", target),
-                Relabeling(ExporterRoute.PodName, "instance", ExporterRoute.Pod),
+                Relabeling(ExporterRoute.PodName, "instance", ExporterRoute.PodNamePlaceholder),
                 Relabeling(ExporterRoute.PodName, "__address__", exporter));
         }
 

@@ -15,7 +15,7 @@ internal sealed record MonitoringSpec(
     Func<string, ImmutableArray<AlertRule>> Alerts, Func<string, ImmutableArray<Panel>> Panels)
 {
     /// <summary>Redis servers, with the route to their exporter.</summary>
-    public static MonitoringSpec Servers(string name, Monitored monitored, ExporterRoute route) => new(
+    public static MonitoringSpec Servers(string name, MonitoredServers monitored, ExporterRoute route) => new(
         "Redis", what => Labels.Create(name, what), [MetricsSource.Servers(name) with { Route = route }],
         ns => RedisAlerts.Create(name, ns, monitored),
         ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored));

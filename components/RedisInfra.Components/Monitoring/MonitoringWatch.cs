@@ -12,7 +12,7 @@ internal static class MonitoringWatch
 {
     /// <summary>Declares the monitoring of Redis servers; nothing if monitoring isn't declared.</summary>
     public static void DeclareForServers(
-        RedisScope scope, Monitored monitored, ExporterRoute route, params Resource[] dependsOn)
+        RedisScope scope, MonitoredServers monitored, ExporterRoute route, params Resource[] dependsOn)
     {
         if (scope.Args.Monitoring is { } args)
             Declare(scope, args, MonitoringSpec.Servers(scope.Name, monitored, route), dependsOn);

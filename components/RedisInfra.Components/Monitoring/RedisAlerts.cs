@@ -15,7 +15,7 @@ internal static class RedisAlerts
     /// <param name="name">The name of the component.</param>
     /// <param name="ns">The namespace of the component.</param>
     /// <param name="monitored">The properties of its servers.</param>
-    public static ImmutableArray<AlertRule> Create(string name, string ns, Monitored monitored)
+    public static ImmutableArray<AlertRule> Create(string name, string ns, MonitoredServers monitored)
     {
         var series = MetricsSource.Servers(name).Series(name, ns);
         IEnumerable<AlertRule> rules = [.. Servers(name, ns, series, monitored.Members)];

@@ -17,7 +17,7 @@ internal static class RedisExporter
     /// <param name="port">The pods' port without TLS.</param>
     public static ExporterRoute Route(
         RedisScope scope, IEnumerable<string> pods, Output<string> domain, int port = ServerDefaults.Port) =>
-        Route(scope, domain.Apply(name => $"{ExporterRoute.Pod}.{name}"), port) with { Pods = pods };
+        Route(scope, domain.Apply(name => $"{ExporterRoute.PodNamePlaceholder}.{name}"), port) with { Pods = pods };
 
     /// <summary>The route by which the exporter reaches the single server of a component at the given host.</summary>
     public static ExporterRoute Route(RedisScope scope, Output<string> host, int port = ServerDefaults.Port)

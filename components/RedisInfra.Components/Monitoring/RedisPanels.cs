@@ -7,9 +7,10 @@ internal static class RedisPanels
 {
     /// <param name="series">The PromQL selector of their metrics.</param>
     /// <param name="monitored">The properties of the servers.</param>
-    public static ImmutableArray<Panel> Create(string series, Monitored monitored) => [.. Panels(series, monitored)];
+    public static ImmutableArray<Panel> Create(string series, MonitoredServers monitored) =>
+        [.. Panels(series, monitored)];
 
-    private static IEnumerable<Panel> Panels(string series, Monitored monitored)
+    private static IEnumerable<Panel> Panels(string series, MonitoredServers monitored)
     {
         var pod = "{{pod}}";
         yield return new("Answering servers", "short", ($"sum(redis_up{series})", "answering"));

@@ -47,7 +47,7 @@ public sealed class RedisExternalArgs : ResourceArgs
     /// <summary>
     /// The ports of a Service. With the type NodePort, each port gets a node port with the same number.
     /// </summary>
-    internal IEnumerable<ServicePortArgs> Published(IEnumerable<ServicePortArgs> ports)
+    internal IEnumerable<ServicePortArgs> WithNodePorts(IEnumerable<ServicePortArgs> ports)
     {
         foreach (var port in ports)
         {

@@ -108,9 +108,9 @@ internal sealed record PodCredentials(
     {
         args.Files.Add(prefix + OpenPorts, openPorts);
         // Without TLS these files are empty, so that TLS can be switched on and off without a restart.
-        args.Files.Add(prefix + ServerTls.Certificate, tls?.Own?.Certificate ?? Output.Create(""));
-        args.Files.Add(prefix + ServerTls.Key, tls?.Own?.PrivateKey ?? Output.Create(""));
-        args.Files.Add(prefix + ServerTls.CaFile, tls?.Own?.CaCertificate ?? Output.Create(""));
+        args.Files.Add(prefix + ServerTls.Certificate, tls?.OwnCertificate?.Certificate ?? Output.Create(""));
+        args.Files.Add(prefix + ServerTls.Key, tls?.OwnCertificate?.PrivateKey ?? Output.Create(""));
+        args.Files.Add(prefix + ServerTls.CaFile, tls?.OwnCertificate?.CaCertificate ?? Output.Create(""));
     }
 
     public Output<string> PasswordOf(SystemUser user) => Seed.PasswordOf(user);

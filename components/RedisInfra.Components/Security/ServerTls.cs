@@ -10,10 +10,10 @@ namespace RedisInfra.Components;
 /// <param name="Secret">
 /// The Secret with the certificate; null if the component has generated its own certificate.
 /// </param>
-/// <param name="Own">The component's own certificate; null if it is in a Secret.</param>
+/// <param name="OwnCertificate">The component's own certificate; null if it is in a Secret.</param>
 /// <param name="CaCertificate">The CA as PEM; null if only the Secret has it.</param>
 internal sealed record ServerTls(
-    ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? Own, Output<string>? CaCertificate)
+    ServerPorts Ports, Output<string>? Secret, GeneratedCertificate? OwnCertificate, Output<string>? CaCertificate)
 {
     /// <summary>The time until a generated certificate expires.</summary>
     private const int ValidityDays = 3650;
@@ -40,7 +40,7 @@ internal sealed record ServerTls(
         if (args is null)
             return null;
         if (args.Secret is { } secret)
-            return new ServerTls(ServerPorts.With(args), secret.ToOutput(), Own: null, CaCertificate: null);
+            return new ServerTls(ServerPorts.With(args), secret.ToOutput(), OwnCertificate: null, CaCertificate: null);
 
         externalHosts ??= Output.Create(ImmutableArray<string>.Empty);
         var names = Output
@@ -82,7 +82,7 @@ internal sealed record ServerTls(
             scope.ChildName("certificate"), new(spec) { Kubernetes = scope.Kubernetes }, scope.Child());
         // The name depends on the issued certificate, so pods that mount the Secret wait until it exists.
         return new ServerTls(
-            ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), Own: null, issued.CaCertificate);
+            ServerPorts.With(args), issued.CaCertificate.Apply(_ => name), OwnCertificate: null, issued.CaCertificate);
     }
 
     /// <summary>The CA as PEM; null without TLS, or if only the Secret has it.</summary>

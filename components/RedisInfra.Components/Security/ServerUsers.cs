@@ -4,9 +4,9 @@ namespace RedisInfra.Components;
 
 /// <summary>The users of applications at a component's servers.</summary>
 /// <param name="Auth">The user in the connection string: the default user, or the first declared user.</param>
-/// <param name="Declared">The declared users; null if there are none.</param>
+/// <param name="DeclaredUsers">The declared users; null if there are none.</param>
 /// <param name="Lines">The lines of redis.conf for all of them.</param>
-internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? Declared, Output<string> Lines)
+internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Output<string> Lines)
 {
     /// <summary>The name of the user with which clients log in if they only send a password.</summary>
     public const string Default = "default";

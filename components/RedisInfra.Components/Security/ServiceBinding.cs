@@ -44,9 +44,9 @@ internal sealed record ServiceBinding(string? Name, string Service, int Port, st
     public static IEnumerable<ServiceBinding> Create(ServerUsers users, string service, int port)
     {
         yield return new(Name: null, service, port, users.Auth.User ?? ServerUsers.Default, users.Auth.Password);
-        if (users.Declared is null)
+        if (users.DeclaredUsers is null)
             yield break;
-        foreach (var (user, password) in users.Declared.Passwords)
+        foreach (var (user, password) in users.DeclaredUsers.Passwords)
             yield return new(Name: user, service, port, user, password);
     }
 

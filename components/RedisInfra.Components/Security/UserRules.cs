@@ -105,8 +105,8 @@ internal static class UserRules
             var earlier = isInSelector ? selectorRules : userRules;
             var isAccepted = syntax.Accepts(rule, isInSelector);
             if (IsAboutPasswords(rule))
-                aboutPasswords.Add(Shown(rule));
-            else if (isAccepted && IsLate(rule, earlier))
+                aboutPasswords.Add(FormatWithoutPassword(rule));
+            else if (isAccepted && FollowsWildcard(rule, earlier))
                 late.Add(rule);
             else if (isAccepted)
                 earlier.Add(rule);
@@ -157,7 +157,7 @@ internal static class UserRules
         $"\"{string.Join("\", \"", words.Distinct(StringComparer.Ordinal))}\"";
 
     /// <summary>Whether a pattern follows a rule for all keys or channels, which Redis refuses.</summary>
-    private static bool IsLate(string rule, List<string> earlier)
+    private static bool FollowsWildcard(string rule, List<string> earlier)
     {
         if (rule is "~*" or "&*" or not ['~' or '%' or '&', ..])
             return false;
@@ -170,7 +170,7 @@ internal static class UserRules
     }
 
     /// <summary>The rule as a message shows it, without any password that it contains.</summary>
-    private static string Shown(string rule) =>
+    private static string FormatWithoutPassword(string rule) =>
         s_openWords.Contains(rule) ? $"\"{rule}\"" : $"a word with \"{rule[0]}\"";
 
     private static bool IsName(string name) =>

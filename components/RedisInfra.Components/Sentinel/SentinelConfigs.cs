@@ -27,7 +27,7 @@ internal static class SentinelConfigs
         conf.Persistence(storage, persistence);
         conf.Section("The time that a stopping master waits for lagging replicas.");
         conf.Line("shutdown-timeout", ServerDefaults.ShutdownSeconds);
-        conf.Declared(values.Extra, values.Modules);
+        conf.AddModulesAndDirectives(values.RestartDirectives, values.Modules);
         conf.Gate();
         return conf.ToString();
     }

@@ -27,7 +27,8 @@ internal sealed record SentinelExternal(Output<ImmutableArray<string>> Hosts, in
             number: plainPort, plain: ServerDefaults.Port, secure: SentinelDefaults.WriteTlsPort);
         var serviceArgs = ServiceBuilder.Client(
             args.ServiceWith(scope.Args.Proxy!.WriteService.IpFamilyPolicy),
-            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name), args.Published(ports));
+            scope.Meta(name, Labels.ForHaProxy(scope.Name)), Labels.HaProxySelector(scope.Name),
+            args.WithNodePorts(ports));
         var service = new Service(scope.ChildName("external"), serviceArgs, scope.Child());
 
         var clientPort = openPorts.ClientPort(plainPort);

@@ -12,7 +12,7 @@ internal static class SentinelMonitoring
 
     private static MonitoringSpec Members(RedisSentinelScope scope)
     {
-        var monitored = new Monitored(
+        var monitored = new MonitoredServers(
             scope.Spec.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Spec.Persistence.IsNone);
         var route = RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain);
         return MonitoringSpec.Servers(scope.Name, monitored, route);

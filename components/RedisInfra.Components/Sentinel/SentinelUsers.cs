@@ -17,7 +17,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         var args = scope.Args;
         if (args.Pool is { } pool)
         {
-            var poolUsers = new ServerUsers(pool.Auth, Declared: null, Lines: Output.Create(""));
+            var poolUsers = new ServerUsers(pool.Auth, DeclaredUsers: null, Lines: Output.Create(""));
             return new SentinelUsers(poolUsers, Sentinels: null, pool.Credentials);
         }
 
@@ -25,7 +25,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
         var labels = Labels.ForSentinels(scope.Name);
         var members = ServerUsers.Create(scope, args, layout.AuthSecretName);
         var sentinels = RedisUsers.Create(
-            scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.Declared);
+            scope, args.SentinelUsers, layout.SentinelName, labels, "sentinel-user", members.DeclaredUsers);
 
         var password = members.Auth.Password;
         var previousPassword = args.PreviousPassword;

@@ -33,6 +33,6 @@ internal static class LiveSettings
         });
 
     /// <summary>The declared directives that only change with a restart.</summary>
-    public static ImmutableDictionary<string, string> Others(ImmutableDictionary<string, string> declared) =>
+    public static ImmutableDictionary<string, string> RestartDirectives(ImmutableDictionary<string, string> declared) =>
         declared.RemoveRange(declared.Keys.Where(LiveDirectives.Contains));
 }

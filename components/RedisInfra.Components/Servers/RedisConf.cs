@@ -59,7 +59,7 @@ internal sealed class RedisConf
     }
 
     /// <summary>Adds the caller's modules and directives.</summary>
-    public void Declared(ImmutableDictionary<string, string> extra, IReadOnlyList<RedisModule> modules)
+    public void AddModulesAndDirectives(ImmutableDictionary<string, string> extra, IReadOnlyList<RedisModule> modules)
     {
         if (!extra.IsEmpty || modules.Count > 0)
             Section("Declared modules and directives.");

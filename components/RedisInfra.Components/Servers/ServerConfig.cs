@@ -6,7 +6,7 @@ namespace RedisInfra.Components;
 
 /// <summary>The values of redis.conf that can be outputs of other resources, and the modules.</summary>
 internal sealed record ServerConfigValues(
-    Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> Extra,
+    Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> RestartDirectives,
     IReadOnlyList<RedisModule> Modules)
 {
     public MemoryBudget Budget => MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
@@ -14,7 +14,8 @@ internal sealed record ServerConfigValues(
     /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
     public long? AmountOf(string directive)
     {
-        var declared = Extra.FirstOrDefault(entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
+        var declared = RestartDirectives.FirstOrDefault(
+            entry => entry.Key.Equals(directive, StringComparison.OrdinalIgnoreCase));
         return DeclaredServers.AmountOf(declared.Value ?? "");
     }
 }
@@ -34,7 +35,7 @@ internal static class ServerConfig
         conf.Network();
         conf.Memory(values);
         conf.Persistence(storage, persistence);
-        conf.Declared(values.Extra, values.Modules);
+        conf.AddModulesAndDirectives(values.RestartDirectives, values.Modules);
         conf.Gate();
         return conf.ToString();
     }
@@ -73,7 +74,8 @@ internal static class ServerConfig
             .Apply(values =>
             {
                 var (memory, maxMemoryPercent, config) = values;
-                return new ServerConfigValues(memory, maxMemoryPercent, LiveSettings.Others(config), server.Modules);
+                return new ServerConfigValues(
+                    memory, maxMemoryPercent, LiveSettings.RestartDirectives(config), server.Modules);
             });
     }
 }

@@ -76,9 +76,9 @@ internal static class ValueRules
     }
 
     public static void Image(string field, Input<string>? image, Violations violations) =>
-        violations.Check(image, value => Pinned(field, value, violations));
+        violations.Check(image, value => RequirePinnedImage(field, value, violations));
 
-    public static void Pinned(string field, string image, Violations violations)
+    public static void RequirePinnedImage(string field, string image, Violations violations)
     {
         if (!IsPinned(image))
         {

@@ -71,7 +71,7 @@ public sealed class RedisStandalone : RedisComponent
 
     private static void DeclareMonitoring(RedisStandaloneScope scope, Resource server)
     {
-        var monitored = new Monitored(
+        var monitored = new MonitoredServers(
             Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Spec.Persistence.IsNone);
         MonitoringWatch.DeclareForServers(scope, monitored, RedisExporter.Route(scope, scope.Host), server);
     }

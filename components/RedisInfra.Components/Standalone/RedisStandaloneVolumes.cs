@@ -26,7 +26,7 @@ internal static class RedisStandaloneVolumes
     public static VolumeArgs PodVolume(RedisStandaloneScope scope) =>
         scope.Spec.Storage is RedisStorage.Ephemeral ephemeral
             ? VolumeBuilder.Folder(VolumeBuilder.DataVolume, ephemeral)
-            : VolumeBuilder.Claimed(VolumeBuilder.DataVolume, scope.Spec.ClaimName);
+            : VolumeBuilder.FromPvc(VolumeBuilder.DataVolume, scope.Spec.ClaimName);
 
     /// <summary>The mount of the server's folder, or of the whole volume if only this server uses it.</summary>
     public static VolumeMountArgs Mount(RedisStandaloneScope scope)

@@ -40,7 +40,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public VolumeArgs? PodVolume => Storage switch
     {
         RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
-        RedisStorage.Nfs when SharedClaim is { } claim => VolumeBuilder.Claimed(Name, claim),
+        RedisStorage.Nfs when SharedClaim is { } claim => VolumeBuilder.FromPvc(Name, claim),
         _ => null,
     };
 

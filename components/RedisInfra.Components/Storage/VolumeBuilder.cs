@@ -42,7 +42,7 @@ internal static class VolumeBuilder
     }
 
     /// <summary>The volume of a PVC.</summary>
-    public static VolumeArgs Claimed(string name, Input<string> claim) => new()
+    public static VolumeArgs FromPvc(string name, Input<string> claim) => new()
     {
         Name = name,
         PersistentVolumeClaim = new PersistentVolumeClaimVolumeSourceArgs { ClaimName = claim },

@@ -141,7 +141,7 @@ internal sealed class TakeoverSteps
             Topology = _destination.Topology,
             ReplicasPerShard = _destination.ReplicasPerShard,
             Memory = config.Budget.Data * _destination.Shards,
-            Databases = RestoreJob.DatabasesOf(_destination.Topology, config.Extra),
+            Databases = RestoreJob.DatabasesOf(_destination.Topology, config.RestartDirectives),
             Policy = policy,
             HasModules = _destination.Server.Modules.Count > 0 || imageMayHaveModules,
             ExpiresFields = version is null || version >= firstWithFieldExpiry,

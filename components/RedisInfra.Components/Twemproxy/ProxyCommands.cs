@@ -11,18 +11,18 @@ internal static class ProxyCommands
     /// <summary>
     /// Commands with any number of keys on any shards. nutcracker splits them and combines the replies.
     /// </summary>
-    public static FrozenSet<string> Spread { get; } = Set("DEL EXISTS MGET MSET TOUCH UNLINK");
+    public static FrozenSet<string> MultiShardCommands { get; } = Set("DEL EXISTS MGET MSET TOUCH UNLINK");
 
     /// <summary>
     /// Commands whose keys must all be on one shard. The first key selects the shard; use a hash tag for the other
     /// keys.
     /// </summary>
-    public static FrozenSet<string> Together { get; } = Set(
+    public static FrozenSet<string> SameShardCommands { get; } = Set(
         "COPY EVAL EVALSHA GEOSEARCHSTORE LMOVE PFCOUNT PFMERGE RPOPLPUSH SDIFF SDIFFSTORE SINTER SINTERSTORE SMOVE"
         + " SUNION SUNIONSTORE ZDIFF ZDIFFSTORE ZINTER ZINTERSTORE ZRANGESTORE ZUNION ZUNIONSTORE");
 
     /// <summary>Commands with a single key, or without keys.</summary>
-    public static FrozenSet<string> Single { get; } = Set(
+    public static FrozenSet<string> SingleKeyCommands { get; } = Set(
         "APPEND AUTH BITCOUNT BITFIELD BITPOS COMMAND DECR DECRBY DUMP EXPIRE EXPIREAT GEOADD GEODIST GEOHASH GEOPOS"
         + " GEORADIUS GEORADIUSBYMEMBER GEOSEARCH GET GETBIT GETDEL GETEX GETRANGE GETSET HDEL HEXISTS"
         + " HGET HGETALL HINCRBY HINCRBYFLOAT HKEYS HLEN HMGET HMSET HRANDFIELD HSCAN HSET HSETNX HSTRLEN HVALS INCR"
@@ -34,10 +34,11 @@ internal static class ProxyCommands
         + " ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE");
 
     public static bool CanDo(string command) =>
-        Spread.Contains(command) || Together.Contains(command) || Single.Contains(command);
+        MultiShardCommands.Contains(command) || SameShardCommands.Contains(command) || SingleKeyCommands.Contains(
+            command);
 
     /// <summary>The command in upper case, as in these lists, because commands are case-insensitive.</summary>
-    public static string Normal(string command) => command.Trim().ToUpperInvariant();
+    public static string Normalize(string command) => command.Trim().ToUpperInvariant();
 
     private static FrozenSet<string> Set(string words) => words.Split(' ').ToFrozenSet(StringComparer.Ordinal);
 }

@@ -27,7 +27,7 @@ internal static class ProxyMonitoring
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
         var isPersistent = rings.Any(ring => !ring.Spec.Persistence.IsNone);
         return MonitoringSpec.Servers(
-            scope.Name, new Monitored(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
+            scope.Name, new MonitoredServers(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
             RedisExporter.Route(scope, pods, scope.Domain));
     }
 

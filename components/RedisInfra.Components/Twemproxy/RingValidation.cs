@@ -76,7 +76,7 @@ internal static class RingValidation
                 "For a new pool, use `Murmur` or `Crc32a`.");
         }
 
-        var unsupported = pool.ClientCommands.Select(ProxyCommands.Normal).Distinct()
+        var unsupported = pool.ClientCommands.Select(ProxyCommands.Normalize).Distinct()
             .Where(command => !ProxyCommands.CanDo(command)).ToList();
         if (unsupported.Count > 0)
         {

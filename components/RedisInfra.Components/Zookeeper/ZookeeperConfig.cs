@@ -27,7 +27,7 @@ internal static class ZookeeperConfig
     /// The Secret with the declared number of servers. Its name never changes, so that a different number restarts
     /// no pod.
     /// </summary>
-    public static PodFiles Ensemble(ZookeeperScope scope) => PodFiles.DeclareMutable(
+    public static PodFiles DeclareSizeSecret(ZookeeperScope scope) => PodFiles.DeclareMutable(
         scope, "ensemble", new(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
         new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) });
 
@@ -36,7 +36,7 @@ internal static class ZookeeperConfig
     /// copies it from the others. Such a server never starts a new ensemble. The Secret has the number of servers that
     /// have been ready together, so a server with a higher id knows that it is joining, whatever its files say.
     /// </summary>
-    public static PodFiles Founded(ZookeeperScope scope, Resource servers) => PodFiles.DeclareMutable(
+    public static PodFiles DeclareFoundedSecret(ZookeeperScope scope, Resource servers) => PodFiles.DeclareMutable(
         scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),
         new() { [PodLayout.Founded] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) }, servers);
 
@@ -54,7 +54,7 @@ internal static class ZookeeperConfig
 
     private static Output<string> Render(ZookeeperScope scope)
     {
-        var ours = Fixed + ZookeeperTls.Lines(scope.Args.Tls) + (scope.Spec.Metrics ? MetricsLines : "");
+        var ours = FixedSettings + ZookeeperTls.Lines(scope.Args.Tls) + (scope.Spec.Metrics ? MetricsLines : "");
         // The namespace is known when all inputs are accepted, so refused settings are never rendered.
         return Inputs.Text(scope.Args.Config).After(scope.Namespace)
             .Apply(declared => declared.Length == 0 ? ours : $"{ours}{declared}\n");
@@ -64,7 +64,7 @@ internal static class ZookeeperConfig
         "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider\n"
         + string.Create(CultureInfo.InvariantCulture, $"metricsProvider.httpPort={ZookeeperDefaults.MetricsPort}\n");
 
-    private const string Fixed = """
+    private const string FixedSettings = """
         # Separate volumes for snapshots and the transaction log, because every write waits for the log.
         dataDir=/data
         dataLogDir=/log

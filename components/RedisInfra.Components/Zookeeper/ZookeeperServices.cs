@@ -71,13 +71,13 @@ internal static class ZookeeperServices
     public static void DeclareMonitoring(ZookeeperScope scope, Topology topology)
     {
         if (scope.Args.Monitoring is { } args)
-            MonitoringWatch.Declare(scope, args, Watched(scope), topology);
+            MonitoringWatch.Declare(scope, args, CreateMonitoringSpec(scope), topology);
         else if (scope.Args.Metrics)
             new NetworkPolicies(scope).WarnOfClosedMetrics();
     }
 
     /// <summary>The servers provide their metrics themselves, without an exporter.</summary>
-    private static MonitoringSpec Watched(ZookeeperScope scope)
+    private static MonitoringSpec CreateMonitoringSpec(ZookeeperScope scope)
     {
         var source = new MetricsSource(
             "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);

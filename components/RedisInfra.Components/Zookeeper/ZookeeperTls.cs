@@ -42,7 +42,7 @@ internal static class ZookeeperTls
     {
         var spec = scope.Spec;
         var tls = ServerTls.Create(scope, scope.Args.Tls, [spec.ServiceName, $"*.{spec.ServersName}"]);
-        if (tls?.Own is not { } generated)
+        if (tls?.OwnCertificate is not { } generated)
             return tls;
         var secret = new Secret(
             scope.ChildName("tls"),

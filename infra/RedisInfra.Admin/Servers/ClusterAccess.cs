@@ -15,7 +15,7 @@ public sealed record ClusterAccess
     /// The login that is tried if a server refuses the password, because servers have another login before or after a
     /// change; null for none.
     /// </summary>
-    public Login? Other { get; init; }
+    public Login? FallbackLogin { get; init; }
 
     /// <summary>TLS, or null for none.</summary>
     public TlsSettings? Tls { get; init; }

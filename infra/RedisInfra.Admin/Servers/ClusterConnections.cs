@@ -12,7 +12,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     private long _lastNumber;
 
     /// <summary>The way to open streams to members.</summary>
-    public IMemberConnector Reach { get; } = connector;
+    public IMemberConnector Connector { get; } = connector;
 
     /// <summary>Credentials and timeouts.</summary>
     public ClusterAccess Access { get; } = access;
@@ -32,12 +32,13 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     {
         var connection = options.Connection is { } number
             ? GetByNumber(member, number)
-            : await GetAsync(member, options.Aside, cancellationToken);
+            : await GetAsync(member, options.UsesSecondConnection, cancellationToken);
         return await connection.ExecuteManyAsync(commands, options.Timeout, cancellationToken);
     }
 
     /// <inheritdoc/>
-    public async Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken)
+    public async Task<NamedConnection> SetConnectionNameAsync(
+        Member member, string name, CancellationToken cancellationToken)
     {
         var entry = EntryFor(member, aside: false);
         await entry.Opening.WaitAsync(cancellationToken);
@@ -59,7 +60,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     }
 
     /// <inheritdoc/>
-    public async Task UnnameAsync(Member member, string name, CancellationToken cancellationToken)
+    public async Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken)
     {
         var entry = EntryFor(member, aside: false);
         await entry.Opening.WaitAsync(cancellationToken);
@@ -79,7 +80,7 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
 
     /// <inheritdoc/>
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
-        Reach.GossipIpAsync(member, cancellationToken);
+        Connector.GossipIpAsync(member, cancellationToken);
 
     /// <summary>Closes all connections.</summary>
     public async ValueTask DisposeAsync()
@@ -137,11 +138,11 @@ public sealed class ClusterConnections(IMemberConnector connector, ClusterAccess
     {
         Name = member.Name,
         Host = member.Host,
-        Connect = timeout => Reach.ConnectAsync(member, timeout),
+        Connect = timeout => Connector.ConnectAsync(member, timeout),
         Tls = Access.Tls,
         User = Access.User,
         Password = Access.Password,
-        Other = Access.Other,
+        FallbackLogin = Access.FallbackLogin,
         ConnectTimeout = Access.ConnectTimeout,
         CommandTimeout = Access.CommandTimeout,
         Time = Time,

@@ -36,7 +36,7 @@ internal sealed record FunctionLibrary(RespValue Name, RespValue Engine, RespVal
         if (libraries.Count == 0)
             return;
         var commands = libraries.Select(library => RespCommand.OfBinary(["FUNCTION", "LOAD"], library.Code.Bytes));
-        var replies = await nodes.ExecuteAsync(to, RespCommand.Together(commands), cancellationToken);
+        var replies = await nodes.ExecuteAsync(to, RespCommand.Transaction(commands), cancellationToken);
         var loads = replies[^1].Items;
         var refused = loads.ToList().FindIndex(load => load.IsError);
         if (refused < 0)

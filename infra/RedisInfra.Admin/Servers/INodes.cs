@@ -33,13 +33,13 @@ public interface INodes
     /// </summary>
     /// <exception cref="RedisConnectionException">The member can't be reached.</exception>
     /// <exception cref="RedisErrorException">Authentication failed.</exception>
-    Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken);
+    Task<NamedConnection> SetConnectionNameAsync(Member member, string name, CancellationToken cancellationToken);
 
     /// <summary>
     /// Removes the name of the main connection to the member, if it has the given name. This is how a run releases its
     /// lock.
     /// </summary>
-    Task UnnameAsync(Member member, string name, CancellationToken cancellationToken);
+    Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken);
 
     /// <summary>
     /// The IP at which other members reach this member; null if only the member itself knows that IP.

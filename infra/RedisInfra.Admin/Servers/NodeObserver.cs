@@ -25,10 +25,10 @@ internal static class NodeObserver
         RespCommand.Create("CONFIG", "GET", FormationDefaults.NodeTimeout),
         RespCommand.Create("CONFIG", "GET", FormationDefaults.SyncDelay),
         FunctionLibrary.ListCommand,
-        RespCommand.Create("CONFIG", "GET", SavedSetting.Setting),
+        RespCommand.Create("CONFIG", "GET", ReplicaMigrationMarker.Setting),
         RespCommand.Create("CLUSTER", "MIGRATION", "STATUS", "ALL"),
         RespCommand.Create("CLUSTER", "GETSLOTMIGRATIONS"),
-        SavedSetting.ReadCommand,
+        ReplicaMigrationMarker.ReadCommand,
     ];
 
     /// <summary>Reads the view from the replies; a member whose replies aren't sufficient is unreachable.</summary>
@@ -81,7 +81,7 @@ internal static class NodeObserver
         if (info.IsLoading)
             return new NodeView.Unreachable(member, UnreachableReason.Loading, "INFO reports loading:1");
         var isReplica = info.Text("role") == "slave";
-        var isRoleKept = SavedSetting.Has(SavedSetting.Template(replies[9]));
+        var isRoleKept = ReplicaMigrationMarker.Has(ReplicaMigrationMarker.Template(replies[9]));
         var version = ServerVersion.TextOf(info);
         var isClusterOk = state.Text("cluster_state") == "ok";
         var isMasterLinkUp = !isReplica || info.Text("master_link_status") == "up";

@@ -54,7 +54,7 @@ public sealed record ServerAccess
             Tls = location.IsPod && Tls is not null ? Tls with { SkipNameCheck = true } : Tls,
             User = Login?.User,
             Password = (Login ?? SentinelLogin)?.Password,
-            Other = SentinelLogin,
+            FallbackLogin = SentinelLogin,
             ConnectTimeout = s_connectTimeout,
             CommandTimeout = s_commandTimeout,
             Push = push,

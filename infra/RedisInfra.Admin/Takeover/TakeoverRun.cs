@@ -143,7 +143,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
 
         await using var target = new TargetServers(installation, time);
         await target.ConnectAsync(access, cancellationToken);
-        if (await target.FindDoubtAsync(record.TargetWrites, cancellationToken) is { } doubt)
+        if (await target.FindUnexpectedWritesAsync(record.TargetWrites, cancellationToken) is { } doubt)
             return WithRefusal(NotOnlyCopies(doubt));
         return WithWarning($"it first deletes {keys} that an unfinished copy left here");
 
@@ -317,7 +317,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         var clients = await target.FindClientsAsync(cancellationToken);
         if (clients.Count > 0)
             throw new DiagnosticException(NotEmpty($"clients use them, from {Amounts.List(clients)}"));
-        if (await target.FindDoubtAsync(expected, cancellationToken) is { } doubt)
+        if (await target.FindUnexpectedWritesAsync(expected, cancellationToken) is { } doubt)
             throw new DiagnosticException(NotOnlyCopies(doubt));
     }
 

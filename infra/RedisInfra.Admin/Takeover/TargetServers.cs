@@ -107,7 +107,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
     }
 
     /// <summary>Why the masters may have keys that aren't copies; null if they have no keys, or only copies.</summary>
-    public async Task<string?> FindDoubtAsync(
+    public async Task<string?> FindUnexpectedWritesAsync(
         IReadOnlyList<WriteCounters> expected, CancellationToken cancellationToken)
     {
         var states = await Task.WhenAll(_ledgers.Select(ledger => ledger.ReadAsync(cancellationToken)));

@@ -39,7 +39,7 @@ internal static class RingReader
             MisplacedKeys: [.. counts.Select(count => count.MisplacedKeys)],
             Bytes: [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
         {
-            Outsized = [.. outsized.SelectMany(findings => findings)],
+            OversizedKeyRefusals = [.. outsized.SelectMany(findings => findings)],
         };
 
         Task<ServerCount> CountIfExistingAsync(Member member, int index) => bytes.ContainsKey(member)

@@ -10,7 +10,7 @@ public sealed record RingServerReport(Member Member)
     public long Keys { get; init; }
 
     /// <summary>Number of keys that the ring places elsewhere, so that clients don't find them here.</summary>
-    public long Wrong { get; init; }
+    public long MisplacedKeys { get; init; }
 
     /// <summary>Some of the misplaced keys, formatted for messages.</summary>
     public ImmutableArray<string> Samples { get; init; } = [];

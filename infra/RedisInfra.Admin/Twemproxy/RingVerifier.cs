@@ -35,7 +35,7 @@ public sealed class RingVerifier(INodes nodes, RingChange change)
             report = report with
             {
                 Keys = report.Keys + keys.Count,
-                Wrong = report.Wrong + misplaced.Count,
+                MisplacedKeys = report.MisplacedKeys + misplaced.Count,
                 Samples = report.Samples.AddRange(samples),
             };
         }

@@ -6,10 +6,10 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Zookeeper;
 
 /// <summary>Access to an ensemble's servers.</summary>
-/// <param name="Reach">Opens streams to the servers; a server is identified by the name of its pod.</param>
+/// <param name="Connector">Opens streams to the servers; a server is identified by the name of its pod.</param>
 /// <param name="Password">The password of the user <c>super</c>, who may change the voters.</param>
 /// <param name="Timeout">The timeout of each connection and request.</param>
-public sealed record EnsembleAccess(IMemberConnector Reach, string Password, TimeSpan Timeout, TimeProvider Time)
+public sealed record EnsembleAccess(IMemberConnector Connector, string Password, TimeSpan Timeout, TimeProvider Time)
 {
     private const string ConfigPath = "/zookeeper/config";
     private const string SuperUser = "super";
@@ -28,7 +28,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            await using var stream = await Reach.ConnectAsync(MemberOf(server), linked.Token);
+            await using var stream = await Connector.ConnectAsync(MemberOf(server), linked.Token);
             return await FourLetterWord.AskAsync(stream, word, linked.Token);
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
@@ -85,7 +85,7 @@ public sealed record EnsembleAccess(IMemberConnector Reach, string Password, Tim
     {
         using var timeout = new CancellationTokenSource(Timeout, Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        var stream = await Reach.ConnectAsync(MemberOf(server), linked.Token);
+        var stream = await Connector.ConnectAsync(MemberOf(server), linked.Token);
         return await ZookeeperConnection.OpenAsync(stream, null, s_sessionTimeout, Timeout, Time, cancellationToken);
     }
 

@@ -27,7 +27,11 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
             User = isRestore ? BackupLayout.RestoreUser : BackupLayout.User,
             Password = access.Read(isRestore ? BackupLayout.RestorePassword : BackupLayout.Password),
             Tls = access.Read("internal") == "tls" && access.Certificates is { } mounted
-                ? new() { CaCertificate = mounted.CaCertificate, Own = (mounted.Certificate, mounted.Key) }
+                ? new()
+                {
+                    CaCertificate = mounted.CaCertificate,
+                    ClientCertificate = (mounted.Certificate, mounted.Key),
+                }
                 : null,
             Connect = async cancellationToken =>
                 await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), cancellationToken),

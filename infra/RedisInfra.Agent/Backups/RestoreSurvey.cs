@@ -89,7 +89,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
                 continue;
 
             _types.Add(type);
-            if (!await target.Masters[part.Owner].Writer.ReadsAsync(dumped, cancellationToken))
+            if (!await target.Masters[part.Owner].Writer.CanReadAsync(dumped, cancellationToken))
             {
                 _faults.Add(BackupErrors.KeysDoNotFit.At(
                     settings.Deployment, $"The files have keys of type {type}, which the servers can't read.",

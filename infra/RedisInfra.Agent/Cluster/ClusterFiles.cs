@@ -33,13 +33,13 @@ internal sealed class ClusterFiles(ServerFiles server)
     public Announcement Announcement =>
         new(_pod.Name, _pod.Variable(PodLayout.PodIp), StableIp, ReadOptional(BusPortFile) ?? "")
         {
-            Before = server.State.Given,
+            Before = server.State.LastSentSettings,
         };
 
     private IReadOnlyList<ListedMember> DeclaredMembers => MemberLists.ReadMembers(_pod.ReadMounted(MembersFile));
 
     public TimeSpan NodeTimeout => TimeSpan.FromMilliseconds(
-        long.Parse(server.Declared(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
+        long.Parse(server.DeclaredValue(ClusterSettings.NodeTimeout, "15000"), CultureInfo.InvariantCulture));
 
     /// <exception cref="IOException">nodes.conf can't be read. That must never look like a new member.</exception>
     public NodeTable ReadNodes() => NodeTable.Parse(_pod.Files.Read(_pod.PathOf(NodesFile)) ?? "");
@@ -74,8 +74,8 @@ internal sealed class ClusterFiles(ServerFiles server)
     public SavedData ReadSavedData()
     {
         var dataFiles = server.Data.List();
-        var isAofDeclared = server.Declared("appendonly", "no") == "yes";
-        var isPersistent = isAofDeclared || server.Declared("save", "") != "";
+        var isAofDeclared = server.DeclaredValue("appendonly", "no") == "yes";
+        var isPersistent = isAofDeclared || server.DeclaredValue("save", "") != "";
         if (dataFiles is { HasAof: false, HasSnapshot: false } || !isPersistent)
             return new SavedData.None();
 

@@ -77,7 +77,7 @@ internal sealed class ClusterLinks(ServerFiles files, LocalServer server)
 
         // A repl-timeout of 1 may also be left over from an interrupted reload.
         if ((await server.GetSettingsAsync(ReplicationTimeout))[ReplicationTimeout] == "1")
-            await server.SetAsync(ReplicationTimeout, files.Declared(ReplicationTimeout, "60"));
+            await server.SetAsync(ReplicationTimeout, files.DeclaredValue(ReplicationTimeout, "60"));
     }
 
     private Task<bool> WaitForLinkAsync(TimeSpan timeout)

@@ -139,9 +139,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private void NoticeNewStableIp()
     {
         var ip = _clusterFiles.StableIp;
-        var announcedIp = Files.State.Given?.GetValueOrDefault("cluster-announce-ip");
+        var announcedIp = Files.State.LastSentSettings?.GetValueOrDefault("cluster-announce-ip");
         if (ip != _state.StableIp && ip != announcedIp)
-            Files.Save(Files.State with { Applied = null });
+            Files.Save(Files.State with { AppliedAccessVersion = null });
         _state = _state with { StableIp = ip };
     }
 
@@ -169,7 +169,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         {
             _state = _state with
             {
-                OtherCopy = StartPlanner.CopyOf(input.Known, answers),
+                OtherCopy = StartPlanner.CopyOf(input.KnownNodes, answers),
                 PeerWithData = answers.FirstOrDefault(answer => answer.Value.HasData).Key,
             };
         }
@@ -181,7 +181,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         if (next.Step != NodeStep.Start || decision.Step != ServerStep.Prepare)
             return decision;
 
-        _clusterFiles.ChooseBusPort(input.Known);
+        _clusterFiles.ChooseBusPort(input.KnownNodes);
         _state = _state with { StatusWithoutServer = ClusterMemberStatus.Unknown, StoppedAt = null };
         return decision with { Reason = next.Reason };
     }

@@ -93,8 +93,8 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         {
             await server.SetAsync(
             [
-                new(ClusterSettings.NoFailover, files.Declared(ClusterSettings.NoFailover, "no")),
-                new(TitleSetting, files.Declared(TitleSetting, DefaultTitle)),
+                new(ClusterSettings.NoFailover, files.DeclaredValue(ClusterSettings.NoFailover, "no")),
+                new(TitleSetting, files.DeclaredValue(TitleSetting, DefaultTitle)),
             ]);
         }
 

@@ -74,7 +74,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
         var previousConfig = Pod.Files.Read(path) ?? "";
         Files.WriteTlsFiles(configuration);
         Pod.Files.Write(path, SentinelConfiguration.Render(configuration, CreateId(), term, previousConfig));
-        Files.Save(configuration.State with { Given = configuration.Wanted });
+        Files.Save(configuration.State with { LastSentSettings = configuration.DesiredSettings });
         _state = _state with { Announced = null, IsSettled = false };
         Pod.Log.Write("start", $"{term.Master} is the master in term {term.Number}");
         return WaitingInterval;

@@ -34,7 +34,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         // A failed liveness probe also runs the preStop hook, but only restarts the agent. The member then joins
         // again, which restores its priority.
         if (pod.IsLeaving)
-            Files.Save(Files.State with { HasJoined = false, Applied = null });
+            Files.Save(Files.State with { HasJoined = false, AppliedAccessVersion = null });
         pod.Files.Delete(pod.PathOf(PodLayout.Leaving));
 
         _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp(), LinkedAt: pod.Time.GetTimestamp());
@@ -212,7 +212,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         await Server.SetAsync("replica-priority", $"{priority}");
         if (hasJoined == Files.State.HasJoined)
             return;
-        Files.Save(Files.State with { HasJoined = hasJoined, Applied = null });
+        Files.Save(Files.State with { HasJoined = hasJoined, AppliedAccessVersion = null });
         await ReloadAsync();
     }
 

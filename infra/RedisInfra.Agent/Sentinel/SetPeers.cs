@@ -49,7 +49,7 @@ internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report
             members, sentinels, [.. reports.Select(message => message?.Member).OfType<MemberReport>()],
             [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()]);
         _queriedAt = _pod.Time.GetTimestamp();
-        _latestMaster = set.Latest.Master;
+        _latestMaster = set.LatestTerm.Master;
         return set;
     }
 

@@ -57,7 +57,7 @@ internal abstract class RedisSupervisor : Supervisor
     {
         if (!_reloader.IsOutdated)
             return;
-        var isFirstReload = Files.State.Expected is null;
+        var isFirstReload = Files.State.DriftBaseline is null;
         await _reloader.ReloadAsync(revertsManualChanges: false);
         if (!isFirstReload)
             Pod.Log.Write("reload", "users, settings, ports or certificates have changed");

@@ -18,7 +18,7 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
     private static readonly KeyValuePair<string, string> s_invalid = new("rdbcompression", "maybe");
 
     /// <summary>Whether the server lacks something that the pod mounts.</summary>
-    public bool IsOutdated => files.State.Applied != files.Access.Version
+    public bool IsOutdated => files.State.AppliedAccessVersion != files.Access.Version
         || files.Configure(files.State).State.Certificates != files.State.Certificates;
 
     /// <param name="revertsManualChanges">Only an update reverts changes that were made by hand, because its preview
@@ -59,9 +59,12 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         FinishReload(wanted, await server.ReadSetupAsync(), manualChanges);
     }
 
-    public async Task<AgentReply> FindDriftAsync() => files.State is { Applied: not null, Expected: { } expected }
-        ? AgentReply.Done with { Drift = expected.Drift(await server.ReadSetupAsync()) }
-        : new AgentReply(AgentOutcome.Unavailable, "its server doesn't have the mounted users and settings yet");
+    public async Task<AgentReply> FindDriftAsync()
+    {
+        if (files.State is not { AppliedAccessVersion: not null, DriftBaseline: { } baseline })
+            return new(AgentOutcome.Unavailable, "its server doesn't have the mounted users and settings yet");
+        return AgentReply.Done with { Drift = baseline.Drift(await server.ReadSetupAsync()) };
+    }
 
     public async Task<AgentReply> CheckUsersAsync(string lines)
     {
@@ -121,17 +124,22 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
     private Dictionary<string, string> BeginReload(
         ServerConfiguration wanted, ServerSetup current, IEnumerable<string> changing)
     {
-        var manualChanges = files.State is { Conversion: Conversion.None, Expected: { } expected }
+        var manualChanges = files.State is { Conversion: Conversion.None, DriftBaseline: { } expected }
             ? expected.ChangedIn(current)
             : [];
-        var given = files.State.Given?.ToDictionary() ?? [];
+        var given = files.State.LastSentSettings?.ToDictionary() ?? [];
         foreach (var name in changing)
         {
             manualChanges.Remove(name);
             given[name] = null;
         }
 
-        files.Save(wanted.State with { Applied = null, Given = given, Expected = new(current.Users, manualChanges) });
+        files.Save(wanted.State with
+        {
+            AppliedAccessVersion = null,
+            LastSentSettings = given,
+            DriftBaseline = new(current.Users, manualChanges),
+        });
         return manualChanges;
     }
 
@@ -142,9 +150,9 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
             setting => setting.Key, setting => manualChanges.GetValueOrDefault(setting.Key, setting.Value));
         files.Save(files.State with
         {
-            Applied = wanted.Access.Version,
-            Given = wanted.Wanted,
-            Expected = current with { Settings = expectedSettings },
+            AppliedAccessVersion = wanted.Access.Version,
+            LastSentSettings = wanted.DesiredSettings,
+            DriftBaseline = current with { Settings = expectedSettings },
         });
     }
 }

@@ -68,7 +68,7 @@ internal sealed class ServerFiles
             return new()
             {
                 CaCertificate = used.CaCertificate,
-                Own = (used.Certificate, used.Key),
+                ClientCertificate = (used.Certificate, used.Key),
                 // Certificates don't contain the addresses by which the master of a shard knows its replicas.
                 SkipNameCheck = Kind == ServerKind.Cluster,
             };
@@ -79,7 +79,7 @@ internal sealed class ServerFiles
 
     /// <summary>The value of a directive in redis.conf.</summary>
     /// <exception cref="FormatException">The file can't be parsed.</exception>
-    public string Declared(string directive, string defaultValue)
+    public string DeclaredValue(string directive, string defaultValue)
     {
         _declared ??= ConfigText.Settings(Config);
         return _declared.GetValueOrDefault(directive, defaultValue);

@@ -141,7 +141,12 @@ internal class ServerSupervisor : RedisSupervisor
                 break;
             case ServerStep.Open:
                 Files.Data.MarkConversion(Conversion.None);
-                Files.Save(Files.State with { Conversion = Conversion.None, Applied = null, Expected = null });
+                Files.Save(Files.State with
+                {
+                    Conversion = Conversion.None,
+                    AppliedAccessVersion = null,
+                    DriftBaseline = null,
+                });
                 // Open the ports at once, because a replica would tell its master that it has no port.
                 await ReloadAsync();
                 break;
@@ -197,7 +202,7 @@ internal class ServerSupervisor : RedisSupervisor
         }
 
         Pod.Files.Write(Pod.PathOf(PodLayout.NodeConfig), config);
-        Files.Save(configuration.State with { Given = configuration.Wanted });
+        Files.Save(configuration.State with { LastSentSettings = configuration.DesiredSettings });
         _state = _state with { Check = null };
     }
 
@@ -213,7 +218,7 @@ internal class ServerSupervisor : RedisSupervisor
     }
 
     private bool IsDeclared(string directive, string value) =>
-        Files.Declared(directive, "").Equals(value, StringComparison.OrdinalIgnoreCase);
+        Files.DeclaredValue(directive, "").Equals(value, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
     /// The state that may be lost when the agent restarts. <see cref="ServerState"/> has the state that must survive.

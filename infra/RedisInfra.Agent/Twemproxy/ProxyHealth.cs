@@ -137,7 +137,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
 
     private async Task<string?> ReadStatisticsAsync(CancellationToken cancellationToken)
     {
-        var wanted = processes.Wanted;
+        var wanted = processes.DesiredConfiguration;
         var password = wanted.Access.Passwords[0];
         if (wanted.State.Nutcrackers.FirstOrDefault(nutcracker => nutcracker.Password == password) is not { } current)
             return null;

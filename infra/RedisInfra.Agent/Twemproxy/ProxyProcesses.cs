@@ -28,7 +28,7 @@ internal sealed class ProxyProcesses(Pod pod)
     public ProxyState State { get; private set; } =
         StateFile.Read(pod, StateFile.Default.ProxyState) is { Nutcrackers: [_, ..] } saved ? saved : new();
 
-    public ProxyConfiguration Wanted => new(
+    public ProxyConfiguration DesiredConfiguration => new(
         State, ReadAccess(), _folder, int.Parse(pod.Variable(PodLayout.StatsPort), CultureInfo.InvariantCulture),
         pod.Variable(PodLayout.PodIps).Split(','))
     {
@@ -129,7 +129,7 @@ internal sealed class ProxyProcesses(Pod pod)
 
     private async Task StartNutcrackerAsync(Nutcracker nutcracker)
     {
-        var wanted = Wanted;
+        var wanted = DesiredConfiguration;
         var file = $"{_folder}/{nutcracker.Number}{NutcrackerExtension}";
         pod.Files.CreateFolder(_folder);
         pod.Files.Write(file, wanted.FileOf(nutcracker));
@@ -151,7 +151,7 @@ internal sealed class ProxyProcesses(Pod pod)
 
     private async Task StartHaproxyAsync()
     {
-        var wanted = Wanted;
+        var wanted = DesiredConfiguration;
         var predecessors = Observe().Haproxies;
         var adminSocket = $"{_folder}/{ProxyConfiguration.FrontSocket}";
         var inheritsListeners = State.Haproxy is { } running && predecessors.Contains(running);

@@ -95,7 +95,7 @@ internal sealed class ProxySupervisor : Supervisor
                 Hangs = _health.UnreachableFor >= _hangTimeout,
                 RefusedFront = _processes.RefusedFront,
             };
-            var decision = ProxyPlanner.Next(_processes.Wanted, observation, Pod.Time.GetUtcNow());
+            var decision = ProxyPlanner.Next(_processes.DesiredConfiguration, observation, Pod.Time.GetUtcNow());
             await ExecuteAsync(decision);
             if (decision.Step is ProxyStep.Wait or ProxyStep.Refuse or ProxyStep.Serve)
                 return decision;
@@ -108,7 +108,7 @@ internal sealed class ProxySupervisor : Supervisor
             Pod.Log.Write($"{decision.Step}", decision.Reason);
         _decision = decision;
         if (decision.Step == ProxyStep.Ask)
-            _processes.Save(new(await _shards.QueryPoolsAsync(), _processes.Wanted.Access.HasFront));
+            _processes.Save(new(await _shards.QueryPoolsAsync(), _processes.DesiredConfiguration.Access.HasFront));
         await _processes.ExecuteAsync(decision);
         if (decision.Step is ProxyStep.Stop or ProxyStep.Start or ProxyStep.StartFront)
             _health.CheckAgain();

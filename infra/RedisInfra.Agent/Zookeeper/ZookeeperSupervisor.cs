@@ -93,7 +93,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
             return ServingInterval;
 
         UpdateCertificates();
-        _files.Prepare(input.Own.Id, decision);
+        _files.Prepare(input.OwnState.Id, decision);
         _state = _state with { FilesBeforeStart = null, StartedAt = Pod.Time.GetTimestamp() };
         Pod.Processes.SendToGate("start");
         // The files belong to the server from now on, so no step may begin before the script has left the gate.

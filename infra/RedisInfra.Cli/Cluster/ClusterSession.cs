@@ -39,7 +39,7 @@ internal sealed class ClusterSession : IAsyncDisposable
         // These connections aren't reused: seeds have the addresses that the user wrote, and members have the
         // addresses that they announce.
         await using var seeds = new ClusterConnections(new DirectConnector(), target.Access);
-        return await new ClusterDiscovery(seeds, target.Nodes) { Without = target.Without }
+        return await new ClusterDiscovery(seeds, target.Nodes) { IgnoredAddresses = target.Without }
             .FindAsync(cancellationToken);
     }
 

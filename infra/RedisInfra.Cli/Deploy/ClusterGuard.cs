@@ -31,7 +31,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
             var isUnreachable = refused.Diagnostics.All(finding => finding.Is(KubernetesErrors.ApiServerUnreachable));
             if (request.Operation != "preview" || !isUnreachable)
             {
-                if (request.IsExplicit || probe.IsWithoutLab)
+                if (request.IsExplicit || !probe.CanUseLab)
                     throw;
 
                 throw new DiagnosticException([.. refused.Diagnostics, LabNotUsed()]);
@@ -60,7 +60,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     private async Task<KubeContext?> FallBackAsync(
         ClusterRequest request, DiagnosticException noCluster, CancellationToken cancellationToken)
     {
-        if (!probe.IsWithoutLab && await probe.IsLabUpAsync(cancellationToken))
+        if (probe.CanUseLab && await probe.IsLabUpAsync(cancellationToken))
         {
             request.Report("No cluster is configured: using the lab that runs on this machine.");
         }
@@ -69,7 +69,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
             request.Report("No cluster is configured: what depends on it is unknown until deployed.");
             return null;
         }
-        else if (probe.IsWithoutLab)
+        else if (!probe.CanUseLab)
         {
             throw noCluster;
         }

@@ -11,7 +11,7 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
         Environment.GetEnvironmentVariable("KUBECONFIG"),
         Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), LabKubeconfig);
 
-    public bool IsWithoutLab => Repository.Clone is null;
+    public bool CanUseLab => Repository.Clone is not null;
 
     public string LabKubeconfig => LabScripts.Kubeconfig;
 

@@ -12,11 +12,8 @@ internal interface IClusterProbe
     /// </summary>
     bool HasKubeconfig { get; }
 
-    /// <summary>
-    /// Whether the lab is unavailable because this is the installed .NET tool. Only a clone of the repository has the
-    /// lab.
-    /// </summary>
-    bool IsWithoutLab { get; }
+    /// <summary>Only a clone of the repository has the lab. The installed .NET tool doesn't.</summary>
+    bool CanUseLab { get; }
 
     /// <summary>The path of the lab's kubeconfig.</summary>
     string LabKubeconfig { get; }

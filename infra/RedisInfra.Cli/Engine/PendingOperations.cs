@@ -55,7 +55,7 @@ internal sealed record PendingOperations(JsonNode State, IReadOnlyList<string> N
     }
 
     /// <summary>A refresh removes the markers, but the update must still wait until these objects are ready.</summary>
-    public JsonNode MarkAgain(JsonNode refreshed)
+    public JsonNode RestoreMarkers(JsonNode refreshed)
     {
         var state = refreshed.DeepClone();
         MarkAll(

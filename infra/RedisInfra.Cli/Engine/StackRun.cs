@@ -88,7 +88,7 @@ internal sealed class StackRun : IDisposable
         // case the state from before the refresh is imported again.
         var state = settled.State;
         if (refresh.Succeeded)
-            state = settled.MarkAgain(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None));
+            state = settled.RestoreMarkers(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None));
         await ImportAsync(state, CancellationToken.None);
         refresh.Required("refresh");
     }

@@ -28,10 +28,10 @@ internal sealed record PlannedStep(JsonNode Json)
     public string Parent => (string?)(Json["newState"] ?? Json["oldState"])?["parent"] ?? "";
 
     /// <summary>The inputs before the step; null for a new resource.</summary>
-    public JsonNode? Old => Json["oldState"]?["inputs"];
+    public JsonNode? OldInputs => Json["oldState"]?["inputs"];
 
     /// <summary>The inputs after the step; null for a deleted resource.</summary>
-    public JsonNode? New => Json["newState"]?["inputs"];
+    public JsonNode? NewInputs => Json["newState"]?["inputs"];
 
     /// <summary>Whether the step is part of a replacement, which has up to three steps for the same resource.</summary>
     public bool Replaces => Op is "replace" or "create-replacement" or "delete-replaced";
@@ -54,7 +54,7 @@ internal sealed record PlannedStep(JsonNode Json)
     public bool IsRetained => (bool?)Json["oldState"]?["retainOnDelete"] is true;
 
     /// <summary>What keeps the data of a workload before the step; null for a resource without data.</summary>
-    public Durability? OldDurability => DurabilityIn(Old);
+    public Durability? OldDurability => DurabilityIn(OldInputs);
 
     public static string TypeIn(string urn) => TypesIn(urn)[^1];
 

@@ -70,7 +70,8 @@ internal static partial class PreviewEffects
         var changedWorkloads = steps.Where(step => TemplateChanges(step).Count > 0);
         foreach (var workloads in changedWorkloads.GroupBy(step => step.Deployment))
         {
-            var pods = workloads.DistinctBy(step => step.Urn).Sum(step => Count(Value(step.Old, "spec", "replicas")));
+            var pods = workloads.DistinctBy(step => step.Urn).Sum(
+                step => Count(Value(step.OldInputs, "spec", "replicas")));
             var restart = pods switch
             {
                 0 => "its pods restart",
@@ -120,9 +121,10 @@ internal static partial class PreviewEffects
     /// <summary>The names of what changes in the pod template of an existing workload.</summary>
     private static List<string> TemplateChanges(PlannedStep step)
     {
-        if (step is not { Old: not null, New: not null, Type: StatefulSet or Deployment })
+        if (step is not { OldInputs: not null, NewInputs: not null, Type: StatefulSet or Deployment })
             return [];
-        List<string> names = [.. Changes(Value(step.Old, "spec", "template"), Value(step.New, "spec", "template"), "")];
+        List<string> names = [.. Changes(
+            Value(step.OldInputs, "spec", "template"), Value(step.NewInputs, "spec", "template"), "")];
         var isHidden = names.Count == 0 && step.ChangedPaths.Any(path => path.StartsWith("spec.template"));
         return isHidden ? ["a hidden value"] : names;
     }

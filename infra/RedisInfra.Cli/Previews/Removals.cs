@@ -62,7 +62,8 @@ internal static class Removals
     /// <summary>"cache" for a deployment, "cache/alpha" for a pool.</summary>
     private static string NameOf(PlannedStep step)
     {
-        var pool = IsPoolDrain(step) ? PlannedStep.Text(step.New ?? step.Old, SpecJson.InputName, "name") : null;
+        var pool =
+            IsPoolDrain(step) ? PlannedStep.Text(step.NewInputs ?? step.OldInputs, SpecJson.InputName, "name") : null;
         return pool ?? step.Deployment;
     }
 
@@ -70,7 +71,7 @@ internal static class Removals
     private static bool IsPoolDrain(PlannedStep step) => IsDrain(step, PoolSpec.Kind);
 
     private static bool IsDrain(PlannedStep step, string kind) =>
-        step.Type == Drain && PlannedStep.Text(step.New ?? step.Old, "kind") == kind;
+        step.Type == Drain && PlannedStep.Text(step.NewInputs ?? step.OldInputs, "kind") == kind;
 
     /// <summary>Whether a deletion takes servers away without moving their keys first.</summary>
     private static bool RemovesServers(PlannedStep deletion)
@@ -123,12 +124,12 @@ internal static class Removals
     private static bool DeletesPvcs(PlannedStep step)
     {
         if (step.Type is Volumes or Drain)
-            return PlannedStep.Text(step.Old, "kubernetes", "claimPolicy") == "delete";
+            return PlannedStep.Text(step.OldInputs, "kubernetes", "claimPolicy") == "delete";
         if (step is not { Type: Pvc, IsRetained: false, Component.Length: > 0 })
             return false;
 
         // A PVC on NFS names its volume, whose files are never deleted.
-        return PlannedStep.Text(step.Old, "spec", "volumeName") is null;
+        return PlannedStep.Text(step.OldInputs, "spec", "volumeName") is null;
     }
 
     private static bool KeepsDataInPods(PlannedStep step) =>

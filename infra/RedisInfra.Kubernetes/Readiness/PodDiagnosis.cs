@@ -85,7 +85,7 @@ public static class PodDiagnosis
     {
         var failure = events.About("PersistentVolumeClaim", name)
             .FirstOrDefault(entry => entry.Reason is "ProvisioningFailed" or "FailedBinding");
-        return failure is null ? null : new(ReasonKind.Claim, name, $"the claim gets no volume: {failure.OneLine()}");
+        return failure is null ? null : new(ReasonKind.Claim, name, $"the PVC gets no volume: {failure.OneLine()}");
     }
 
     private static IEnumerable<V1ContainerStatus> Statuses(V1Pod pod) =>

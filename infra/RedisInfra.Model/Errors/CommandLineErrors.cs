@@ -100,19 +100,6 @@ public static class CommandLineErrors
         Remedy: "Install the program, and put it on the PATH. For the Pulumi CLI and the lab's Kubernetes, micromamba "
             + "or a mirror is enough: see docs/reference/command-line.md.");
 
-    public static readonly DiagnosticDescriptor MemoryFull = new(
-        "RI6064",
-        Text: "The memory of a master is full.",
-        Cause: "Its eviction policy evicts none of its keys, so the master refuses writes.",
-        Remedy: "Declare more memory or more shards, or store less data.");
-
-    public static readonly DiagnosticDescriptor MemoryNearlyFull = new(
-        "RI6065",
-        Text: "A master uses 90 % of maxmemory or more.",
-        Cause: "Its eviction policy evicts none of its keys, so the master will soon refuse writes.",
-        MemoryFull.Remedy,
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor FilesNotLoaded = new(
         "RI6067",
         Text: "The server has ended while it was loading its files.",

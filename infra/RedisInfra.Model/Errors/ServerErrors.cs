@@ -108,4 +108,17 @@ public static class ServerErrors
         Cause: "The members that stay have to keep the data and the majority.",
         Remedy: "Change the deployment in steps: add the new members and run up before you remove old ones, and remove "
             + "less than half of the Sentinels at once.");
+
+    public static readonly DiagnosticDescriptor MemoryFull = new(
+        "RI6064",
+        Text: "The memory of a master is full.",
+        Cause: "Its eviction policy evicts none of its keys, so the master refuses writes.",
+        Remedy: "Declare more memory or more shards, or store less data.");
+
+    public static readonly DiagnosticDescriptor MemoryNearlyFull = new(
+        "RI6065",
+        Text: "A master uses 90 % of maxmemory or more.",
+        Cause: "Its eviction policy evicts none of its keys, so the master will soon refuse writes.",
+        MemoryFull.Remedy,
+        Severity.Warning);
 }

@@ -46,8 +46,10 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
             ("tls-ca-cert-file", $"{Root}{PodLayout.TlsFolder}/ca.crt", used.CaCertificate),
         ];
 
-    /// <summary>The declared settings and the ports, as <see cref="ServerState.Given"/> has them afterwards.</summary>
-    public Dictionary<string, string?> Wanted =>
+    /// <summary>
+    /// The declared settings and the ports, as <see cref="ServerState.LastSentSettings"/> has them afterwards.
+    /// </summary>
+    public Dictionary<string, string?> DesiredSettings =>
         Settings().Concat(Ports()).ToDictionary(setting => setting.Key, string? (setting) => setting.Value);
 
     /// <summary>The command that creates <see cref="AgentUser"/>.</summary>
@@ -138,7 +140,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     {
         var inConfigFile = ConfigText.Settings(Config);
         var changes = Settings().Where(IsNew).ToDictionary();
-        var removed = State.Given?.Keys.Except(Wanted.Keys).Where(now.Settings.ContainsKey) ?? [];
+        var removed = State.LastSentSettings?.Keys.Except(DesiredSettings.Keys).Where(now.Settings.ContainsKey) ?? [];
         foreach (var name in removed)
         {
             var fallback = inConfigFile.GetValueOrDefault(name) ?? LiveDirectives.DefaultOf(name, valkeyVersion);
@@ -166,7 +168,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         line.StartsWith($"user {PodLayout.SentinelUser} ", StringComparison.Ordinal);
 
     private bool IsNew(KeyValuePair<string, string> setting) =>
-        State.Given?.GetValueOrDefault(setting.Key) != setting.Value;
+        State.LastSentSettings?.GetValueOrDefault(setting.Key) != setting.Value;
 
     /// <summary>A server that never had TLS gets no directive for it, because its image may not support it.</summary>
     private Dictionary<string, string> Ports()

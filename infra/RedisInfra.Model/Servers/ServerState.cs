@@ -40,19 +40,20 @@ public sealed record ServerState(string Password)
     /// The <see cref="MountedAccess.Version"/> of the mounted files that was last applied completely; null while it
     /// isn't certain which version the server has.
     /// </summary>
-    public string? Applied { get; init; }
+    public string? AppliedAccessVersion { get; init; }
 
     /// <summary>
     /// The values that the server was last given for declared settings and ports, by directive. A value is null if it
     /// isn't certain that the server has it.
     /// </summary>
-    public IReadOnlyDictionary<string, string?>? Given { get; init; }
+    public IReadOnlyDictionary<string, string?>? LastSentSettings { get; init; }
 
     /// <summary>
     /// The users and settings that the server should report, which are used to detect drift. While <see
-    /// cref="Applied"/> is null, this only has the correct values of settings that were already changed by hand.
+    /// cref="AppliedAccessVersion"/> is null, this only has the correct values of settings that were already changed by
+    /// hand.
     /// </summary>
-    public ServerSetup? Expected { get; init; }
+    public ServerSetup? DriftBaseline { get; init; }
 
     /// <summary>Describes the state without any password.</summary>
     public override string ToString() => $"{Process}, {Conversion}, loaded: {HasLoaded}";

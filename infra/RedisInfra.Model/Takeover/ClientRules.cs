@@ -13,7 +13,7 @@ public sealed record ClientRules(
 {
     private IEnumerable<ServerLocation> Places => Source.Servers.Select(server => server.Location);
 
-    private IEnumerable<ServiceInfo> Switched => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
+    private IEnumerable<ServiceInfo> SwitchedServices => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
 
     /// <param name="knowsPassword">Whether the deployment accepts the passwords of the source's clients.</param>
     /// <param name="isTls">Whether the source uses TLS.</param>
@@ -33,7 +33,7 @@ public sealed record ClientRules(
         {
             Advice = Advice(),
             StatefulSets = sets,
-            Proxies = Source.Ring is null ? [] : [.. Switched.Where(LeadsOnlyToProxies).Select(FormatSelector)],
+            Proxies = Source.Ring is null ? [] : [.. SwitchedServices.Where(LeadsOnlyToProxies).Select(FormatSelector)],
         };
     }
 
@@ -56,7 +56,7 @@ public sealed record ClientRules(
             yield return $"the Service {name} isn't in aliases, so its clients stay at the old servers";
         foreach (var name in statefulSets)
             yield return $"after the switch, the StatefulSet {name} keeps its pods, but starts none";
-        if (Switched.Any(service => service.IsSynced))
+        if (SwitchedServices.Any(service => service.IsSynced))
             yield return "Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back";
     }
 
@@ -93,7 +93,7 @@ public sealed record ClientRules(
 
     private string HelmAdvice()
     {
-        var release = Switched.Select(service => service.HelmRelease).OfType<string>().FirstOrDefault();
+        var release = SwitchedServices.Select(service => service.HelmRelease).OfType<string>().FirstOrDefault();
         return release is null ? ""
             : "Don't run helm uninstall or helm upgrade yet: they would delete or reset the Services. "
                 + $"{DestructiveAdvice.ForgetHelmRelease(Directory.Namespace, release)}.\n";

@@ -53,7 +53,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        if (change.Old is null || !inputs.HasTargetOf(change.Old))
+        if (change.OldInputs is null || !inputs.HasSameStorageAs(change.OldInputs))
         {
             if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
                 throw new DiagnosticException(missing);
@@ -61,7 +61,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Correct the cause, and run up again.");
         }
 
-        if (change.Old?.Settings.Place is { } old && old != inputs.Settings.Place)
+        if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
             await ReleasePvcAsync(objects, inputs.Job, cancellationToken);
         if (await PlanAsync(objects, change, cancellationToken) is { } backup)
         {

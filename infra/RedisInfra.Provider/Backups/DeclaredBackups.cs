@@ -20,7 +20,7 @@ internal sealed class DeclaredBackups(Inputs<BackupCheckSpec> inputs)
         new(inputs.Kubernetes.Namespace, inputs.Spec.Name, inputs.Require<JsonNode>(nameof(BackupCheck.Args.Job)));
 
     /// <summary>Whether both declarations use the same backup storage, and access it in the same way.</summary>
-    public bool HasTargetOf(DeclaredBackups other) =>
+    public bool HasSameStorageAs(DeclaredBackups other) =>
         Settings.Place == other.Settings.Place && Spec.Identity == other.Spec.Identity
         && JsonNode.DeepEquals(Job.With(Settings).Spec, other.Job.With(Settings).Spec);
 }

@@ -18,7 +18,7 @@ internal static class JobNeeds
         List<Diagnostic> missing = [];
         foreach (var need in needs)
         {
-            var place = new ObjectText("v1", need.Kind, job.Namespace, need.Name, "");
+            var place = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name, "");
             var found = await objects.GetAsync(place, cancellationToken);
             if (found is null)
                 missing.Add(Missing(place, $"{job.Name} needs this object, which doesn't exist."));
@@ -32,6 +32,6 @@ internal static class JobNeeds
     private static bool HasEntry(JsonObject secret, string key) =>
         secret.SecretTexts().Any(entry => entry.Key == key && entry.Value != "");
 
-    private static Diagnostic Missing(ObjectText place, string text) =>
-        KubernetesErrors.SettingDoesNotFit.At(place.Words, text, remedy: "Create it, or correct its name.");
+    private static Diagnostic Missing(KubeObjectRef place, string text) =>
+        KubernetesErrors.SettingDoesNotFit.At(place.DisplayName, text, remedy: "Create it, or correct its name.");
 }

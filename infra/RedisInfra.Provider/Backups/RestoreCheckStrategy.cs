@@ -49,7 +49,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var oldRecord = await inputs.ReadRecordAsync(objects, cancellationToken);
         var record = await PlanAsync(objects, change, oldRecord, cancellationToken);
-        var haveSettingsChanged = change.Old is { } old
+        var haveSettingsChanged = change.OldInputs is { } old
             && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
         if (!record.HasBegun)
         {
@@ -165,7 +165,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var answers = new ServerAnswers([], []);
-        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)).Where(pod => !pod.IsOver))
+        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)).Where(pod => !pod.HasEnded))
         {
             var report = await environment.AskAsync(
                 Timeouts.Read,

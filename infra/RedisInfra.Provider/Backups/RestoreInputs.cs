@@ -30,9 +30,9 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
         $"{Settings.Restore!.Backup ?? string.Join(", ", Settings.Restore.Files.Order(StringComparer.Ordinal))} in "
         + Settings.Place;
 
-    public ObjectText JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
+    public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
-    public ObjectText RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
+    public KubeObjectRef RecordRef => new("v1", "Secret", Job.Namespace, Job.Name, "");
 
     /// <summary>The Job, pinned to the backup that the plan has chosen instead of the latest backup.</summary>
     public BackupJob JobFor(RestorePlan plan) =>

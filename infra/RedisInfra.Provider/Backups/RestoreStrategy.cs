@@ -30,7 +30,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         if (record is null || record.Request != inputs.Request)
         {
             throw new DiagnosticException(BackupErrors.RestoreStopped.At(
-                inputs.RecordRef.Words, $"The record of the restore has no plan for {inputs.Request}.",
+                inputs.RecordRef.DisplayName, $"The record of the restore has no plan for {inputs.Request}.",
                 remedy: "Run up again for the whole deployment, without --target."));
         }
 

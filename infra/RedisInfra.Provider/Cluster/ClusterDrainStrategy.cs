@@ -24,7 +24,7 @@ namespace RedisInfra.Provider.Cluster;
 /// The Drain of a Redis Cluster: moves slots and master roles away from members before their pods are removed.
 /// </summary>
 internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<ClusterSpec>(new ClaimKeeper(environment, log))
+    : DrainStrategy<ClusterSpec>(new PvcKeeper(environment, log))
 {
     private const string MovingData = "the slots and keys that move";
 
@@ -64,7 +64,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
             return;
-        await PreviewAsync(change, change.Old!, request, cancellationToken);
+        await PreviewAsync(change, change.OldInputs!, request, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
@@ -77,7 +77,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             return;
         }
 
-        await DrainAsync(change, change.Old!, request, cancellationToken);
+        await DrainAsync(change, change.OldInputs!, request, cancellationToken);
     }
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
@@ -107,13 +107,13 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     /// </summary>
     private async Task CloseSlotsAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        if (change.Old is null)
+        if (change.OldInputs is null)
             return;
-        var before = change.Old with { Access = change.Inputs.Access };
+        var before = change.OldInputs with { Access = change.Inputs.Access };
         if (!await HasOpenSlotsAsync(before, cancellationToken))
             return;
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Make, linked.Token);
+        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Update, linked.Token);
         try
         {
             var options = MoveLine.Options(log, change);
@@ -141,14 +141,15 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     /// <summary>Null when no member leaves or changes its shard.</summary>
     private static RemovalRequest? RequestOf(Change<ClusterInputs> change)
     {
-        if (change.Old?.Spec.Desired is not { } before)
+        if (change.OldInputs?.Spec.Desired is not { } before)
             return null;
         var changes = MemberChanges.Between(before.Members, change.Inputs.Spec.Desired.Members);
         if (!changes.Any)
             return null;
         return changes.Request(before.Name, before.Members) with
         {
-            Retiring = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(change.Inputs.Spec.Pods)],
+            RetiringMemberNames = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(
+                change.Inputs.Spec.Pods)],
         };
     }
 
@@ -159,7 +160,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var urn = change.Urn;
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var session = await TopologySession.OpenAsync(
-            environment, before, change.Inputs, Timeouts.Make, linked.Token);
+            environment, before, change.Inputs, Timeouts.Update, linked.Token);
         var options = new DrainOptions
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),

@@ -77,15 +77,16 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         if (WasAdopted(change.OldOutputs) is { } adopted)
             change.Outputs["adopted"] = new PropertyValue(adopted);
         return new TopologyPreview(environment, log).RunAsync(
-            change.Urn, change.Inputs, change.Old, cancellationToken);
+            change.Urn, change.Inputs, change.OldInputs, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await ReconcileAsync(change, linked.Token);
-        await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.Old?.Spec.Pods, change.Inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(
+            change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
+            cancellationToken);
     }
 
     /// <summary>
@@ -129,7 +130,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var urn = change.Urn;
         var inputs = change.Inputs;
         await using var session = await TopologySession.OpenAsync(
-            environment, inputs, Timeouts.Make, cancellationToken);
+            environment, inputs, Timeouts.Update, cancellationToken);
         var dead = await FindDeadAsync(urn, session, inputs.Spec.Desired, cancellationToken);
         var desired = inputs.Spec.Desired.Without(dead);
         var former = new ClusterFormer(session.Connections, desired, new FormerOptions

@@ -18,13 +18,13 @@ internal static class MonitoringManifests
         /// <summary>The name of the component in messages.</summary>
         public string Where => $"monitoring of \"{inputs.Spec.Component}\"";
 
-        public ImmutableArray<ObjectText> Objects => [.. inputs.Spec.Objects.Select(ObjectText.FromManifest)];
+        public ImmutableArray<KubeObjectRef> Objects => [.. inputs.Spec.Objects.Select(KubeObjectRef.FromManifest)];
 
         /// <summary>The declared kinds, one object each.</summary>
-        public IEnumerable<ObjectText> Kinds => inputs.Objects.DistinctBy(manifest => manifest.ServedAs);
+        public IEnumerable<KubeObjectRef> Kinds => inputs.Objects.DistinctBy(manifest => manifest.ServedAs);
 
         /// <summary>The objects that were created, as far as the served kinds are known.</summary>
-        public IEnumerable<ObjectText> Created
+        public IEnumerable<KubeObjectRef> CreatedObjects
         {
             get
             {

@@ -60,12 +60,12 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var unchanged = await base.ReadAsync(request, cancellationToken);
-        if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.Created.Any())
+        if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.CreatedObjects.Any())
             return unchanged;
-        var gone = new List<ObjectText>();
+        var gone = new List<KubeObjectRef>();
         await using (var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken))
         {
-            foreach (var declared in inputs.Created)
+            foreach (var declared in inputs.CreatedObjects)
             {
                 if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken)
                     || await objects.GetAsync(declared, cancellationToken) is null)
@@ -79,7 +79,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             return unchanged;
         if (gone.Count == inputs.Objects.Length)
             return new ReadResponse { Id = "" };
-        var existing = inputs.Spec.Objects.RemoveAll(manifest => gone.Any(ObjectText.FromManifest(manifest).IsSame));
+        var existing = inputs.Spec.Objects.RemoveAll(manifest => gone.Any(KubeObjectRef.FromManifest(manifest).IsSame));
         var left = InputValues.Write(inputs.Spec with { Objects = existing })
             .WithSecret(request.Outputs[SpecJson.InputName].IsSecret);
         return new ReadResponse
@@ -93,10 +93,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// <summary>Objects of a kind that isn't served any more were deleted together with the kind.</summary>
     public override async Task DeleteAsync(DeleteRequest request, CancellationToken cancellationToken)
     {
-        if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.Created.Any())
+        if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.CreatedObjects.Any())
             return;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        foreach (var declared in inputs.Created.Reverse())
+        foreach (var declared in inputs.CreatedObjects.Reverse())
             await RemoveAsync(objects, inputs, declared, cancellationToken);
     }
 
@@ -141,7 +141,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private async Task<ImmutableArray<string>> ApplyAsync(
-        Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<ObjectText> old,
+        Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<KubeObjectRef> old,
         CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
@@ -155,7 +155,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
                 await RefuseForeignAsync(urn, objects, inputs, declared, cancellationToken);
             await ActAsync(
                 inputs, declared, "created",
-                () => objects.ApplyAsync(declared.Marked(urn.ToString()), cancellationToken));
+                () => objects.ApplyAsync(declared.WithOwner(urn.ToString()), cancellationToken));
         }
 
         foreach (var declared in old.Where(declared => !created.Any(declared.IsSame)))
@@ -167,21 +167,21 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// Refuses to adopt an object that something else created. Our object may exist already when a run was killed.
     /// </summary>
     private static async Task RefuseForeignAsync(
-        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText declared,
+        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
         if (await objects.GetAsync(declared, cancellationToken) is not { } found)
             return;
-        var owner = ObjectText.OwnerOf(found);
+        var owner = KubeObjectRef.OwnerOf(found);
         if (owner == urn.ToString())
             return;
         throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-            inputs.Where, $"{declared.Words} already exists, and belongs to {owner ?? "something else"}.",
+            inputs.Where, $"{declared.DisplayName} already exists, and belongs to {owner ?? "something else"}.",
             remedy: "Give the component another name or namespace, or ask the owner of that object to remove it."));
     }
 
     private static async Task RemoveAsync(
-        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, ObjectText declared,
+        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
         if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
@@ -190,9 +190,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private static Task ActAsync(
-        Inputs<MonitoringObjectsSpec> inputs, ObjectText declared, string verb, Func<Task> act) =>
+        Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => KubernetesErrors.RequestFailed.At(
-            inputs.Where, $"{declared.Words} couldn't be {verb}: {why}."));
+            inputs.Where, $"{declared.DisplayName} couldn't be {verb}: {why}."));
 
-    private ImmutableArray<ObjectText> CreatedIn(PropertyBag outputs) => [.. Read(InputsIn(outputs))?.Created ?? []];
+    private ImmutableArray<KubeObjectRef> CreatedIn(PropertyBag outputs) =>
+        [.. Read(InputsIn(outputs))?.CreatedObjects ?? []];
 }

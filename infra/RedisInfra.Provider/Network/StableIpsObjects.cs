@@ -22,9 +22,9 @@ internal static class StableIpsObjects
         /// <summary>Selects all Services, also those of pods that aren't declared any more.</summary>
         public string Selector => $"{Label}={inputs.Spec.Name}";
 
-        public ObjectText List => inputs.Place("Secret", inputs.Spec.Name);
+        public KubeObjectRef List => inputs.Place("Secret", inputs.Spec.Name);
 
-        public ObjectText Place(string kind, string name) => new("v1", kind, inputs.Kubernetes.Namespace, name, "");
+        public KubeObjectRef Place(string kind, string name) => new("v1", kind, inputs.Kubernetes.Namespace, name, "");
 
         public bool Owns(JsonObject found) => (string?)found["metadata"]?["labels"]?[Label] == inputs.Spec.Name;
 

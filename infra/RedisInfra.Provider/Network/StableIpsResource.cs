@@ -34,7 +34,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         {
             var ips = await ListedAsync(objects, inputs, cancellationToken);
             var services = await ServicesAsync(objects, inputs, cancellationToken);
-            var outdated = inputs.HasLabelsOf(change.Old) ? inputs.Outdated(ips, services) : inputs.Spec.Pods;
+            var outdated = inputs.HasLabelsOf(change.OldInputs) ? inputs.Outdated(ips, services) : inputs.Spec.Pods;
             foreach (var pod in outdated)
                 ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
             await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
@@ -80,7 +80,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         }
 
         return IpOf(await objects.GetAsync(address, cancellationToken))
-            ?? throw new DiagnosticException(Failed(inputs, "created", $"{address.Words} has no IP"));
+            ?? throw new DiagnosticException(Failed(inputs, "created", $"{address.DisplayName} has no IP"));
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
@@ -95,14 +95,14 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     /// Reads an object; null if it doesn't exist. Throws if the object doesn't belong to this resource.
     /// </summary>
     private static async Task<JsonObject?> GetOwnAsync(
-        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, ObjectText address,
+        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, KubeObjectRef address,
         CancellationToken cancellationToken)
     {
         var found = await objects.GetAsync(address, cancellationToken);
         if (found is null || inputs.Owns(found))
             return found;
         throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-            inputs.Where, $"{address.Words} already exists, and doesn't have the label {inputs.Selector}.",
+            inputs.Where, $"{address.DisplayName} already exists, and doesn't have the label {inputs.Selector}.",
             remedy: "Give the component another name or namespace. If the object belongs to it, add the label."));
     }
 

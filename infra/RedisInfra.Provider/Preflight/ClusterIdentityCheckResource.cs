@@ -22,14 +22,14 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
         var inputs = change.Inputs;
         if (inputs.Spec.Mark is not { } name)
             return;
-        var mark = new ObjectText("v1", "ConfigMap", inputs.Kubernetes.Namespace, name, "");
+        var mark = new KubeObjectRef("v1", "ConfigMap", inputs.Kubernetes.Namespace, name, "");
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var existing = await objects.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Uid is { } uid && uid == inputs.Spec.MarkUid)
             return;
         throw new DiagnosticException(KubernetesErrors.ProvidersDisagree.At(
             inputs.Spec.Subject,
-            $"The Kubernetes provider has created {mark.Words}, and the redisinfra provider doesn't find it."));
+            $"The Kubernetes provider has created {mark.DisplayName}, and the redisinfra provider doesn't find it."));
     }
 
     /// <summary>
@@ -41,7 +41,7 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
     {
         if (inputs.Kubernetes.Deployment is null)
             return;
-        var mark = inputs.Kubernetes.Own("ConfigMap", "mark");
+        var mark = inputs.Kubernetes.AddressOf("ConfigMap", "mark");
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var existing = await objects.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)

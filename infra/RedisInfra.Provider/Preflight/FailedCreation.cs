@@ -23,8 +23,8 @@ internal static class FailedCreation
             async token =>
             {
                 var facts = await readFacts(settings, new PreflightSpec { Service = recorded.Service }, token);
-                if (facts.Stands is not false || recorded.OwnPods is null)
-                    return facts.Stands is false;
+                if (facts.HasOwnService is not false || recorded.OwnPods is null)
+                    return facts.HasOwnService is false;
                 await using var objects = await environment.OpenObjects(settings, token);
                 var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, token);
                 return !pods.Any(PodDiagnosis.WasReady);

@@ -72,9 +72,9 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     private static async Task<string?> UserAsync(
         IKubernetesObjects objects, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
-        var mark = inputs.Kubernetes!.Own("ConfigMap", "mark");
+        var mark = inputs.Kubernetes!.AddressOf("ConfigMap", "mark");
         if (await objects.GetAsync(mark, cancellationToken) is not null)
-            return mark.Words;
+            return mark.DisplayName;
         var pods = inputs.OwnPods is null ? []
             : await objects.ListAsync<V1Pod>(inputs.OwnPods, cancellationToken);
         return pods.Where(pod => !pod.IsTerminating())
@@ -89,7 +89,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
             return;
         foreach (var found in await objects.ListAsync(apiVersion, kind, selector, cancellationToken))
         {
-            var place = new ObjectText(apiVersion, kind, found.Namespace()!, found.Name(), "");
+            var place = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name(), "");
             await objects.DeleteAsync(place, cancellationToken);
             // cert-manager doesn't delete a Certificate's Secret, which contains a private key.
             if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)

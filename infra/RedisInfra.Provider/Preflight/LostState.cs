@@ -49,11 +49,12 @@ internal static class LostState
         IKubernetesObjects objects, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
         var settings = needs.Kubernetes!;
-        var copies = settings.Own("Secret", GeneratedValues.Role);
-        var mark = settings.Own("ConfigMap", "mark");
+        var copies = settings.AddressOf("Secret", GeneratedValues.Role);
+        var mark = settings.AddressOf("ConfigMap", "mark");
         var service = mark with { Kind = "Service", Name = needs.Service ?? settings.Deployment! };
-        ObjectText[] signs = [mark, settings.Own("Secret", "auth"), settings.Own("Secret", "access"), service];
-        var found = new Dictionary<ObjectText, JsonObject>();
+        KubeObjectRef[] signs =
+            [mark, settings.AddressOf("Secret", "auth"), settings.AddressOf("Secret", "access"), service];
+        var found = new Dictionary<KubeObjectRef, JsonObject>();
         foreach (var address in signs.Append(copies))
         {
             var existing = await objects.GetAsync(address, cancellationToken);
@@ -70,7 +71,7 @@ internal static class LostState
             return StateErrors.NotInState.At(
                 needs.Subject,
                 "The deployment isn't in the state of this stack, but its objects exist in the cluster: "
-                + $"{string.Join(", ", found.Keys.Select(address => address.Words))}.",
+                + $"{string.Join(", ", found.Keys.Select(address => address.DisplayName))}.",
                 remedy: "Nothing was changed. Use the stack and the backend that deployed it, or choose another name. "
                     + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
                     + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
@@ -83,7 +84,7 @@ internal static class LostState
         {
             return StateErrors.CannotAdopt.At(
                 needs.Subject,
-                $"The deployment can't be adopted, because {copies.Words} with its passwords is missing.",
+                $"The deployment can't be adopted, because {copies.DisplayName} with its passwords is missing.",
                 remedy: "Nothing was changed. Restore that Secret or the state from a backup, or see "
                     + "docs/how-to/lost-state.md#where-the-passwords-come-from.");
         }

@@ -35,7 +35,7 @@ internal sealed record PreflightFacts
     /// Whether the component's Service exists and is managed by RedisInfra, which means that the whole component was
     /// created at some time. Null if that isn't known.
     /// </summary>
-    public bool? Stands { get; init; }
+    public bool? HasOwnService { get; init; }
 
     /// <summary>
     /// The DNS domain of the cluster's pods; "" if its kubelets have none. Few users may query a kubelet, so a missing
@@ -46,8 +46,8 @@ internal sealed record PreflightFacts
 
     public Answer<IReadOnlyList<NodeFact>> Nodes { get; init; } = Answer<IReadOnlyList<NodeFact>>.NotAsked;
 
-    public Answer<IReadOnlyList<VolumeClass>> StorageClasses { get; init; } =
-        Answer<IReadOnlyList<VolumeClass>>.NotAsked;
+    public Answer<IReadOnlyList<StorageClassFact>> StorageClasses { get; init; } =
+        Answer<IReadOnlyList<StorageClassFact>>.NotAsked;
 
     /// <summary>
     /// The storage class names of the existing PersistentVolumes; "" for a volume without a class. A PVC binds to such
@@ -67,7 +67,7 @@ internal sealed record PreflightFacts
     /// <summary>The API versions in which the cluster has PodDisruptionBudgets.</summary>
     public Answer<IReadOnlyList<string>> BudgetVersions { get; init; } = Answer<IReadOnlyList<string>>.NotAsked;
 
-    public Answer<IReadOnlyList<MissingPermission>> Rights { get; init; } =
+    public Answer<IReadOnlyList<MissingPermission>> MissingPermissions { get; init; } =
         Answer<IReadOnlyList<MissingPermission>>.NotAsked;
 
     /// <summary>The checks that couldn't be made, with the reasons.</summary>
@@ -77,7 +77,7 @@ internal sealed record PreflightFacts
         {
             if (Namespace.Missing is { } ns)
                 yield return ("the namespace", ns);
-            if (Rights.Missing is { } rights)
+            if (MissingPermissions.Missing is { } rights)
                 yield return ("the RBAC permissions", rights);
             if (Nodes.Missing is { } nodes)
                 yield return ("the number of nodes", nodes);

@@ -33,7 +33,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         var nodes = AskAsync(
             needs.Places.Length > 0, () => ListAsync<V1Node, NodeFact>(NodeFact.From, cancellationToken));
         var classes = AskAsync(
-            asksClass, () => ListAsync<V1StorageClass, VolumeClass>(VolumeClass.From, cancellationToken));
+            asksClass, () => ListAsync<V1StorageClass, StorageClassFact>(StorageClassFact.From, cancellationToken));
         var ports = AskAsync(needs.NodePorts.Length > 0, () => PortsAsync(cancellationToken));
         var certificates = AskAsync(
             needs.Certificates.Length > 0, () => CertificatesAsync(needs.Certificates, cancellationToken));
@@ -47,13 +47,13 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         {
             Context = client.Context.Name,
             Namespace = await phase,
-            Stands = (await service).TryGet(out var found) ? IsOurs(found) : null,
+            HasOwnService = (await service).TryGet(out var found) ? IsOurs(found) : null,
             ClusterDomain = await domain,
             Nodes = await nodes,
             StorageClasses = await classes,
             NodePorts = await ports,
             Certificates = await certificates,
-            Rights = await permissions,
+            MissingPermissions = await permissions,
             BudgetVersions = await budgets,
             Version = await version,
         };

@@ -81,7 +81,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     protected override async Task RunAsync(Change<Inputs<PreflightSpec>> change, CancellationToken cancellationToken)
     {
         var needs = DeploymentNeeds.From(change.Inputs.Bag);
-        var old = change.Old is null ? null : DeploymentNeeds.From(change.Old.Bag);
+        var old = change.OldInputs is null ? null : DeploymentNeeds.From(change.OldInputs.Bag);
         if (needs.Kubernetes is not { } settings)
             return;
         if (needs.CreatesNamespace)
@@ -117,7 +117,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             },
         };
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var address = new ObjectText("v1", "Namespace", "", settings.Namespace, manifest.ToJsonString());
+        var address = new KubeObjectRef("v1", "Namespace", "", settings.Namespace, manifest.ToJsonString());
         try
         {
             if (await objects.GetAsync(address, cancellationToken) is null)

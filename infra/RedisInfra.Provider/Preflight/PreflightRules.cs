@@ -91,7 +91,7 @@ internal static class PreflightRules
 
     private static IEnumerable<Diagnostic> CheckPermissions(string subject, string @namespace, PreflightFacts facts)
     {
-        if (!facts.Rights.TryGet(out var missing))
+        if (!facts.MissingPermissions.TryGet(out var missing))
             yield break;
 
         // If the namespace exists, the permission to create it isn't needed. If it doesn't exist, only that permission

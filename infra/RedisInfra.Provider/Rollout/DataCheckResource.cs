@@ -70,7 +70,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         Action<string> report = text => log.Progress(change.Urn, $"test pod: {text}");
         var declared = DeclaredChange.From(change.Inputs.Bag)!;
-        var old = change.Old is null ? null : DeclaredChange.From(change.Old.Bag);
+        var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
         await using var review = await RestartReview.OpenAsync(environment, declared, either.Token);
         var restart = await review.ObserveAsync(old, either.Token);
         Refuse(restart.Risks);
@@ -182,7 +182,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await log.WarnAsync(urn, $"{FinalSave.Warning(slowPod)}");
         if (DataRules.Conversion(restart.Inputs.Servers, restart.Servers) is { } conversion)
             await log.InfoAsync(urn, EffectKind.Data, conversion);
-        if (restart.Open is { } open)
+        if (restart.TestPodQuestion is { } open)
             await log.InfoAsync(urn, EffectKind.Unknown, $"a test pod shows, before any restart, {open}");
         await log.UncheckedAsync(urn, restart.Gaps);
     }

@@ -26,7 +26,7 @@ internal sealed class FolderReview(
     public bool HasConsent => Consent.MayApplyToFolders(inputs.Spec.AllowDataLoss);
 
     /// <summary>The Secret with the assignment; null if no folder outlives its pod.</summary>
-    public static ObjectText? SecretOf(DeclaredChange inputs) =>
+    public static KubeObjectRef? SecretOf(DeclaredChange inputs) =>
         inputs.Spec.FoldersSecret is { } name
             ? new("v1", "Secret", inputs.Kubernetes.Namespace, name, "")
             : null;

@@ -9,9 +9,9 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>The restart that a change needs, as <see cref="RestartReview"/> has found it. Pure.</summary>
 /// <param name="Inputs">What is declared.</param>
-/// <param name="Old">What was declared before; null if that isn't known.</param>
+/// <param name="OldInputs">What was declared before; null if that isn't known.</param>
 /// <param name="Pods">The pods that restart.</param>
-internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IReadOnlyList<V1Pod> Pods)
+internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs, IReadOnlyList<V1Pod> Pods)
 {
     /// <summary>All servers that share the keys.</summary>
     public IReadOnlyList<RunningServer> Servers { get; init; } = [];
@@ -50,7 +50,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
         [.. Servers.Select(MaxMemoryOf).Where(maxMemory => maxMemory > Inputs.Servers.MaxMemory).Distinct().Order()];
 
     /// <summary>The question that only a test pod can answer, for a message; null if there is none.</summary>
-    public string? Open
+    public string? TestPodQuestion
     {
         get
         {
@@ -58,7 +58,7 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
                 return null;
             if (HasNewImage && Inputs.Servers.Version is null)
                 return "whether the new image can read the data, because its name doesn't tell its version";
-            var removesModule = Old is not null && Old.Spec.Modules.Except(Inputs.Spec.Modules).Any();
+            var removesModule = OldInputs is not null && OldInputs.Spec.Modules.Except(Inputs.Spec.Modules).Any();
             return removesModule ? "whether the data needs a module that is removed" : null;
         }
     }
@@ -69,11 +69,11 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? Old, IRead
     private bool HasNewAgent => !Pods.Any(
         pod => PodDiagnosis.IsReady(pod) && Agent(pod.Spec) == Agent(Inputs.Pod.TypedSpec));
 
-    private bool HasOtherPull => Old is not null && Pull(Old.Pod) != Pull(Inputs.Pod);
+    private bool HasOtherPull => OldInputs is not null && Pull(OldInputs.Pod) != Pull(Inputs.Pod);
 
-    private bool HasOtherModules => Old is not null && !Old.Spec.Modules.SequenceEqual(Inputs.Spec.Modules);
+    private bool HasOtherModules => OldInputs is not null && !OldInputs.Spec.Modules.SequenceEqual(Inputs.Spec.Modules);
 
-    private bool HasOtherAdditions => Old is not null && Old.Pod.Additions != Inputs.Pod.Additions;
+    private bool HasOtherAdditions => OldInputs is not null && OldInputs.Pod.Additions != Inputs.Pod.Additions;
 
     private bool HasOtherFiles(V1Pod pod) =>
         pod.GetAnnotation(TemplateAnnotation.FilesKey) != (string?)Inputs.Pod.Annotations[TemplateAnnotation.FilesKey];

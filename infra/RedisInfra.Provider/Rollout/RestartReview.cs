@@ -49,12 +49,12 @@ internal sealed class RestartReview(
         // If no runAsUser is declared before or after the change, the cluster chooses the same user again.
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
         if (inputs.Spec.IsOnNfs && declaresUser)
-            risks.Add(PodRules.OtherUser(inputs.Subject, inputs.Pod, restarting));
+            risks.Add(PodCapacityRules.OtherUser(inputs.Subject, inputs.Pod, restarting));
         if (await TryListAsync<V1ResourceQuota>(gaps, cancellationToken) is { } quotas)
-            risks.Add(PodRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
-        var needsOtherNodes = restarting.Any(pod => PodRules.NeedsOtherNode(inputs.Pod, pod));
+            risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
+        var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
         if (needsOtherNodes && await TryListAsync<V1Node>(gaps, cancellationToken) is { } nodes)
-            risks.Add(PodRules.Nodes(inputs.Subject, inputs.Pod, nodes));
+            risks.Add(PodCapacityRules.Nodes(inputs.Subject, inputs.Pod, nodes));
         return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
     }
 
@@ -175,7 +175,7 @@ internal sealed class RestartReview(
         }
         catch (KubeException exception)
         {
-            return PodRules.Refused(inputs.Subject, exception);
+            return PodCapacityRules.Refused(inputs.Subject, exception);
         }
     }
 

@@ -42,7 +42,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     }
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>
-    public ConcurrentBag<(string Pod, string Why)> Unasked { get; } = [];
+    public ConcurrentBag<(string Pod, string Why)> UnreachablePods { get; } = [];
 
     public static async Task<RolloutPods> OpenAsync(
         ProviderEnvironment environment, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
@@ -90,7 +90,7 @@ internal sealed class RolloutPods : IAsyncDisposable
                 token => WithRoleAsync(pod, state, token),
                 why =>
                 {
-                    Unasked.Add((pod.Name, why));
+                    UnreachablePods.Add((pod.Name, why));
                     return Task.CompletedTask;
                 },
                 cancellationToken) ?? pod;
@@ -221,7 +221,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
 
-    private ObjectText AddressOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
+    private KubeObjectRef AddressOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
 
     /// <summary>The pods that the declared StatefulSets should have, as far as they exist.</summary>
     private async Task<IEnumerable<V1Pod>> AllAsync(CancellationToken cancellationToken)

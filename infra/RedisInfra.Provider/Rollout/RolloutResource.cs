@@ -24,7 +24,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
-        string[] changed = change.Old is { } old
+        string[] changed = change.OldInputs is { } old
             ? [.. change.Inputs.Digests.Except(old.Digests).Select(digest => digest.Key)] : [];
         return environment.TryAsync(
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
@@ -41,7 +41,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 await log.InfoAsync(change.Urn, EffectKind.Restart,
                     $"restart order: {names}; {RolloutWork.Pace(rounds.Max(round => round.Length))}, in about "
                     + $"{Amounts.About(RolloutPlan.Duration(rounds))} plus the time to load the data");
-                await log.UncheckedAsync(change.Urn, Unchecked.Create("the role", pods.Unasked.Order()));
+                await log.UncheckedAsync(change.Urn, Unchecked.Create("the role", pods.UnreachablePods.Order()));
             },
             why => change.IsNew ? Task.CompletedTask
                 : log.UncheckedAsync(change.Urn, new Unchecked("the pods that restart", why)),

@@ -40,7 +40,7 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
-        var address = new ObjectText("v1", "Pod", pod.Namespace()!, pod.Name(), "");
+        var address = new KubeObjectRef("v1", "Pod", pod.Namespace()!, pod.Name(), "");
         // A run that was killed may have left a pod with this name.
         await DeleteAsync(address, cancellationToken);
         try
@@ -71,7 +71,7 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         .FirstOrDefault();
 
     /// <summary>Deletes the pod and waits until it is gone, because it counts against quotas until then.</summary>
-    private Task DeleteAsync(ObjectText address, CancellationToken cancellationToken) => environment.TryAsync(
+    private Task DeleteAsync(KubeObjectRef address, CancellationToken cancellationToken) => environment.TryAsync(
         Timeouts.Read,
         async token =>
         {

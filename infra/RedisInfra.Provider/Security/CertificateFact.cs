@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Security;
 internal sealed record CertificateFact(string Secret, ImmutableDictionary<string, string>? Files)
 {
     /// <summary>The file with the CA certificate.</summary>
-    public const string Authority = "ca.crt";
+    public const string CaFile = "ca.crt";
 
     private const string Certificate = "tls.crt", Key = "tls.key";
 
@@ -29,7 +29,7 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
         if (Files is null)
             return ("there is no such Secret", "Create the Secret in the namespace of the deployment.");
         string[] missing =
-            [.. new[] { Certificate, Key, Authority }.Where(name => Files.GetValueOrDefault(name, "") == "")];
+            [.. new[] { Certificate, Key, CaFile }.Where(name => Files.GetValueOrDefault(name, "") == "")];
         if (missing.Length > 0)
             return ($"the Secret has no {string.Join(", ", missing)}", "Add the missing keys, as PEM.");
         try
@@ -60,11 +60,11 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
         chain.ChainPolicy.VerificationTime = now.UtcDateTime;
-        chain.ChainPolicy.CustomTrustStore.ImportFromPem(Files![Authority]);
+        chain.ChainPolicy.CustomTrustStore.ImportFromPem(Files![CaFile]);
         // tls.crt may also contain intermediate certificates.
         chain.ChainPolicy.ExtraStore.ImportFromPem(Files[Certificate]);
         return chain.Build(certificate)
             ? null
-            : ($"the certificate isn't signed by {Authority}", $"Put the certificate of its CA into {Authority}.");
+            : ($"the certificate isn't signed by {CaFile}", $"Put the certificate of its CA into {CaFile}.");
     }
 }

@@ -79,7 +79,7 @@ internal sealed record CredentialsContent(
     /// passwords. An interrupted change continues, or is rolled back, from the content that it reached. That content
     /// may be the first step again, because it isn't known whether all pods have confirmed it.
     /// </summary>
-    public IEnumerable<CredentialsContent> To(CredentialsContent desired)
+    public IEnumerable<CredentialsContent> StepsTo(CredentialsContent desired)
     {
         var usersOfBoth = desired.Users.ToImmutableSortedDictionary(
             file => file.Key, file => AclLines.Both(Users.GetValueOrDefault(file.Key, ""), file.Value),

@@ -12,7 +12,7 @@ internal static class CredentialsObjects
     extension(Inputs<CredentialsSpec> inputs)
     {
         /// <summary>The address of the Secret.</summary>
-        public ObjectText Secret =>
+        public KubeObjectRef Secret =>
             new("v1", "Secret", inputs.Kubernetes.Namespace, inputs.Require<string>(nameof(Args.Name)), "");
 
         /// <summary>The name of the Secret in messages.</summary>
@@ -23,11 +23,11 @@ internal static class CredentialsObjects
             new(Sorted(inputs, nameof(Args.Users)), Sorted(inputs, nameof(Args.Files)));
 
         /// <summary>The Secret with this content.</summary>
-        public ObjectText With(CredentialsContent content)
+        public KubeObjectRef With(CredentialsContent content)
         {
             var secret = inputs.Secret.With(JsonSerializer.SerializeToNode(inputs.Spec.Labels)!, "data", content.Data);
             secret["type"] = "Opaque";
-            return ObjectText.FromManifest(secret);
+            return KubeObjectRef.FromManifest(secret);
         }
     }
 

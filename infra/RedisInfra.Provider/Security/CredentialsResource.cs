@@ -61,7 +61,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     protected override async Task PreviewAsync(
         Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken)
     {
-        if (change.Old is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
+        if (change.OldInputs is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
             return;
         var closesConnections = old.Content.ClosesConnections(change.Inputs.Content);
         var effect = closesConnections ? "clients of twemproxy are disconnected once" : "nothing restarts";
@@ -79,7 +79,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             var current = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
                 ? CredentialsContent.Read(found, inputs.Content.Users.Keys)
                 : null;
-            if (change.Old is null && current?.IsOfSameDeployment(inputs.Content) is false)
+            if (change.OldInputs is null && current?.IsOfSameDeployment(inputs.Content) is false)
             {
                 throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
                     inputs.Where, "The Secret already exists, with the passwords of other servers.",
@@ -88,12 +88,12 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
 
             if (current is not null)
                 await CheckAsync(inputs, credentials, current, cancellationToken);
-            List<CredentialsContent> steps = [.. current?.To(inputs.Content) ?? [inputs.Content]];
+            List<CredentialsContent> steps = [.. current?.StepsTo(inputs.Content) ?? [inputs.Content]];
             var revision = inputs.Content.Revision;
-            var isUnchanged = current?.Revision == revision && change.Old?.Content.Revision == revision;
+            var isUnchanged = current?.Revision == revision && change.OldInputs?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
             {
-                await objects.ApplyAsync(inputs.With(step).Marked(change.Urn.ToString()), cancellationToken);
+                await objects.ApplyAsync(inputs.With(step).WithOwner(change.Urn.ToString()), cancellationToken);
                 log.Progress(change.Urn, Progress);
                 var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
                 await RequireConfirmationAsync(change, failed, index + 1, steps.Count);
@@ -137,7 +137,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     private async Task RequireConfirmationAsync(
         Change<Inputs<CredentialsSpec>> change, IReadOnlyList<PodAnswer> failed, int step, int steps)
     {
-        var isDeclaredAsBefore = change.Old?.Content.Revision == change.Inputs.Content.Revision;
+        var isDeclaredAsBefore = change.OldInputs?.Content.Revision == change.Inputs.Content.Revision;
         // The first step of a rollback still contains what the pod has refused, so a refusal is expected there.
         var mayRefuse = isDeclaredAsBefore && step == 1 && steps > 1;
         if (!mayRefuse && failed.FirstOrDefault(answer => answer.IsRefused) is { } refusal)

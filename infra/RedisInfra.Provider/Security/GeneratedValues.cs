@@ -24,7 +24,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     /// The keys that this run has written, which must not be removed again. When a resource is replaced, the old
     /// resource is deleted after the new resource has written the same key.
     /// </summary>
-    private readonly HashSet<(ObjectText Secret, string Key)> _written = [];
+    private readonly HashSet<(KubeObjectRef Secret, string Key)> _written = [];
 
     /// <summary>The copy of a value; null if there is none.</summary>
     public async Task<string?> FindAsync(KubernetesSettings settings, string key, CancellationToken cancellationToken)
@@ -47,7 +47,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
             values =>
             {
                 values[key] = value;
-                _written.Add((PlaceOf(settings), key));
+                _written.Add((SecretRef(settings), key));
             },
             cancellationToken);
 
@@ -59,7 +59,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
             settings,
             values =>
             {
-                if (!_written.Contains((PlaceOf(settings), key)))
+                if (!_written.Contains((SecretRef(settings), key)))
                     values.Remove(key);
             },
             cancellationToken);
@@ -76,7 +76,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
                 {
                     change(values);
                     return values.Count == 0
-                        ? objects.DeleteAsync(PlaceOf(settings), cancellationToken)
+                        ? objects.DeleteAsync(SecretRef(settings), cancellationToken)
                         : objects.ApplyAsync(SecretOf(settings, values), cancellationToken);
                 },
                 cancellationToken);
@@ -91,7 +91,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
         KubernetesSettings settings, string verb, Func<IKubernetesObjects, Dictionary<string, string>, Task> use,
         CancellationToken cancellationToken)
     {
-        var place = PlaceOf(settings);
+        var place = SecretRef(settings);
         return KubernetesFailures.ExplainedAsync(
             async () =>
             {
@@ -100,18 +100,19 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
                 if (found is not null && !DeploymentLabels.IsOf(found, settings))
                 {
                     throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                        place.Words, "The Secret already exists, and doesn't have the labels of this deployment."));
+                        place.DisplayName,
+                        "The Secret already exists, and doesn't have the labels of this deployment."));
                 }
 
                 await use(objects, new(found?.SecretTexts() ?? []));
             },
-            why => KubernetesErrors.RequestFailed.At(place.Words, $"The Secret couldn't be {verb}: {why}."));
+            why => KubernetesErrors.RequestFailed.At(place.DisplayName, $"The Secret couldn't be {verb}: {why}."));
     }
 
-    private static ObjectText PlaceOf(KubernetesSettings settings) => settings.Own("Secret", Role);
+    private static KubeObjectRef SecretRef(KubernetesSettings settings) => settings.AddressOf("Secret", Role);
 
     private static JsonObject SecretOf(KubernetesSettings settings, Dictionary<string, string> values) =>
-        PlaceOf(settings).With(
+        SecretRef(settings).With(
             DeploymentLabels.Common(settings), "data",
             new JsonObject(values.Select(value => KeyValuePair.Create(
                 value.Key, (JsonNode?)Convert.ToBase64String(Encoding.UTF8.GetBytes(value.Value))))));

@@ -8,10 +8,10 @@ internal static class IssuedCertificateObjects
 {
     extension(Inputs<IssuedCertificateSpec> inputs)
     {
-        public ObjectText Certificate => ObjectText.FromManifest(inputs.Spec.Certificate);
+        public KubeObjectRef Certificate => KubeObjectRef.FromManifest(inputs.Spec.Certificate);
 
         /// <summary>The Secret that cert-manager writes.</summary>
-        public ObjectText Secret => new("v1", "Secret", inputs.Certificate.Namespace, inputs.Certificate.Name, "");
+        public KubeObjectRef Secret => new("v1", "Secret", inputs.Certificate.Namespace, inputs.Certificate.Name, "");
 
         /// <summary>The name of the Certificate in messages.</summary>
         public string Where => $"Certificate \"{inputs.Certificate.Namespace}/{inputs.Certificate.Name}\"";

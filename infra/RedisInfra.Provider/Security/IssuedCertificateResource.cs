@@ -61,9 +61,9 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             if (!await IsServedAsync(objects, inputs, cancellationToken))
                 throw new DiagnosticException(NotServed(inputs));
-            await objects.ApplyAsync(inputs.Certificate.Marked(change.Urn.ToString()), cancellationToken);
+            await objects.ApplyAsync(inputs.Certificate.WithOwner(change.Urn.ToString()), cancellationToken);
             var files = await WaitAsync(change, objects, cancellationToken);
-            change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.Authority]);
+            change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.CaFile]);
         });
 
     /// <summary>Also deletes the Secret: it contains a private key, and cert-manager would leave it behind.</summary>

@@ -12,7 +12,7 @@ namespace RedisInfra.Provider.Sentinel;
 /// comes first.
 /// </summary>
 internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<DeclaredSet>(new ClaimKeeper(environment, log))
+    : DrainStrategy<DeclaredSet>(new PvcKeeper(environment, log))
 {
     private readonly SentinelWork _work = new(environment, log);
 
@@ -23,7 +23,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var old = change.Old;
+        var old = change.OldInputs;
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return Task.CompletedTask;
         SentinelSetPlan Plan(ObservedSet observed)
@@ -41,7 +41,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        if (change.Old is { } old && !change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
+        if (change.OldInputs is { } old && !change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
             await DrainAsync(change, old, cancellationToken);
     }
 
@@ -84,7 +84,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     {
         var others = old.Spec.Members.Concat(old.Spec.Sentinels).ToList();
         var session = await SentinelSession.OpenAsync(
-            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes }, others, Timeouts.Make,
+            environment, inputs with { Access = old.Access, Kubernetes = old.Kubernetes }, others, Timeouts.Update,
             cancellationToken);
         if (old.Access == inputs.Access)
             return session;
@@ -92,7 +92,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         if (!observed.Servers.Any(server => server.IsDenied) && !observed.Sentinels.Any(sentinel => sentinel.IsDenied))
             return session;
         await session.DisposeAsync();
-        return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Make, cancellationToken);
+        return await SentinelSession.OpenAsync(environment, inputs, others, Timeouts.Update, cancellationToken);
     }
 
     private static Diagnostic PlanOutdated(SentinelInputs inputs, string shown, string actual) =>

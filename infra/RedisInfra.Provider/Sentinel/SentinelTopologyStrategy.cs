@@ -56,7 +56,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var old = change.Old;
+        var old = change.OldInputs;
         var leaving = inputs.Spec.Leaving(old?.Spec);
         var unknown = old is null ? $"unknown until deployed; when all are new, {FormatNewSet(inputs.Spec)}"
             : FormatChanges(old, inputs);
@@ -68,9 +68,9 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var leaving = inputs.Spec.Leaving(change.Old?.Spec);
+        var leaving = inputs.Spec.Leaving(change.OldInputs?.Spec);
         await using (var session = await SentinelSession.OpenAsync(
-            environment, inputs, leaving, Timeouts.Make, cancellationToken))
+            environment, inputs, leaving, Timeouts.Update, cancellationToken))
         {
             var outcome = await _work.RunAsync(
                 change, session, null, observed => SentinelSetPlanner.Plan(observed, inputs.Spec, leaving),
@@ -79,8 +79,8 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
             SentinelOutputs.AddObserved(change.Outputs, inputs.Spec, outcome.Seen, "ok");
         }
 
-        await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, inputs.Kubernetes, change.Old?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(
+            change.Urn, inputs.Kubernetes, change.OldInputs?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
     }
 
     /// <summary>

@@ -51,7 +51,7 @@ internal sealed class SentinelWork(ProviderEnvironment environment, EngineLog lo
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var old = change.Old;
+        var old = change.OldInputs;
         // The servers still have the passwords and the TLS of the last update.
         var running = old is null ? inputs : inputs with
         {

@@ -8,12 +8,12 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>The creation or update of a resource.</summary>
 /// <param name="Urn">The resource.</param>
 /// <param name="Inputs">The declared inputs.</param>
-/// <param name="Old">The inputs that were declared before; null when the resource is new.</param>
+/// <param name="OldInputs">The inputs that were declared before; null when the resource is new.</param>
 /// <param name="OldOutputs">The outputs before the change; empty when the resource is new.</param>
 /// <param name="Outputs">The new outputs. They start with the expected values, and the resource adds the rest.</param>
 /// <param name="Timeout">The time limit; zero when none is set.</param>
 internal sealed record Change<TInputs>(
-    Urn Urn, TInputs Inputs, TInputs? Old, PropertyBag OldOutputs, Dictionary<string, PropertyValue> Outputs,
+    Urn Urn, TInputs Inputs, TInputs? OldInputs, PropertyBag OldOutputs, Dictionary<string, PropertyValue> Outputs,
     TimeSpan Timeout) where TInputs : class
 {
     public bool IsNew => OldOutputs.IsEmpty;

@@ -7,7 +7,7 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>
 /// What a Drain does for one kind of deployment. It runs before the workloads change, and is deleted after them.
 /// </summary>
-internal abstract class DrainStrategy<TSpec>(ClaimKeeper claims) : TopologyStrategy<Components.Drain, TSpec>
+internal abstract class DrainStrategy<TSpec>(PvcKeeper claims) : TopologyStrategy<Components.Drain, TSpec>
     where TSpec : class, ITopologySpec<TSpec>
 {
     /// <summary>The pods that the workloads must have once the drain has succeeded.</summary>

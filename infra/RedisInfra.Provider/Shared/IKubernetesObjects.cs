@@ -10,7 +10,7 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken);
 
     /// <summary>The object; null when it doesn't exist.</summary>
-    Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken);
+    Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken);
 
     /// <summary>
     /// The namespace's objects of a kind that match the label selector; all of them if the selector is null.
@@ -41,5 +41,5 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task DeletePodAsync(string pod, string uid, CancellationToken cancellationToken);
 
     /// <summary>Deletes the object, if it exists.</summary>
-    Task DeleteAsync(ObjectText value, CancellationToken cancellationToken);
+    Task DeleteAsync(KubeObjectRef value, CancellationToken cancellationToken);
 }

@@ -25,7 +25,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     public async Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         await _client.FindResourceAsync(apiVersion, kind, cancellationToken) is not null;
 
-    public Task<JsonObject?> GetAsync(ObjectText value, CancellationToken cancellationToken) =>
+    public Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
         _client.GetAsync(value.ApiVersion, value.Kind, value.Namespace, value.Name, cancellationToken);
 
     public async Task<IReadOnlyList<JsonObject>> ListAsync(
@@ -64,7 +64,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     }
 
     // Deletes with background propagation, because by default a deleted Job leaves its pods running.
-    public Task DeleteAsync(ObjectText value, CancellationToken cancellationToken) => _client.DeleteAsync(
+    public Task DeleteAsync(KubeObjectRef value, CancellationToken cancellationToken) => _client.DeleteAsync(
         value.ApiVersion, value.Kind, value.Namespace, value.Name, new() { PropagationPolicy = "Background" },
         cancellationToken);
 

@@ -5,8 +5,8 @@ namespace RedisInfra.Provider.Shared;
 
 /// <summary>A pod as Kubernetes has it.</summary>
 /// <param name="IsRunning">Whether its server's container runs, as far as is known.</param>
-/// <param name="IsOver">Whether its containers have ended for good.</param>
-internal sealed record PodState(string Name, bool IsRunning, bool IsOver)
+/// <param name="HasEnded">Whether its containers have ended for good.</param>
+internal sealed record PodState(string Name, bool IsRunning, bool HasEnded)
 {
     /// <summary>The name of the container that runs the server; "" if no container has the name of a server.</summary>
     public string Container { get; init; } = "";

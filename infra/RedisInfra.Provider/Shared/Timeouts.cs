@@ -4,7 +4,7 @@ namespace RedisInfra.Provider.Shared;
 internal static class Timeouts
 {
     /// <summary>For one connection or command while something is created or changed.</summary>
-    public static readonly TimeSpan Make = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan Update = TimeSpan.FromSeconds(5);
 
     /// <summary>For one connection or command of a refresh, which only reads.</summary>
     public static readonly TimeSpan Read = TimeSpan.FromSeconds(10);

@@ -27,7 +27,7 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
         {
             User = inputs.Find<string>(nameof(TopologyArgs.Username)),
             Password = inputs.Find<string>(nameof(TopologyArgs.Password)),
-            Other = OtherLogin(inputs),
+            FallbackLogin = OtherLogin(inputs),
         };
         return new(domain is null ? inputs.Spec : inputs.Spec.WithDomain(domain), access, inputs.KubernetesOrNull);
     }

@@ -14,7 +14,7 @@ internal static class TypedObjects
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
         var (apiVersion, kind) = KubeModels.TypeOf<T>();
-        var json = await objects.GetAsync(new ObjectText(apiVersion, kind, @namespace, name, ""), cancellationToken);
+        var json = await objects.GetAsync(new KubeObjectRef(apiVersion, kind, @namespace, name, ""), cancellationToken);
         return json?.As<T>();
     }
 

@@ -6,17 +6,18 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>The steps that bring PVCs in line with their declaration. Pure.</summary>
-/// <param name="Grows">The PVCs that request too little, and the sizes that they should request.</param>
-/// <param name="Waits">The PVCs whose volumes must have a size before the StatefulSet is deleted.</param>
-/// <param name="Pending">PVCs that request too little but have no volume yet, and so can't be changed.</param>
-/// <param name="LetsGo">Whether the StatefulSet is replaced while its pods keep running.</param>
+/// <param name="PvcsToGrow">The PVCs that request too little, and the sizes that they should request.</param>
+/// <param name="PvcsToAwait">The PVCs whose volumes must have a size before the StatefulSet is deleted.</param>
+/// <param name="UnboundPvcs">PVCs that request too little but have no volume yet, and so can't be changed.</param>
+/// <param name="ReplacesStatefulSet">Whether the StatefulSet is replaced while its pods keep running.</param>
 /// <param name="Refusals">The reasons why the plan can't be carried out.</param>
 internal sealed record ExpansionPlan(
-    ImmutableArray<(VolumeClaim Claim, string Size)> Grows, ImmutableArray<(VolumeClaim Claim, string Size)> Waits,
-    ImmutableArray<VolumeClaim> Pending, bool LetsGo, ImmutableArray<Diagnostic> Refusals)
+    ImmutableArray<(VolumeClaim Claim, string Size)> PvcsToGrow,
+    ImmutableArray<(VolumeClaim Claim, string Size)> PvcsToAwait,
+    ImmutableArray<VolumeClaim> UnboundPvcs, bool ReplacesStatefulSet, ImmutableArray<Diagnostic> Refusals)
 {
     /// <summary>Whether there is nothing to do.</summary>
-    public bool IsEmpty => Grows.IsEmpty && !LetsGo;
+    public bool IsEmpty => PvcsToGrow.IsEmpty && !ReplacesStatefulSet;
 
     /// <param name="old">
     /// The inputs of the last update; null if there was none. In that case an existing StatefulSet may belong to
@@ -36,15 +37,15 @@ internal sealed record ExpansionPlan(
         var unrequested = tooSmall.Where(pair => !pair.Claim.RequestsAtLeast(pair.Size)).ToList();
         var grows = unrequested.Where(pair => pair.Claim.IsBound).ToImmutableArray();
         var fixedClasses = grows
-            .Where(pair => facts.Classes is not null && facts.ClassOf(pair.Claim) is not { Expands: true })
+            .Where(pair => facts.Classes is not null && facts.ClassOf(pair.Claim) is not { AllowsExpansion: true })
             .GroupBy(pair => pair.Claim.StorageClass)
             .Select(group => CannotGrow(inputs, group.Key, [.. group]));
         var refusedChanges = old is null ? [] : Changes(inputs, old, facts);
         return new ExpansionPlan(
             grows,
-            Waits: [.. tooSmall.Where(pair => pair.Claim.IsBound)],
-            Pending: [.. unrequested.Select(pair => pair.Claim).Where(pvc => !pvc.IsBound)],
-            LetsGo: inputs.HasSet && old is not null && inputs.Differs(old),
+            PvcsToAwait: [.. tooSmall.Where(pair => pair.Claim.IsBound)],
+            UnboundPvcs: [.. unrequested.Select(pair => pair.Claim).Where(pvc => !pvc.IsBound)],
+            ReplacesStatefulSet: inputs.HasSet && old is not null && inputs.Differs(old),
             Refusals: [.. refusedChanges, .. fixedClasses]);
     }
 

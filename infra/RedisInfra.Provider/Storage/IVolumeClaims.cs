@@ -13,15 +13,15 @@ internal interface IVolumeClaims : IAsyncDisposable
     Task<IReadOnlyList<VolumeClaim>> FindAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken);
 
     /// <summary>The storage classes; null without the RBAC permission to list them.</summary>
-    Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken);
+    Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken);
 
     /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>
-    Task<IReadOnlyList<string>> MissingRightsAsync(bool letsGo, CancellationToken cancellationToken);
+    Task<IReadOnlyList<string>> MissingPermissionsAsync(bool letsGo, CancellationToken cancellationToken);
 
     /// <summary>Requests a larger size for a PVC.</summary>
     /// <exception cref="Kubernetes.KubeException">It is refused.</exception>
     Task GrowAsync(string claim, string size, CancellationToken cancellationToken);
 
     /// <summary>Deletes a StatefulSet, if it exists, and orphans its pods. Returns when it is gone.</summary>
-    Task LetGoAsync(string statefulSet, CancellationToken cancellationToken);
+    Task DeleteKeepingPodsAsync(string statefulSet, CancellationToken cancellationToken);
 }

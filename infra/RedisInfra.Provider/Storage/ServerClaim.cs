@@ -16,9 +16,9 @@ internal sealed record ServerClaim(
     public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
 
     /// <summary>The name of the PVC in messages.</summary>
-    public string Where => $"claim \"{Id}\"";
+    public string Where => $"PVC \"{Id}\"";
 
-    public ObjectText Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");
+    public KubeObjectRef Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");
 
     public bool Owns(JsonObject found) =>
         Labels.All(label => found.Metadata().Labels.Find(label.Key) == label.Value);

@@ -27,12 +27,12 @@ internal sealed class VolumeClaims : IVolumeClaims
         return [.. pvcs.Where(pvc => names.Contains(pvc.Name())).Select(Read)];
     }
 
-    public async Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken)
     {
         try
         {
             var classes = await _client.ListAsync<V1StorageClass>("", null, cancellationToken);
-            return [.. classes.Select(VolumeClass.From)];
+            return [.. classes.Select(StorageClassFact.From)];
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
@@ -40,7 +40,7 @@ internal sealed class VolumeClaims : IVolumeClaims
         }
     }
 
-    public async Task<IReadOnlyList<string>> MissingRightsAsync(bool letsGo, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<string>> MissingPermissionsAsync(bool letsGo, CancellationToken cancellationToken)
     {
         List<AccessQuestion> needs = [new("patch", "persistentvolumeclaims")];
         if (letsGo)
@@ -60,7 +60,7 @@ internal sealed class VolumeClaims : IVolumeClaims
         },
         null, cancellationToken);
 
-    public async Task LetGoAsync(string statefulSet, CancellationToken cancellationToken)
+    public async Task DeleteKeepingPodsAsync(string statefulSet, CancellationToken cancellationToken)
     {
         var options = new DeleteOptions { PropagationPolicy = "Orphan" };
         if (!await _client.DeleteAsync("apps/v1", "StatefulSet", null, statefulSet, options, cancellationToken))

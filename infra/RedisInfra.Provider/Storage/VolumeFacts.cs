@@ -10,9 +10,10 @@ internal sealed record VolumeFacts
     public ImmutableArray<VolumeClaim> Claims { get; init; } = [];
 
     /// <summary>The storage classes; null if they weren't read, for example without the RBAC permission.</summary>
-    public IReadOnlyList<VolumeClass>? Classes { get; init; }
+    public IReadOnlyList<StorageClassFact>? Classes { get; init; }
 
     public VolumeClaim? Find(string name) => Claims.FirstOrDefault(claim => claim.Name == name);
 
-    public VolumeClass? ClassOf(VolumeClaim claim) => Classes?.FirstOrDefault(item => item.Name == claim.StorageClass);
+    public StorageClassFact? ClassOf(VolumeClaim claim) =>
+        Classes?.FirstOrDefault(item => item.Name == claim.StorageClass);
 }

@@ -34,7 +34,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     /// <summary>Reports what will be done.</summary>
     public async Task ReportAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
     {
-        foreach (var group in plan.Grows.GroupBy(pair => (pair.Claim.Requested, pair.Size)))
+        foreach (var group in plan.PvcsToGrow.GroupBy(pair => (pair.Claim.Requested, pair.Size)))
         {
             await log.InfoAsync(
                 urn, EffectKind.Data,
@@ -42,18 +42,18 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
                 + $"{group.Key.Size} while their pods run");
         }
 
-        if (plan.LetsGo)
+        if (plan.ReplacesStatefulSet)
         {
             await log.InfoAsync(
                 urn, $"StatefulSet {SetOf(inputs)} is replaced while its pods keep running: its claim template can't "
                 + "change");
         }
 
-        if (plan.Pending.Length > 0)
+        if (plan.UnboundPvcs.Length > 0)
         {
             await log.WarnAsync(
                 urn, EffectKind.Data,
-                $"{ExpansionPlan.Names(plan.Pending)}: no volume yet, so the size can't be changed; each keeps "
+                $"{ExpansionPlan.Names(plan.UnboundPvcs)}: no volume yet, so the size can't be changed; each keeps "
                 + "the size that it requests");
         }
     }
@@ -73,7 +73,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     {
         var urn = change.Urn;
         var inputs = change.Inputs.Spec;
-        foreach (var (claim, size) in plan.Grows)
+        foreach (var (claim, size) in plan.PvcsToGrow)
         {
             await ActAsync(
                 inputs, $"PVC {claim.Name} couldn't grow to {size}",
@@ -81,13 +81,13 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         }
 
         await WaitAsync(urn, claims, inputs, plan, change.TimeoutOr(s_timeout), cancellationToken);
-        if (plan.Grows.Length > 0)
-            await log.InfoAsync(urn, $"grew {ExpansionPlan.Names(plan.Grows.Select(pair => pair.Claim))}");
-        if (plan.LetsGo)
+        if (plan.PvcsToGrow.Length > 0)
+            await log.InfoAsync(urn, $"grew {ExpansionPlan.Names(plan.PvcsToGrow.Select(pair => pair.Claim))}");
+        if (plan.ReplacesStatefulSet)
         {
             await ActAsync(
                 inputs, $"StatefulSet {SetOf(change.Inputs)} couldn't be replaced while its pods keep running",
-                () => claims.LetGoAsync(inputs.Workload, cancellationToken));
+                () => claims.DeleteKeepingPodsAsync(inputs.Workload, cancellationToken));
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         Urn urn, IVolumeClaims claims, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var sizes = plan.Waits.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
+        var sizes = plan.PvcsToAwait.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
         var wait = new Wait("the volumes to grow", timeout, s_pause, environment.Time);
         while (sizes.Count > 0)
         {

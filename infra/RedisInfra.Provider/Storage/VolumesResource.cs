@@ -16,7 +16,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     : Resource<Components.Volumes, VolumesSpec>
 {
     private readonly VolumeGrowth _growth = new(environment, log);
-    private readonly ServerClaimKeeper _keeper = new(environment, log);
+    private readonly ServerPvcKeeper _keeper = new(environment, log);
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<VolumesSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -83,7 +83,8 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     {
         await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
         var plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
-        var missingPermissions = plan.IsEmpty ? [] : await claims.MissingRightsAsync(plan.LetsGo, cancellationToken);
+        var missingPermissions = plan.IsEmpty ? [] : await claims.MissingPermissionsAsync(
+            plan.ReplacesStatefulSet, cancellationToken);
         List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. missingPermissions];
         if (refusals.Count == 0)
             await _growth.ReportAsync(urn, inputs, plan);
@@ -94,7 +95,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var old = change.Old?.Spec;
+        var old = change.OldInputs?.Spec;
         await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
         ExpansionPlan plan;
         try

@@ -56,7 +56,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         new(client, inputs.Kubernetes, inputs.Spec);
 
     private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>
-        change.Old?.Spec.Places.Except(change.Inputs.Spec.Places) ?? [];
+        change.OldInputs?.Spec.Places.Except(change.Inputs.Spec.Places) ?? [];
 
     private static IEnumerable<Diagnostic> Foreign(Inputs<AliasRoutes> inputs, IEnumerable<Alias> aliases)
     {

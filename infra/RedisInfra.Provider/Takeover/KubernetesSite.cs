@@ -41,7 +41,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private bool IsTls => Request.Tls || Request.TlsSecret is not null;
 
-    private ObjectText Place => Own.Own("Secret", "takeover");
+    private KubeObjectRef Place => Own.AddressOf("Secret", "takeover");
 
     public Task<ServerAccess> SourceAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {

@@ -59,7 +59,7 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
                 return null;
             var proxies = await pods.PodsAsync(selector, cancellationToken);
             var pod = proxies.FirstOrDefault(current => current.Name == proxy.Name);
-            if (pod is null || pod.IsOver)
+            if (pod is null || pod.HasEnded)
                 return null;
             if (!await wait.TryPauseAsync(cancellationToken))
                 return pod.IsRunning ? why : null;

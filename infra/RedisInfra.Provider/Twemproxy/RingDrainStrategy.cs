@@ -15,7 +15,7 @@ namespace RedisInfra.Provider.Twemproxy;
 /// the proxies, so that no key is lost with a removed shard.
 /// </summary>
 internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<PoolSpec>(new ClaimKeeper(environment, log))
+    : DrainStrategy<PoolSpec>(new PvcKeeper(environment, log))
 {
     private readonly RingWork _work = new(environment, log, isDrain: true);
 
@@ -33,9 +33,9 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var old = change.Old;
+        var old = change.OldInputs;
         await using var session = await RingSession.OpenAsync(
-            environment, inputs, old, inputs.Access, Timeouts.Make, cancellationToken);
+            environment, inputs, old, inputs.Access, Timeouts.Update, cancellationToken);
         if (await _work.ObserveAsync(session, inputs, old, cancellationToken) is not { } view)
             return;
         if (view.Steps.IsEmpty)
@@ -54,7 +54,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
             .Select(server => server.Name).ToHashSet();
         if (needed.IsSubsetOf(staying))
             return;
-        var missing = Amounts.List(needed.Except(view.Existing).Order(StringComparer.Ordinal));
+        var missing = Amounts.List(needed.Except(view.ExistingServerNames).Order(StringComparer.Ordinal));
         var leaving = Amounts.List(needed.Except(staying).Order(StringComparer.Ordinal));
         throw new DiagnosticException(TwemproxyErrors.CannotDrain.At(
             inputs.Where, $"{leaving} would be removed, and {missing} can't be reached."));

@@ -23,7 +23,7 @@ internal sealed class RingSession : IAsyncDisposable
         _masters = masters;
         _connections = connections;
         _members = members;
-        Serving = new RingSwitchover(connections, connections.Reach, inputs.Where, inputs.Spec.Ring);
+        Serving = new RingSwitchover(connections, connections.Connector, inputs.Where, inputs.Spec.Ring);
         Proxies = new KubernetesProxies(pods, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
     }
 

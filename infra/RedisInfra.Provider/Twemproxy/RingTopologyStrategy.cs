@@ -53,23 +53,23 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     {
         var inputs = change.Inputs;
         await using (var session = await RingSession.OpenAsync(
-            environment, inputs, change.Old, inputs.Access, Timeouts.Make, cancellationToken))
+            environment, inputs, change.OldInputs, inputs.Access, Timeouts.Update, cancellationToken))
         {
-            var view = await _work.ObserveAsync(session, inputs, change.Old, cancellationToken);
+            var view = await _work.ObserveAsync(session, inputs, change.OldInputs, cancellationToken);
             if (view is not { CanBegin: true })
                 throw new DiagnosticException(Missing(inputs, view));
             await _work.RunAsync(change, session, view, cancellationToken);
         }
 
-        await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, inputs.Kubernetes, change.Old?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(
+            change.Urn, inputs.Kubernetes, change.OldInputs?.Spec.Pods, inputs.Spec.Pods, cancellationToken);
     }
 
     private static Diagnostic Missing(RingInputs inputs, RingView? view)
     {
         var missing = (view?.Steps ?? []).SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
             .Select(server => server.Name).Union(inputs.Spec.Pods)
-            .Where(shard => view?.Existing.Contains(shard) is not true).ToList();
+            .Where(shard => view?.ExistingServerNames.Contains(shard) is not true).ToList();
         var undeclared = missing.Except(inputs.Spec.Pods).ToList();
         if (undeclared.Count == 0)
             return ServerErrors.Unreachable.At(inputs.Where, $"{Amounts.List(missing)} can't be reached.");

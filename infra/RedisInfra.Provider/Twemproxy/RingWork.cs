@@ -45,7 +45,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact,
-            Replicas = ReplicaCounts(inputs, change.Old),
+            Replicas = ReplicaCounts(inputs, change.OldInputs),
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name),
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
@@ -72,7 +72,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var old = change.Old;
+        var old = change.OldInputs;
         environment.Plans.Take(PlanKey(urn), inputs.Spec.Name); // An earlier preview is outdated.
         return environment.TryAsync(
             Timeouts.Plan,

@@ -5,7 +5,7 @@ namespace RedisInfra.Provider.Zookeeper;
 
 /// <summary>The Drain of a ZooKeeper ensemble: takes the votes away from servers that leave, one at a time.</summary>
 internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, EngineLog log)
-    : DrainStrategy<EnsembleSpec>(new ClaimKeeper(environment, log))
+    : DrainStrategy<EnsembleSpec>(new PvcKeeper(environment, log))
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
@@ -13,9 +13,9 @@ internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, En
         Shrinks(change) ? _work.PreviewAsync(change, joins: false, cancellationToken) : Task.CompletedTask;
 
     protected override Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
-        Shrinks(change) ? _work.RunAsync(change, change.Old!.Access.Password, joins: false, cancellationToken)
+        Shrinks(change) ? _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken)
             : Task.CompletedTask;
 
     private static bool Shrinks(Change<ZookeeperInputs> change) =>
-        change.Old?.Spec.Servers.Length > change.Inputs.Spec.Servers.Length;
+        change.OldInputs?.Spec.Servers.Length > change.Inputs.Spec.Servers.Length;
 }

@@ -17,12 +17,13 @@ internal sealed class ZookeeperTopologyStrategy(ProviderEnvironment environment,
         _work.WatchAsync(inputs, cancellationToken);
 
     protected override Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
-        change.Old is null ? Task.CompletedTask : _work.PreviewAsync(change, joins: true, cancellationToken);
+        change.OldInputs is null ? Task.CompletedTask : _work.PreviewAsync(change, joins: true, cancellationToken);
 
     protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
     {
         await _work.RunAsync(change, change.Inputs.Access.Password, joins: true, cancellationToken);
-        await new ClaimKeeper(environment, log).RemoveLeftAsync(
-            change.Urn, change.Inputs.Kubernetes, change.Old?.Spec.Pods, change.Inputs.Spec.Pods, cancellationToken);
+        await new PvcKeeper(environment, log).RemoveLeftAsync(
+            change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
+            cancellationToken);
     }
 }

@@ -22,7 +22,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         var inputs = change.Inputs;
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
-        var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Make), inputs.Where);
+        var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Update), inputs.Where);
         var done = await resizer.RunAsync(
             inputs.Spec.Servers, joins, s_stepTimeout, step => log.Progress(urn, step), linked.Token);
         if (done.Count > 0)
@@ -34,7 +34,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var old = change.Old!;
+        var old = change.OldInputs!;
         Task Unknown(string why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
 
         return environment.TryAsync(

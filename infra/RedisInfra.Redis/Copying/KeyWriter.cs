@@ -65,7 +65,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
     }
 
     /// <summary>Whether the server can read a key of a module. Nothing is added.</summary>
-    public async Task<bool> ReadsAsync(DumpedKey key, CancellationToken cancellationToken)
+    public async Task<bool> CanReadAsync(DumpedKey key, CancellationToken cancellationToken)
     {
         if (format.Convert(key.Payload) is not { } payload)
             return false;

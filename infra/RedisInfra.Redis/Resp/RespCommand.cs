@@ -44,7 +44,7 @@ public sealed class RespCommand
     /// Wraps commands in MULTI and EXEC, so that they run completely or not at all, even if this process is killed
     /// while it sends them. The last reply holds the replies to the commands, including errors.
     /// </summary>
-    public static IReadOnlyList<RespCommand> Together(IEnumerable<RespCommand> commands) =>
+    public static IReadOnlyList<RespCommand> Transaction(IEnumerable<RespCommand> commands) =>
         [Create("MULTI"), .. commands, Create("EXEC")];
 
     public override string ToString() => Name;

@@ -140,7 +140,8 @@ public sealed class RespConnection : IRedisConnection
             {
                 await ExecuteAsync(new Login(_options.User, password).Command, cancellationToken);
             }
-            catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS" && _options.Other is { } other)
+            catch (RedisErrorException refusal) when (
+                refusal.Code == "WRONGPASS" && _options.FallbackLogin is { } other)
             {
                 await ExecuteAsync(other.Command, cancellationToken);
             }

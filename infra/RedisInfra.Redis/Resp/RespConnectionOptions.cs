@@ -24,7 +24,7 @@ public sealed record RespConnectionOptions
     /// <summary>
     /// The login that is tried when the server refuses <see cref="Password"/>; null for no second try.
     /// </summary>
-    public Login? Other { get; init; }
+    public Login? FallbackLogin { get; init; }
 
     /// <summary>The timeout from starting to connect until authentication is done. 5 s by default.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);

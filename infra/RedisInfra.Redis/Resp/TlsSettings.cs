@@ -15,7 +15,7 @@ public sealed record TlsSettings
     public bool SkipNameCheck { get; init; }
 
     /// <summary>PEM of the certificate and the private key to present, if the server asks; null for none.</summary>
-    public (string Certificate, string Key)? Own { get; init; }
+    public (string Certificate, string Key)? ClientCertificate { get; init; }
 
     /// <summary>
     /// The TLS settings for servers on Kubernetes, from their Secret. The servers may ask for a client certificate, and
@@ -24,7 +24,7 @@ public sealed record TlsSettings
     public static TlsSettings FromSecret(IReadOnlyDictionary<string, string> secret) => new()
     {
         CaCertificate = secret.GetValueOrDefault("ca.crt", ""),
-        Own = secret.GetValueOrDefault("tls.crt", "") is { Length: > 0 } certificate
+        ClientCertificate = secret.GetValueOrDefault("tls.crt", "") is { Length: > 0 } certificate
             ? (certificate, secret.GetValueOrDefault("tls.key", "")) : null,
     };
 
@@ -72,7 +72,7 @@ public sealed record TlsSettings
                 return errors == SslPolicyErrors.None;
             },
         };
-        if (Own is { } pem)
+        if (ClientCertificate is { } pem)
         {
             using var certificate = X509Certificate2.CreateFromPem(pem.Certificate, pem.Key);
             // Windows can't use the key of a certificate that was read from PEM.

@@ -57,16 +57,16 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
     {
         Fill(args, deployment, "");
         if (args is ZookeeperEnsembleArgs && deployment.Keys.Contains(Backups) && deployment.Has(Backups))
-            deployment.Found.Add(ArgumentErrors.ZookeeperBackups, deployment.PathOf(Backups));
+            deployment.Findings.Add(ArgumentErrors.ZookeeperBackups, deployment.PathOf(Backups));
     }
 
     /// <summary>Adds the component's findings to the errors of the file, in the words of the file.</summary>
     public void Report(IEnumerable<Diagnostic> findings)
     {
         // A value that couldn't be read was already reported, so it gets no second error.
-        var reported = deployment.Found.Select(finding => finding.Argument).ToHashSet();
+        var reported = deployment.Findings.Select(finding => finding.Argument).ToHashSet();
         foreach (var finding in findings.Select(InFile).Where(finding => !reported.Contains(finding.Argument)))
-            deployment.Found.Add(finding);
+            deployment.Findings.Add(finding);
     }
 
     /// <summary>
@@ -243,14 +243,14 @@ internal sealed partial class DeploymentReader(ObjectReader deployment, SiteSett
         var named = kinds.Keys.Where(group.Has).ToList();
         if (named.Count > 1)
         {
-            group.Found.Add(
+            group.Findings.Add(
                 ArgumentErrors.Conflict, group.Path, $"The keys {string.Join(" and ", named)} exclude each other.",
                 "Data can only be in one place.", "Keep one of them.");
         }
 
         if (!group.Keys.Any())
         {
-            group.Found.Add(
+            group.Findings.Add(
                 ArgumentErrors.Missing, group.Path, "The group is empty.",
                 remedy: $"Add one of the keys {string.Join(", ", kinds.Keys)}.");
         }

@@ -28,7 +28,7 @@ internal sealed class ObjectReader
     /// </param>
     public ObjectReader(Violations violations, string path, JsonElement? element)
     {
-        Found = violations;
+        Findings = violations;
         Path = path;
         Exists = element is { ValueKind: JsonValueKind.Object };
         _element = Exists ? element!.Value : s_nothing;
@@ -37,7 +37,7 @@ internal sealed class ObjectReader
     }
 
     /// <summary>The errors of the whole file.</summary>
-    public Violations Found { get; }
+    public Violations Findings { get; }
 
     /// <summary>The path in the stack file.</summary>
     public string Path { get; }
@@ -52,7 +52,7 @@ internal sealed class ObjectReader
     public bool Has(string key) => Find(key, out _);
 
     public void Missing(string key, string? reason = null, string? remedy = null) =>
-        Found.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", reason, remedy ?? "Add this key.");
+        Findings.Add(ArgumentErrors.Missing, Path, $"The key \"{key}\" is missing.", reason, remedy ?? "Add this key.");
 
     /// <summary>The reader for the keys below a key. If the key is missing, the reader has no keys.</summary>
     public ObjectReader Group(string key)
@@ -60,7 +60,7 @@ internal sealed class ObjectReader
         if (_groups.TryGetValue(key, out var group))
             return group;
 
-        group = new ObjectReader(Found, PathOf(key), Find(key, out var value) ? value : null);
+        group = new ObjectReader(Findings, PathOf(key), Find(key, out var value) ? value : null);
         _groups[key] = group;
         return group;
     }
@@ -71,7 +71,7 @@ internal sealed class ObjectReader
         var groups = new List<ObjectReader>();
         foreach (var (index, entry) in Entries(key, "a list").Index())
         {
-            var group = new ObjectReader(Found, $"{PathOf(key)}[{index}]", entry);
+            var group = new ObjectReader(Findings, $"{PathOf(key)}[{index}]", entry);
             _groups[$"{key}[{index}]"] = group;
             groups.Add(group);
         }
@@ -125,7 +125,7 @@ internal sealed class ObjectReader
             return null;
         if (Quantity.TryParse(Unquoted(value), out var quantity) && quantity.Value > 0)
             return quantity;
-        Found.AddMalformed(
+        Findings.AddMalformed(
             PathOf(key), Unquoted(value), "a positive amount with its unit",
             "Write bytes like 512Mi or 1Gi, and cores like 250m or \"1.5\".");
         return null;
@@ -137,7 +137,8 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind == JsonValueKind.String && Durations.TryParse(value.GetString()!, out var duration))
             return duration;
-        Found.AddMalformed(PathOf(key), Unquoted(value), "a duration with its unit", "Write it like 500ms, 15s or 2m.");
+        Findings.AddMalformed(
+            PathOf(key), Unquoted(value), "a duration with its unit", "Write it like 500ms, 15s or 2m.");
         return null;
     }
 
@@ -149,7 +150,7 @@ internal sealed class ObjectReader
     {
         if (Text(key) is not { } word)
             return null;
-        Found.RequireOneOf(PathOf(key), word, words);
+        Findings.RequireOneOf(PathOf(key), word, words);
         return words.Contains(word) ? word : Spelling.Nearest(word, words);
     }
 
@@ -160,7 +161,7 @@ internal sealed class ObjectReader
             return null;
         if (value.ValueKind == JsonValueKind.String)
             return value.GetString();
-        Found.Add(
+        Findings.Add(
             StackFileErrors.WrongType, PathOf(key), "The password isn't a string.",
             remedy: "Set it with `redisinfra config set --secret --path`.");
         return null;
@@ -197,7 +198,7 @@ internal sealed class ObjectReader
             if (int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var index))
                 numbers[index] = number;
             else
-                Found.AddMalformed(group.PathOf(name), name, "a number", "Use numbers as keys, counting from 0.");
+                Findings.AddMalformed(group.PathOf(name), name, "a number", "Use numbers as keys, counting from 0.");
         }
 
         return numbers;
@@ -251,10 +252,10 @@ internal sealed class ObjectReader
         var remedy = Spelling.Nearest(key, _known) is { } nearest
             ? $"Did you mean \"{nearest}\"?"
             : $"Remove it. The keys here are {string.Join(", ", _known)}.";
-        Found.Add(StackFileErrors.UnknownKey, PathOf(key), $"The key \"{key}\" is unknown.", remedy: remedy);
+        Findings.Add(StackFileErrors.UnknownKey, PathOf(key), $"The key \"{key}\" is unknown.", remedy: remedy);
     }
 
-    private void WrongType(string path, JsonElement value, string expected, string remedy) => Found.Add(
+    private void WrongType(string path, JsonElement value, string expected, string remedy) => Findings.Add(
         StackFileErrors.WrongType, path, $"The value is {Describe(path, value)}.", $"It must be {expected}.", remedy);
 
     private void NoString(string path, JsonElement value)

@@ -78,19 +78,20 @@ public static class RingBench
                 idle = clients.Lap();
                 clients.Step = "checking";
                 var told = new RingMoveOptions { Progress = progress => clients.Step = progress.Step };
-                outcome = await new RingMover(nodes, nodes.Reach, change, proxies, told).RunAsync(cancellationToken);
+                outcome = await new RingMover(nodes, nodes.Connector, change, proxies, told).RunAsync(
+                    cancellationToken);
                 client = clients.Lap();
             }
             else
             {
-                outcome = await new RingMover(nodes, nodes.Reach, change, proxies).RunAsync(cancellationToken);
+                outcome = await new RingMover(nodes, nodes.Connector, change, proxies).RunAsync(cancellationToken);
             }
             var reports = await new RingVerifier(nodes, change).RunAsync(cancellationToken);
             return new RingBenchRow(direction, outcome, _keys.Least(change), pair)
             {
                 Idle = idle,
                 Client = client,
-                Misplaced = reports.Sum(report => report.Wrong),
+                Misplaced = reports.Sum(report => report.MisplacedKeys),
                 Wrong = await _keys.CountWrongAsync(proxies.ConnectAsync, cancellationToken),
             };
         }

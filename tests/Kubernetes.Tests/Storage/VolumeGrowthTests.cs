@@ -63,7 +63,7 @@ public sealed class VolumeGrowthTests : ProjectFixture
 
     private async Task DestroyFollowsTheRetentionPoliciesAsync()
     {
-        (await Project.RunAsync("destroy", "--yes")).Succeeded().Says("deletes 2 claim(s) with their data");
+        (await Project.RunAsync("destroy", "--yes")).Succeeded().Says("deletes 2 PVC(s) with their data");
 
         Assert.Empty(await Project.PodsAsync());
         var clusterPvcs = LiveCluster.Pods.Concat(["orders-3-0", "orders-3-1"]).Select(pod => $"data-{pod}");

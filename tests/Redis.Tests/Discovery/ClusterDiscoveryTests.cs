@@ -81,7 +81,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     {
         _servers.Servers[4].Kill();
 
-        var found = await new ClusterDiscovery(_connections, [Address(0)]) { Without = [Address(4)] }
+        var found = await new ClusterDiscovery(_connections, [Address(0)]) { IgnoredAddresses = [Address(4)] }
             .FindAsync(_deadline.Token);
 
         Assert.Empty(found.Problems);
@@ -94,7 +94,7 @@ public sealed class ClusterDiscoveryTests : IAsyncLifetime
     {
         _servers.Servers[1].Kill();
 
-        var found = await new ClusterDiscovery(_connections, [Address(0)]) { Without = [Address(1)] }
+        var found = await new ClusterDiscovery(_connections, [Address(0)]) { IgnoredAddresses = [Address(1)] }
             .FindAsync(_deadline.Token);
 
         Assert.Equal("RI6043", Assert.Single(found.Problems).Code);

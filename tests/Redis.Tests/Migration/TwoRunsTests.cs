@@ -91,7 +91,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
     [Fact]
     public async Task RunAsync_AConnectionIsLeftOver_GoesOnWhenItIsKilled()
     {
-        await _others.NameAsync(_cluster.Master(1), "redisinfra-move:gone", _cluster.Token);
+        await _others.SetConnectionNameAsync(_cluster.Master(1), "redisinfra-move:gone", _cluster.Token);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
             () => _cluster.MoveAsync(_cluster.Out, s_impatient));
@@ -107,7 +107,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
     [Fact]
     public async Task RunAsync_AnEarlierConnectionOfItsOwn_IsEndedAtTheServer()
     {
-        await _others.NameAsync(_cluster.Master(1), "redisinfra-move:mine", _cluster.Token);
+        await _others.SetConnectionNameAsync(_cluster.Master(1), "redisinfra-move:mine", _cluster.Token);
 
         await _cluster.MoveAsync(_cluster.Out, s_impatient with { RunId = "mine" });
 
@@ -129,7 +129,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
                 return;
             foreach (var member in _cluster.Members)
             {
-                await _others.NameAsync(member, "redisinfra-move:other", _cluster.Token);
+                await _others.SetConnectionNameAsync(member, "redisinfra-move:other", _cluster.Token);
                 await _others.ExecuteAsync(member,
                     [RespCommand.Create("CLIENT", "KILL", "SKIPME", "yes", "TYPE", "normal")], _cluster.Token);
             }
@@ -142,7 +142,7 @@ public sealed class TwoRunsTests : IAsyncLifetime
         Assert.Contains("RI3255", stopped.Message);
         Assert.Equal(calls, await CallsAsync());
         foreach (var member in _cluster.Members)
-            await _others.UnnameAsync(member, "redisinfra-move:other", _cluster.Token);
+            await _others.ClearConnectionNameAsync(member, "redisinfra-move:other", _cluster.Token);
         await _cluster.MoveAsync(_cluster.Out);
         await _cluster.AssertAtRestAsync(4096, 4096, 4096, 4096);
         await _cluster.Keys.AssertAllAsync();

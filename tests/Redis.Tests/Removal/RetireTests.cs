@@ -27,7 +27,7 @@ public sealed class RetireTests
         await new ClusterFormer(nodes, desired).FormAsync(deadline.Token);
         await AskAsync(servers.Members[0], "-c", "SET", "b", "kept");
         HashSet<string> names = ["cache-0-1", "cache-3-0", "cache-3-1"];
-        var request = RemovalRequest.Create("cache", servers.Members, names) with { Retiring = [.. names] };
+        var request = RemovalRequest.Create("cache", servers.Members, names) with { RetiringMemberNames = [.. names] };
 
         await new ClusterDrainer(nodes, request).RunAsync(deadline.Token);
 

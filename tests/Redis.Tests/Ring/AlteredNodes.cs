@@ -23,11 +23,12 @@ public sealed class AlteredNodes(INodes nodes, Func<RespCommand, bool> isIt, Fun
         return await nodes.SendAsync(member, commands, options, cancellationToken);
     }
 
-    public Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        nodes.NameAsync(member, name, cancellationToken);
+    public Task<NamedConnection> SetConnectionNameAsync(
+        Member member, string name, CancellationToken cancellationToken) =>
+        nodes.SetConnectionNameAsync(member, name, cancellationToken);
 
-    public Task UnnameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        nodes.UnnameAsync(member, name, cancellationToken);
+    public Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        nodes.ClearConnectionNameAsync(member, name, cancellationToken);
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
         nodes.GossipIpAsync(member, cancellationToken);

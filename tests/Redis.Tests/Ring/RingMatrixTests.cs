@@ -83,7 +83,7 @@ public sealed class RingMatrixTests : RingScene
             await Servers.SendAsync(0, Token, "SET", again, "afterwards");
         });
 
-        await Mover(altered, nodes.Reach, Six, options: Following).RunAsync(Token);
+        await Mover(altered, nodes.Connector, Six, options: Following).RunAsync(Token);
 
         Proxies.Settle();
         Assert.True(altered.IsDone);
@@ -115,7 +115,7 @@ public sealed class RingMatrixTests : RingScene
         var options = Following with { MaxPause = TimeSpan.Zero, SettleTimeout = TimeSpan.Zero };
 
         var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(
-            () => Mover(altered, nodes.Reach, Six, options: options).RunAsync(Token));
+            () => Mover(altered, nodes.Connector, Six, options: options).RunAsync(Token));
 
         Assert.True(moving.Length > 300, $"only {moving.Length} keys move");
         Assert.Contains("RI3451", stopped.Message);
@@ -141,7 +141,7 @@ public sealed class RingMatrixTests : RingScene
             () => Servers.SendAsync(0, Token, "SET", key, "x"));
 
         var stopped = await Assert.ThrowsAsync<RingMoveStoppedException>(
-            () => Mover(altered, nodes.Reach, Six, options: Following).RunAsync(Token));
+            () => Mover(altered, nodes.Connector, Six, options: Following).RunAsync(Token));
 
         Assert.Contains("RI3453", stopped.Message);
         Assert.Contains(key, stopped.Message);

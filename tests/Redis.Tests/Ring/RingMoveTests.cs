@@ -306,7 +306,7 @@ public sealed class RingMoveTests : RingScene
         await AssertRefusedAsync("RI3444");
         await Servers.SendAsync(2, ServerMarker.Move.Delete, Token);
         await using var other = new ClusterConnections(new DirectConnector(), new ClusterAccess());
-        await other.NameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
+        await other.SetConnectionNameAsync(Servers.Member(3), "redisinfra-ring:other", Token);
         await AssertRefusedAsync("RI3255");
         Assert.Equal(0, Proxies.Stops);
     }
@@ -325,7 +325,7 @@ public sealed class RingMoveTests : RingScene
     private async Task StopBeforeTheSwitchAsync()
     {
         await using var nodes = Servers.Connect();
-        var mover = new RingMover(nodes, nodes.Reach, Servers.Change(Four, Six), new StuckProxies());
+        var mover = new RingMover(nodes, nodes.Connector, Servers.Change(Four, Six), new StuckProxies());
         await Assert.ThrowsAsync<RingMoveStoppedException>(() => mover.RunAsync(Token));
     }
 

@@ -106,14 +106,14 @@ public abstract class RingScene : IAsyncLifetime
     {
         var from = next == Six ? Four : Six;
         await using var nodes = Servers.Connect();
-        await Mover(nodes, nodes.Reach, next, from).RunAsync(Token);
+        await Mover(nodes, nodes.Connector, next, from).RunAsync(Token);
         Proxies.Settle();
     }
 
     protected async Task<RingMoveOutcome> RunAsync(RingPool next, RingMoveOptions options)
     {
         await using var nodes = Servers.Connect();
-        return await Mover(nodes, nodes.Reach, next, options: options).RunAsync(Token);
+        return await Mover(nodes, nodes.Connector, next, options: options).RunAsync(Token);
     }
 
     protected RingMover Mover(
@@ -125,7 +125,7 @@ public abstract class RingScene : IAsyncLifetime
         await using var nodes = Servers.Connect();
         var options = new RingMoveOptions { WaitForOthers = TimeSpan.Zero };
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => Mover(nodes, nodes.Reach, Six, options: options).RunAsync(Token));
+            () => Mover(nodes, nodes.Connector, Six, options: options).RunAsync(Token));
         Assert.Equal(codes.Order(), refused.Diagnostics.Select(found => found.Code).Order());
     }
 
@@ -160,7 +160,8 @@ public abstract class RingScene : IAsyncLifetime
         var change = Servers.Change(pool == Four ? Six : Four, pool);
         await using var nodes = Servers.Connect();
         var reports = await new RingVerifier(nodes, change).RunAsync(Token);
-        Assert.All(reports, report => Assert.Equal((report.Member.Name, 0L), (report.Member.Name, report.Wrong)));
+        Assert.All(
+            reports, report => Assert.Equal((report.Member.Name, 0L), (report.Member.Name, report.MisplacedKeys)));
         for (var i = 0; i < 6; i++)
             Assert.Empty((await Servers.SendAsync(i, ServerMarker.Move.Read, Token)).Items);
     }

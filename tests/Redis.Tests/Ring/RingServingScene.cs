@@ -66,7 +66,7 @@ public abstract class RingServingScene : IAsyncLifetime
     protected async Task<RingView> LookAsync(RingPool target)
     {
         await using var nodes = new ClusterConnections(new DirectConnector(), new ClusterAccess());
-        return await new RingSwitchover(nodes, nodes.Reach, "pool \"cache\"", target)
+        return await new RingSwitchover(nodes, nodes.Connector, "pool \"cache\"", target)
             .LookAsync(Large.Servers, null, Token);
     }
 
@@ -92,6 +92,6 @@ public abstract class RingServingScene : IAsyncLifetime
         await using (var client = await Nutcracker.ConnectAsync(Proxies.Current, Token))
             await Writers.AssertAllAsync(client, Token);
         var reports = await new RingVerifier(Servers.Nodes, RingChange.Between(Large, ring)).RunAsync(Token);
-        Assert.Equal(0, reports.Sum(report => report.Wrong));
+        Assert.Equal(0, reports.Sum(report => report.MisplacedKeys));
     }
 }

@@ -35,7 +35,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_old, _old);
 
         Assert.Equal(Keys, reports.Sum(report => report.Keys));
-        Assert.All(reports, report => Assert.True(report is { Keys: > 0, Wrong: 0 }));
+        Assert.All(reports, report => Assert.True(report is { Keys: > 0, MisplacedKeys: 0 }));
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
 
         var reports = await VerifyAsync(_old, _old);
 
-        Assert.Equal((0, 2), (reports[0].Wrong, reports[1].Wrong));
+        Assert.Equal((0, 2), (reports[0].MisplacedKeys, reports[1].MisplacedKeys));
         Assert.Equal([lost, twice], reports[1].Samples.Order(StringComparer.Ordinal));
     }
 
@@ -62,7 +62,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
 
         var reports = await VerifyAsync(_desired, _old);
 
-        Assert.Equal((1, 1), (reports[2].Keys, reports[2].Wrong));
+        Assert.Equal((1, 1), (reports[2].Keys, reports[2].MisplacedKeys));
         Assert.Equal("left", Assert.Single(reports[2].Samples));
     }
 
@@ -84,7 +84,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
             var moving = keys.Count(
                 key => old.ServerFor(key).Name == $"cache-{from}" && desired.ServerFor(key).Name == "cache-2");
             Assert.Equal(moving, load.Moves.GetValueOrDefault((from, 2)));
-            Assert.Equal(moving, reports[from].Wrong);
+            Assert.Equal(moving, reports[from].MisplacedKeys);
         }
         Assert.True(load.Moves.Values.Sum() > 0);
     }

@@ -10,15 +10,15 @@ public sealed class SavedSettingTests
     [InlineData("")]
     public void With_AnyTemplate_IsNotedOnceAndComesBack(string template)
     {
-        var noted = SavedSetting.With(template);
+        var noted = ReplicaMigrationMarker.With(template);
 
-        Assert.False(SavedSetting.Has(template));
-        Assert.True(SavedSetting.Has(noted));
-        Assert.Equal(noted, SavedSetting.With(noted));
-        Assert.Equal(template, SavedSetting.Without(noted));
-        Assert.Equal(template, SavedSetting.Without(template));
+        Assert.False(ReplicaMigrationMarker.Has(template));
+        Assert.True(ReplicaMigrationMarker.Has(noted));
+        Assert.Equal(noted, ReplicaMigrationMarker.With(noted));
+        Assert.Equal(template, ReplicaMigrationMarker.Without(noted));
+        Assert.Equal(template, ReplicaMigrationMarker.Without(template));
     }
 
     [Fact]
-    public void Has_NoSuchSetting_IsFalse() => Assert.False(SavedSetting.Has(null));
+    public void Has_NoSuchSetting_IsFalse() => Assert.False(ReplicaMigrationMarker.Has(null));
 }

@@ -52,7 +52,7 @@ public sealed class WindowRolesTests
     {
         var records = Nodes(Line(Source, 6, sources), Line(Third, thirdEpoch, thirds),
             Line(Destination, 2, "", isMyself: true));
-        Assert.Equal(untold, string.Join(',', WindowRoles.Untold([.. records], Window(5) with
+        Assert.Equal(untold, string.Join(',', WindowRoles.SlotsWithUnknownOwner([.. records], Window(5) with
         {
             IsResumed = isResumed,
         })));
@@ -60,7 +60,7 @@ public sealed class WindowRolesTests
 
     [Fact]
     public void Untold_SlotThatTheDestinationOwnsItself_IsLeft() =>
-        Assert.Empty(WindowRoles.Untold(
+        Assert.Empty(WindowRoles.SlotsWithUnknownOwner(
             [.. Nodes(Line(Source, 6, "1-4"), Line(Destination, 2, "5", isMyself: true))],
             Window(5) with { IsResumed = true }));
 

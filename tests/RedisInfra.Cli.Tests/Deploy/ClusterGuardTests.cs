@@ -13,6 +13,7 @@ public class ClusterGuardTests
     public ClusterGuardTests()
     {
         Answers("mine");
+        _probe.Setup(probe => probe.CanUseLab).Returns(true);
         _probe.Setup(probe => probe.LabKubeconfig).Returns("/lab/kubeconfig");
         _probe.Setup(probe => probe.StartLabAsync(It.IsAny<Action<string>>(), default)).ReturnsAsync(true);
         _probe.Setup(probe => probe.UseLab()).Callback(() => Answers("lab"));
@@ -150,7 +151,7 @@ public class ClusterGuardTests
     {
         Refuses("RI4002");
         LabIsUp();
-        _probe.Setup(probe => probe.IsWithoutLab).Returns(true);
+        _probe.Setup(probe => probe.CanUseLab).Returns(false);
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up() with { Yes = true }));
         Assert.Equal(["RI4002"], refused.Diagnostics.Select(d => d.Code));
     }

@@ -88,7 +88,7 @@ public sealed class PendingOperationsTests
         var settled = PendingOperations.Settle(_state)!;
         _resources.Add(Resource(Set, "b", "shop/b"));
 
-        Assert.Equal(["g", "shop/b marked"], Lines(settled.MarkAgain(_state)));
+        Assert.Equal(["g", "shop/b marked"], Lines(settled.RestoreMarkers(_state)));
     }
 
     private void Pend(string type, JsonObject resource) =>

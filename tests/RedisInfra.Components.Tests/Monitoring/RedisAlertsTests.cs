@@ -6,7 +6,7 @@ namespace RedisInfra.Components.Tests.Monitoring;
 /// <summary>Alerts and dashboards are about figures that there are.</summary>
 public sealed class RedisAlertsTests
 {
-    private static readonly Monitored s_all = new(6, IsCluster: true, HasReplicas: true, IsPersistent: true);
+    private static readonly MonitoredServers s_all = new(6, IsCluster: true, HasReplicas: true, IsPersistent: true);
 
     /// <summary>What a redis_exporter told of a master and its replica with the rights that it has here.</summary>
     private static readonly HashSet<string> s_told =
@@ -35,7 +35,7 @@ public sealed class RedisAlertsTests
             "RedisDown", "RedisNotScraped", "RedisMembersMissing", "RedisMemoryNearlyFull", "RedisRefusesWrites",
             "RedisRejectedConnections",
         ],
-        RedisAlerts.Create("cache", "prod", new Monitored(1, false, false, false)).Select(rule => rule.Name));
+        RedisAlerts.Create("cache", "prod", new MonitoredServers(1, false, false, false)).Select(rule => rule.Name));
 
     [Fact]
     public Task PrometheusRule_Everything_IsReadByPrometheus() =>

@@ -117,7 +117,8 @@ internal static class ChangePreview
             .ReturnsAsync((IReadOnlyCollection<string> names, CancellationToken _) =>
                 [.. names.Select(name => new VolumeClaim(name, storageClass ?? "usual", true, "8Gi", "8Gi"))]);
         claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<string>>([]));
-        claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<VolumeClass>?>([new("usual", true, IsDefault: true)]));
+        claims.SetReturnsDefault(
+            Task.FromResult<IReadOnlyList<StorageClassFact>?>([new("usual", true, IsDefault: true)]));
         return new(
             Mock.Of<IEngine>(),
             new ProviderEnvironment(TimeProvider.System, (_, _) => throw new IOException("no cluster"), default)

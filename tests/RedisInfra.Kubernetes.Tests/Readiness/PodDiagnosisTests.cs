@@ -90,7 +90,7 @@ public sealed class PodDiagnosisTests
             [
                 "claim: no node takes the pod: 0/1 nodes are available: "
                     + "1 pod has unbound immediate PersistentVolumeClaims",
-                "data: the claim gets no volume: storageclass.storage.k8s.io \"missing\" not found",
+                "data: the PVC gets no volume: storageclass.storage.k8s.io \"missing\" not found",
             ],
             PodDiagnosis.Diagnose(recorded.Pod, recorded.Related.Events).Select(r => r.ToString()));
     }

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 

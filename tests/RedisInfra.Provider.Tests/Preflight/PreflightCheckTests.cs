@@ -62,7 +62,7 @@ public sealed class PreflightCheckTests
         _answer = () => new PreflightFacts
         {
             Namespace = new("Active", null),
-            Stands = true,
+            HasOwnService = true,
             Nodes = new([], null),
         };
 
@@ -208,7 +208,7 @@ public sealed class PreflightCheckTests
     [InlineData(false, 0)]
     public async Task Check_OtherPlaceOfData_IsRefusedUnlessNothingStands(bool? stands, int refused)
     {
-        _answer = () => new PreflightFacts { Namespace = new("Active", null), Stands = stands };
+        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = stands };
         var desired = Immutable(("Namespace", "prod"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
 
         var failures = await CheckAsync(
@@ -232,7 +232,7 @@ public sealed class PreflightCheckTests
     [InlineData("False", 0)]
     public async Task Check_OtherNameAndNoService_IsRefusedIfAPodHasServed(string isReady, int refused)
     {
-        _answer = () => new PreflightFacts { Namespace = new("Active", null), Stands = false };
+        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = false };
         _objects.Served.Add("v1/Pod");
         _objects.Standing["Pod prod/cache-0"] = JsonNode.Parse($$"""
             { "kind": "Pod", "metadata": { "name": "cache-0",

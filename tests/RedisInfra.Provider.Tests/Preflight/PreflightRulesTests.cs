@@ -28,13 +28,13 @@ public sealed class PreflightRulesTests
         };
         var facts = s_active with
         {
-            Rights = Of(new MissingPermission("create", "configmaps", false), new MissingPermission(
+            MissingPermissions = Of(new MissingPermission("create", "configmaps", false), new MissingPermission(
                 "patch", "configmaps", false),
                 new MissingPermission("create", "secrets", false), new MissingPermission("patch", "secrets", false),
                 new MissingPermission("list", "pods", false),
                 new MissingPermission("create", "persistentvolumes", true)),
             Nodes = Of(Node("a"), Node("b"), Node("c") with { IsSchedulable = false }),
-            StorageClasses = Of(new VolumeClass("lab", Expands: false, true)),
+            StorageClasses = Of(new StorageClassFact("lab", AllowsExpansion: false, true)),
             NodePorts = Of(new NodePortFact(30079, "web", "shop")),
         };
 
@@ -56,7 +56,7 @@ public sealed class PreflightRulesTests
         var facts = s_active with
         {
             Namespace = new("", null),
-            Rights = Of(new MissingPermission("create", "configmaps", false)),
+            MissingPermissions = Of(new MissingPermission("create", "configmaps", false)),
         };
 
         Assert.Matches("^RI4601 .* Namespace \"prod\" .* createNamespace: true", Assert.Single(Found(new(), facts)));
@@ -106,11 +106,12 @@ public sealed class PreflightRulesTests
         var facts = s_active with
         {
             Namespace = new(phase, null),
-            Rights = Of(new MissingPermission("create", "namespaces", IsClusterWide: true)),
+            MissingPermissions = Of(new MissingPermission("create", "namespaces", IsClusterWide: true)),
         };
 
         Assert.Equal(codes, Codes(new() { CreatesNamespace = true }, facts));
-        Assert.Equal("", Codes(new() { CreatesNamespace = true }, facts with { Rights = Of<MissingPermission>() }));
+        Assert.Equal(
+            "", Codes(new() { CreatesNamespace = true }, facts with { MissingPermissions = Of<MissingPermission>() }));
     }
 
     [Theory]
@@ -123,7 +124,7 @@ public sealed class PreflightRulesTests
         string? asked, string known, bool isDefault, string codes) =>
         Assert.Equal(codes, Codes(
             new() { Claims = [new("StorageClass", asked)] },
-            s_active with { StorageClasses = Of(new VolumeClass(known, Expands: false, isDefault)) }));
+            s_active with { StorageClasses = Of(new StorageClassFact(known, AllowsExpansion: false, isDefault)) }));
 
     [Theory]
     [InlineData("manual", "manual", "")]
@@ -132,7 +133,7 @@ public sealed class PreflightRulesTests
     public void Evaluate_VolumesOfAClassWithoutStorageClass_AreEnough(string? asked, string volumes, string codes) =>
         Assert.Equal(codes, Codes(
             new() { Claims = [new("StorageClass", asked)] },
-            s_active with { StorageClasses = Of<VolumeClass>(), VolumeClasses = Of(volumes) }));
+            s_active with { StorageClasses = Of<StorageClassFact>(), VolumeClasses = Of(volumes) }));
 
     [Fact]
     public void Evaluate_OwnServiceHoldsThePort_NotAClash()

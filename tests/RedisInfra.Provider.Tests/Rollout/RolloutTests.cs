@@ -30,7 +30,7 @@ public sealed partial class RolloutTests
         _pods.Agent = (pod, _) => FakePods.Reporting(Answer(pod));
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
         {
-            _pods.Running.Add(new PodState(pod, IsRunning: true, IsOver: false) { Container = "redis" });
+            _pods.Running.Add(new PodState(pod, IsRunning: true, HasEnded: false) { Container = "redis" });
             PutPod(pod, "old");
         }
 

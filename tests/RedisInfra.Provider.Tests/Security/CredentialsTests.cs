@@ -89,7 +89,7 @@ public sealed partial class CredentialsTests
             ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
             ImmutableSortedDictionary<string, string>.Empty.Add("password", password));
 
-        Assert.Equal(["1", "2\n1", "2"], With("1").To(With("2")).Select(step => step.Files["password"]));
+        Assert.Equal(["1", "2\n1", "2"], With("1").StepsTo(With("2")).Select(step => step.Files["password"]));
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed partial class CredentialsTests
             ImmutableSortedDictionary<string, string>.Empty
                 .Add("ports", transport).Add("internal", transport).Add("tls.crt", certificate));
 
-        var first = With("plain", "").To(With("tls", "certificate")).First().Files;
+        var first = With("plain", "").StepsTo(With("tls", "certificate")).First().Files;
 
         Assert.Equal(("plain", "certificate"), (first["internal"], first["tls.crt"]));
     }
@@ -235,7 +235,7 @@ public sealed partial class CredentialsTests
             ImmutableSortedDictionary<string, string>.Empty.Add("users", $"user default reset on #{password} +@all\n"),
             ImmutableSortedDictionary<string, string>.Empty.Add("settings", settings));
 
-        Assert.All(With("1", "hz 0").To(With("2", "hz 5")), step => Assert.Equal("hz 5", step.Files["settings"]));
+        Assert.All(With("1", "hz 0").StepsTo(With("2", "hz 5")), step => Assert.Equal("hz 5", step.Files["settings"]));
     }
 
     [Fact]

@@ -10,7 +10,7 @@ internal sealed class FakeVolumes : IVolumeClaims
 {
     public Dictionary<string, VolumeClaim> Claims { get; } = [];
 
-    public List<VolumeClass> Classes { get; } = [new("lab", true, IsDefault: true), new("fixed", false, false)];
+    public List<StorageClassFact> Classes { get; } = [new("lab", true, IsDefault: true), new("fixed", false, false)];
 
     public List<string> MissingRights { get; } = [];
 
@@ -50,10 +50,10 @@ internal sealed class FakeVolumes : IVolumeClaims
             [.. names.Select(name => Claims.GetValueOrDefault(name)).OfType<VolumeClaim>()]);
     }
 
-    public Task<IReadOnlyList<VolumeClass>?> ClassesAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<VolumeClass>?>(Classes);
+    public Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<StorageClassFact>?>(Classes);
 
-    public Task<IReadOnlyList<string>> MissingRightsAsync(bool letsGo, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<string>> MissingPermissionsAsync(bool letsGo, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>(MissingRights);
 
     public Task GrowAsync(string claim, string size, CancellationToken cancellationToken)
@@ -65,7 +65,7 @@ internal sealed class FakeVolumes : IVolumeClaims
         return Task.CompletedTask;
     }
 
-    public Task LetGoAsync(string statefulSet, CancellationToken cancellationToken)
+    public Task DeleteKeepingPodsAsync(string statefulSet, CancellationToken cancellationToken)
     {
         Done.Add($"let go {statefulSet}");
         return Task.CompletedTask;

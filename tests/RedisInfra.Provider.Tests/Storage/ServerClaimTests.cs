@@ -90,7 +90,7 @@ public sealed class ServerClaimTests
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Inputs("retain")));
 
-        Assert.StartsWith($"{code} claim \"prod/cache-data\": ", refused.Message);
+        Assert.StartsWith($"{code} PVC \"prod/cache-data\": ", refused.Message);
     }
 
     [Theory]

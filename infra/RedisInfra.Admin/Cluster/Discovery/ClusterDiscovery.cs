@@ -19,7 +19,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
     private readonly List<NodeView.Unreachable> _unreachableSeeds = [];
 
     /// <summary>Nodes that are down for good and should be ignored; none by default.</summary>
-    public IReadOnlyList<ServerAddress> Without { get; init; } = [];
+    public IReadOnlyList<ServerAddress> IgnoredAddresses { get; init; } = [];
 
     /// <summary>Finds the cluster.</summary>
     /// <exception cref="DiagnosticException">None of the given nodes answered usefully; the message has the reason for
@@ -71,7 +71,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
     {
         var unobserved = KnownNode.Gather(_live.Values)
             .Where(node => !_live.ContainsKey(node.Id) && !_unreachable.ContainsKey(node.Id))
-            .Where(node => node.HasAddress && !Without.Contains(node.Address))
+            .Where(node => node.HasAddress && !IgnoredAddresses.Contains(node.Address))
             .ToList();
         var answers = await Task.WhenAll(unobserved.Select(async node =>
         {
@@ -110,7 +110,7 @@ public sealed class ClusterDiscovery(INodes nodes, IReadOnlyList<ServerAddress> 
     {
         if (_live.ContainsKey(node.Id) || node.Record.HasSlots)
             return false;
-        if (node.HasAddress && !Without.Contains(node.Address))
+        if (node.HasAddress && !IgnoredAddresses.Contains(node.Address))
             return false;
 
         var hasReplicas = known.Any(other => other.Record.Master == node.Id);

@@ -93,9 +93,9 @@ internal sealed class Arrivals(MoveContext context)
             if (behind.Count == 0)
                 break;
             context.Stop.ThrowIfCancellationRequested();
-            context.Tally.Waiting = $"{behind[0].Name} doesn't keep up with its master {master.Name}";
+            context.Tally.WaitReason = $"{behind[0].Name} doesn't keep up with its master {master.Name}";
             if (!await wait.TryPauseAsync(context.Abort))
-                throw new MoveTroubleException(context.Tally.Waiting);
+                throw new MoveTroubleException(context.Tally.WaitReason);
         }
         lock (_lock)
             _caughtUp.Add(master.Name);

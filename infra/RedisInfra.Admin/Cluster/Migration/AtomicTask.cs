@@ -85,7 +85,7 @@ internal sealed class AtomicTask(
         while (left > 0)
         {
             context.Stop.ThrowIfCancellationRequested();
-            context.Tally.Waiting = $"{window.To.Name} still holds {left} key(s) of slots that it doesn't own";
+            context.Tally.WaitReason = $"{window.To.Name} still holds {left} key(s) of slots that it doesn't own";
             if (!await wait.TryPauseAsync(context.Abort))
             {
                 throw new DiagnosticException(ClusterErrors.KeysMissingAtOwner.At(
@@ -114,7 +114,7 @@ internal sealed class AtomicTask(
         var wait = context.StartWait($"all masters to know the config epoch of {window.From.Name}");
         while (await FindEpochProblemAsync() is { } problem)
         {
-            context.Tally.Waiting = problem;
+            context.Tally.WaitReason = problem;
             await wait.PauseAsync(context.Abort);
         }
     }
@@ -164,7 +164,7 @@ internal sealed class AtomicTask(
             if (task.HasEnded)
                 throw Ended(task);
             state = task.State;
-            context.Tally.Waiting = $"{window.From.Name} to {window.To.Name}: {state}";
+            context.Tally.WaitReason = $"{window.From.Name} to {window.To.Name}: {state}";
             if (poll % PollsBetweenCounts == 0)
                 await CountAsync(keys);
             if (context.IsStopping)

@@ -47,7 +47,7 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
             var views = await QueryViewsAsync();
             if (views.Disagreement(window) is not { } problem)
                 return;
-            context.Tally.Waiting = problem;
+            context.Tally.WaitReason = problem;
             // The first query often overtakes the announcement, so the second follows at once.
             if (round == 1 && tell is not null)
                 await Task.WhenAll(views.UnawareOfOwner(window).Select(tell));

@@ -56,7 +56,8 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
             var worst = Worst(window);
             if (worst <= maxLatency)
                 return;
-            tally.Waiting = $"a PING takes {worst.TotalMilliseconds:0.#} ms at {window.From.Name} or {window.To.Name}, "
+            tally.WaitReason =
+                $"a PING takes {worst.TotalMilliseconds:0.#} ms at {window.From.Name} or {window.To.Name}, "
                 + $"and the limit is {maxLatency.TotalMilliseconds:0.#} ms";
         }
     }
@@ -125,7 +126,7 @@ internal sealed class LatencyWatch(INodes nodes, MoveTally tally, TimeSpan? limi
             var sent = nodes.Time.GetTimestamp();
             lock (_lock)
                 _sentAt = sent;
-            await nodes.SendAsync(member, [SlotCommands.Ping], new SendOptions(Aside: true), end);
+            await nodes.SendAsync(member, [SlotCommands.Ping], new SendOptions(UsesSecondConnection: true), end);
             var took = nodes.Time.GetElapsedTime(sent);
             lock (_lock)
             {

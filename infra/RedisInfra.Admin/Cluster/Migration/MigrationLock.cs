@@ -92,7 +92,7 @@ internal sealed class MigrationLock : INodes
         {
             try
             {
-                await _nodes.UnnameAsync(member, _name, deadline.Token);
+                await _nodes.ClearConnectionNameAsync(member, _name, deadline.Token);
             }
             catch (Exception exception)
                 when (exception.IsRequestFailure() || exception is OperationCanceledException)
@@ -108,20 +108,21 @@ internal sealed class MigrationLock : INodes
         Member member, IReadOnlyList<RespCommand> commands, SendOptions options, CancellationToken cancellationToken)
     {
         // Commands that change nothing don't need the lock.
-        if (!IsHeld || options.Aside)
+        if (!IsHeld || options.UsesSecondConnection)
             return await _nodes.SendAsync(member, commands, options, cancellationToken);
-        var connection = await _nodes.NameAsync(member, _name, cancellationToken);
+        var connection = await _nodes.SetConnectionNameAsync(member, _name, cancellationToken);
         if (!_admitted.ContainsKey((member.Name, connection.Number)))
             connection = await AdmitAsync(member, cancellationToken);
         return await _nodes.SendAsync(
             member, commands, options with { Connection = connection.Number }, cancellationToken);
     }
 
-    public Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        _nodes.NameAsync(member, name, cancellationToken);
+    public Task<NamedConnection> SetConnectionNameAsync(
+        Member member, string name, CancellationToken cancellationToken) =>
+        _nodes.SetConnectionNameAsync(member, name, cancellationToken);
 
-    public Task UnnameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        _nodes.UnnameAsync(member, name, cancellationToken);
+    public Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        _nodes.ClearConnectionNameAsync(member, name, cancellationToken);
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
         _nodes.GossipIpAsync(member, cancellationToken);
@@ -136,7 +137,7 @@ internal sealed class MigrationLock : INodes
         {
             while (true)
             {
-                var connection = await _nodes.NameAsync(member, _name, cancellationToken);
+                var connection = await _nodes.SetConnectionNameAsync(member, _name, cancellationToken);
                 if (_admitted.ContainsKey((member.Name, connection.Number)))
                     return connection;
                 var members = Members.Any(other => other.Name == member.Name) ? Members : Members.Add(member);
@@ -167,7 +168,7 @@ internal sealed class MigrationLock : INodes
         return others;
 
         async Task<MemberCheck> NameConnectionAsync(Member member) =>
-            new(member, await _nodes.NameAsync(member, _name, cancellationToken), []);
+            new(member, await _nodes.SetConnectionNameAsync(member, _name, cancellationToken), []);
 
         async Task<MemberCheck> AddOthersAsync(MemberCheck check) =>
             check with { Others = await ListOtherRunsAsync(check.Member, check.Connection, cancellationToken) };

@@ -10,7 +10,7 @@ internal sealed class MoveContext(
     INodes nodes, MoveOptions options, MoveTally tally, CancellationToken stop, CancellationToken abort)
 {
     private Arrivals? _arrivals;
-    private Handoffs? _handoffs;
+    private WritePauseGuard? _handoffs;
     private TimedOutKeys? _timedOut;
 
     public INodes Nodes { get; } = nodes;
@@ -29,7 +29,8 @@ internal sealed class MoveContext(
     public Arrivals Arrivals => LazyInitializer.EnsureInitialized(ref _arrivals, () => new Arrivals(this));
 
     /// <summary>Guards the write pause at the end of each atomic migration.</summary>
-    public Handoffs Handoffs => LazyInitializer.EnsureInitialized(ref _handoffs, () => new Handoffs(this));
+    public WritePauseGuard Handoffs =>
+        LazyInitializer.EnsureInitialized(ref _handoffs, () => new WritePauseGuard(this));
 
     /// <summary>Keys of which a destination may have an outdated copy.</summary>
     public TimedOutKeys TimedOut => LazyInitializer.EnsureInitialized(ref _timedOut, () => new TimedOutKeys(this));

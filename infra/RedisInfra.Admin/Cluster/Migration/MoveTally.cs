@@ -28,7 +28,7 @@ internal sealed class MoveTally(TimeProvider time)
     public int Resumed { get; private set; }
 
     /// <summary>The present reason for waiting, for the message if it takes too long.</summary>
-    public string? Waiting { get; set; }
+    public string? WaitReason { get; set; }
 
     /// <summary>Time since the last progress.</summary>
     public TimeSpan Idle

@@ -38,7 +38,7 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
         var window = new SlotWindow(from, source.Id, to, self.Id, slots, 0, IsResumed: true);
         if (!self.IsMaster)
             return;
-        var untold = WindowRoles.Untold(known, window);
+        var untold = WindowRoles.SlotsWithUnknownOwner(known, window);
         if (untold.IsEmpty)
             return;
         await context.ExecuteAsync(to, [.. untold.Select(slot => SlotCommands.Owner(slot, source.Id))]);

@@ -37,7 +37,7 @@ internal sealed class ProgressWatchdog(INodes nodes, MoveOptions options, MoveTa
 
     public void Dispose() => _end.Dispose();
 
-    private string Waiting() => tally.Waiting is { } reason ? $" ({reason})" : "";
+    private string Waiting() => tally.WaitReason is { } reason ? $" ({reason})" : "";
 
     private void Report()
     {

@@ -129,7 +129,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
                         await _nodes.EnterAsync(context.Stop);
                         continue;
                     }
-                    await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, observed);
+                    await ReplicaMigrationGuard.RestoreAfterKilledRunAsync(_nodes, observed);
                     return new RebalanceOutcome(observed, context.Tally.Done(), context.Tally.Resumed,
                         _nodes.Time.GetElapsedTime(start));
                 }
@@ -297,7 +297,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
 
     private void ReportTrouble(MoveContext context, string trouble)
     {
-        context.Tally.Waiting = trouble;
+        context.Tally.WaitReason = trouble;
         if (trouble != _lastTrouble)
             _options.Report?.Invoke(trouble);
         _lastTrouble = trouble;

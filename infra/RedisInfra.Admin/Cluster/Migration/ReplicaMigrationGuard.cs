@@ -38,7 +38,7 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     /// Turns cluster-allow-replica-migration on again after a killed run. Does nothing while slots are open or being
     /// moved, because that run may then still be active.
     /// </summary>
-    public static async Task RestoreLeftAsync(INodes nodes, ObservedCluster observed)
+    public static async Task RestoreAfterKilledRunAsync(INodes nodes, ObservedCluster observed)
     {
         if (observed.Live.Any(view => !view.Self.OpenSlots.IsEmpty || !view.SlotTasks.IsEmpty))
             return;
@@ -52,13 +52,13 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
     /// </summary>
     private async Task SetAsync(Member member, CancellationToken cancellationToken)
     {
-        var set = RespCommand.Create("CONFIG", "SET", SavedSetting.Setting, "no");
+        var set = RespCommand.Create("CONFIG", "SET", ReplicaMigrationMarker.Setting, "no");
         var template = await TemplateAsync(nodes, member, cancellationToken);
         if (template is not null)
         {
-            var replies = await nodes.SendAsync(member,
-                [RespCommand.Create("CONFIG", "SET", SavedSetting.Holder, SavedSetting.With(template))], default,
-                cancellationToken);
+            var setMarker = RespCommand.Create(
+                "CONFIG", "SET", ReplicaMigrationMarker.Holder, ReplicaMigrationMarker.With(template));
+            var replies = await nodes.SendAsync(member, [setMarker], default, cancellationToken);
             if (!replies[0].IsError)
                 _marked.Add(member.Name);
         }
@@ -74,11 +74,13 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
             {
                 var template = await TemplateAsync(nodes, member, deadline.Token);
                 await nodes.ExecuteAsync(
-                    member, [RespCommand.Create("CONFIG", "SET", SavedSetting.Setting, "yes")], deadline.Token);
-                if (template is null || !SavedSetting.Has(template))
+                    member, [RespCommand.Create("CONFIG", "SET", ReplicaMigrationMarker.Setting, "yes")],
+                    deadline.Token);
+                if (template is null || !ReplicaMigrationMarker.Has(template))
                     return;
                 await nodes.ExecuteAsync(member,
-                    [RespCommand.Create("CONFIG", "SET", SavedSetting.Holder, SavedSetting.Without(template))],
+                    [RespCommand.Create(
+                        "CONFIG", "SET", ReplicaMigrationMarker.Holder, ReplicaMigrationMarker.Without(template))],
                     deadline.Token);
             }
             catch (Exception exception)
@@ -92,6 +94,6 @@ internal sealed class ReplicaMigrationGuard(INodes nodes)
 
     private static async Task<string?> TemplateAsync(
         INodes nodes, Member member, CancellationToken cancellationToken) =>
-        SavedSetting.Template(
-            (await nodes.SendAsync(member, [SavedSetting.ReadCommand], default, cancellationToken))[0]);
+        ReplicaMigrationMarker.Template(
+            (await nodes.SendAsync(member, [ReplicaMigrationMarker.ReadCommand], default, cancellationToken))[0]);
 }

@@ -38,11 +38,12 @@ internal static class SlotCommands
     /// would block all members for milliseconds. Therefore only the last slot is still IMPORTING when it is taken, and
     /// its announcement includes the other slots.
     /// </summary>
-    public static IReadOnlyList<RespCommand> Claim(IReadOnlyList<int> slots, NodeId importer) => RespCommand.Together(
-    [
-        .. slots.SkipLast(1).SelectMany(slot => new[] { Stable(slot), Owner(slot, importer) }),
-        Owner(slots[^1], importer),
-    ]);
+    public static IReadOnlyList<RespCommand> Claim(IReadOnlyList<int> slots, NodeId importer) =>
+        RespCommand.Transaction(
+        [
+            .. slots.SkipLast(1).SelectMany(slot => new[] { Stable(slot), Owner(slot, importer) }),
+            Owner(slots[^1], importer),
+        ]);
 
     public static RespCommand Stable(int slot) => RespCommand.Create("CLUSTER", "SETSLOT", Text(slot), "STABLE");
 

@@ -13,10 +13,11 @@ internal static class StopMarker
     private const string Marker = "redisinfra:stopping";
 
     /// <summary>
-    /// Why no window may be opened, from a reply to <see cref="SavedSetting.ReadCommand"/>; null if the member has no
+    /// Why no window may be opened, from a reply to <see cref="ReplicaMigrationMarker.ReadCommand"/>; null if the
+    /// member has no
     /// marker.
     /// </summary>
     public static string? Problem(Member member, RespValue reply) =>
-        SavedSetting.Template(reply)?.Contains(Marker, StringComparison.Ordinal) is true
+        ReplicaMigrationMarker.Template(reply)?.Contains(Marker, StringComparison.Ordinal) is true
             ? $"{member.Name} is about to stop" : null;
 }

@@ -119,7 +119,7 @@ public static class StrandedKeys
         INodes nodes, NodeView.Live view, CancellationToken cancellationToken)
     {
         var replies = await nodes.SendAsync(view.Member,
-            RespCommand.Together([RespCommand.Create("DBSIZE"), .. view.Self.Slots.Select(SlotCommands.CountKeys)]),
+            RespCommand.Transaction([RespCommand.Create("DBSIZE"), .. view.Self.Slots.Select(SlotCommands.CountKeys)]),
             default, cancellationToken);
         if (replies[^1].IsError || replies[^1].Items.Count == 0)
             return false;

@@ -66,7 +66,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     private async Task<WindowState> ObserveAsync(SlotWindow window)
     {
         List<RespCommand> commands =
-            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), SavedSetting.ReadCommand];
+            [SlotCommands.Nodes, .. window.Slots.Select(SlotCommands.CountKeys), ReplicaMigrationMarker.ReadCommand];
         var atSource = context.SendAsync(window.From, commands);
         var atDestination = context.SendAsync(window.To, commands);
         await Task.WhenAll(atSource, atDestination);
@@ -93,7 +93,8 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
                 counts.Add((window.Slots[i], sourceReplies[i + 1].Integer));
         }
         var record = sourceView.First(node => node.Id == window.ToId);
-        return new WindowState(record.Address, counts, WindowRoles.Untold(destinationView, window), leftovers);
+        return new WindowState(
+            record.Address, counts, WindowRoles.SlotsWithUnknownOwner(destinationView, window), leftovers);
     }
 
     /// <summary>Returns the destination's keys of these slots; throws if the source lacks any of them.</summary>
@@ -117,7 +118,7 @@ internal sealed class WindowMover(MoveContext context, ClusterMasters masters)
     /// <summary>What both members report before a window is opened.</summary>
     /// <param name="Destination">The address at which the source reaches the destination.</param>
     /// <param name="Counts">The slots of which the source has keys.</param>
-    /// <param name="Untold">See <see cref="WindowRoles.Untold"/>.</param>
+    /// <param name="Untold">See <see cref="WindowRoles.SlotsWithUnknownOwner"/>.</param>
     /// <param name="Leftovers">The destination's outdated keys of these slots.</param>
     private sealed record WindowState(
         ServerAddress Destination, List<(int Slot, long Keys)> Counts, ImmutableArray<int> Untold,

@@ -53,7 +53,7 @@ internal static class WindowRoles
             return $"{window.To.Name} considers {window.From.Name} a replica";
         if (other.IsFailing)
             return $"{window.To.Name} believes that {window.From.Name} is down";
-        var untold = isOpen ? [] : Untold(records, window);
+        var untold = isOpen ? [] : SlotsWithUnknownOwner(records, window);
         var unowned = window.Slots.FirstOrDefault(slot => !other.Slots.Contains(slot) && !untold.Contains(slot), -1);
         return unowned >= 0 ? $"{window.To.Name} doesn't know that {window.From.Name} owns slot {unowned}" : null;
     }
@@ -67,7 +67,7 @@ internal static class WindowRoles
     /// member ignores gossip about a slot's owner while it imports that slot. The destination must be told with SETSLOT
     /// NODE, which only sets what it would have accepted from gossip.
     /// </summary>
-    public static ImmutableArray<int> Untold(ImmutableArray<NodeRecord> records, SlotWindow window)
+    public static ImmutableArray<int> SlotsWithUnknownOwner(ImmutableArray<NodeRecord> records, SlotWindow window)
     {
         var source = records.FirstOrDefault(record => record.Id == window.FromId);
         if (!window.IsResumed || source is not { IsMaster: true })

@@ -71,17 +71,17 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
                     await _nodes.EnterAsync(cancellationToken);
                     continue;
                 case RemovalResult.Gone gone:
-                    await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, observed);
+                    await ReplicaMigrationGuard.RestoreAfterKilledRunAsync(_nodes, observed);
                     return new DrainOutcome(
                         observed, [.. _done], [.. _moves], gone.Unreached, _nodes.Time.GetElapsedTime(start));
                 case RemovalResult.Refused refused:
                     throw Refusal(await AllRefusalsAsync(observed, refused, cancellationToken));
-                case RemovalResult.NotReady wait when MayHelp(observed, wait):
+                case RemovalResult.NotReady wait when NeedsUnblocking(observed, wait):
                     if (!_nodes.IsHeld)
                     {
                         await _nodes.EnterAsync(cancellationToken);
                     }
-                    else if (await HelpAsync(observed, wait, cancellationToken) is { } problem)
+                    else if (await UnblockAsync(observed, wait, cancellationToken) is { } problem)
                     {
                         reason = problem;
                         break;
@@ -116,12 +116,12 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     /// Whether a member that changes its shard is still copying the new shard. A member that loads data is unreachable.
     /// </summary>
     private bool IsCopying(ObservedCluster observed) => observed.Views
-        .Where(view => request.Changing.ContainsKey(view.Member.Name))
+        .Where(view => request.OldShardsByMember.ContainsKey(view.Member.Name))
         .Any(view => view
             is NodeView.Unreachable { Reason: UnreachableReason.Loading } or NodeView.Live { IsMasterLinkUp: false });
 
     /// <summary>Whether waiting may not be enough, so that this run must act.</summary>
-    private bool MayHelp(ObservedCluster observed, RemovalResult.NotReady wait)
+    private bool NeedsUnblocking(ObservedCluster observed, RemovalResult.NotReady wait)
     {
         if (wait.Holding is not { } view)
         {
@@ -136,7 +136,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
     }
 
     /// <summary>Deletes leftover keys, or finishes open slots. Returns null on success, or the error.</summary>
-    private async Task<string?> HelpAsync(
+    private async Task<string?> UnblockAsync(
         ObservedCluster observed, RemovalResult.NotReady wait, CancellationToken cancellationToken)
     {
         try

@@ -23,8 +23,9 @@ public static class DrainFormatter
 
     /// <summary>The members that change their shard: "a-2 moves from shard 0 to 2"; "" if there are none.</summary>
     public static string Changes(RemovalRequest request) => string.Join(", ", request.Staying.Members
-        .Where(member => request.Changing.ContainsKey(member.Name))
-        .Select(member => $"{member.Name} moves from shard {request.Changing[member.Name]} to {member.Shard}"));
+        .Where(member => request.OldShardsByMember.ContainsKey(member.Name))
+        .Select(
+            member => $"{member.Name} moves from shard {request.OldShardsByMember[member.Name]} to {member.Shard}"));
 
     /// <summary>One step, as a clause.</summary>
     public static string Step(RemovalStep step) => step switch
@@ -51,7 +52,7 @@ public static class DrainFormatter
         {
             return
             [
-                $"refused, nothing is changed: {(request.Changing.IsEmpty ? $"{leaving} can't leave" : who)}",
+                $"refused, nothing is changed: {(request.OldShardsByMember.IsEmpty ? $"{leaving} can't leave" : who)}",
                 .. plan.Refusals.Select(finding => $"  {finding}"),
             ];
         }

@@ -66,7 +66,7 @@ public sealed class ClusterRepairer(
         {
             var (cluster, plan) = await ObserveAndPlanAsync(cancellationToken);
             if (plan.Steps.IsEmpty && plan.Waiting is null)
-                return plan.Left;
+                return plan.UnrepairedProblems;
             if (!plan.Steps.IsEmpty && !_nodes.IsHeld)
             {
                 await _nodes.EnterAsync(cancellationToken);
@@ -77,7 +77,7 @@ public sealed class ClusterRepairer(
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 if (await TryAsync(cluster, step, cancellationToken) is { IsEmpty: false } refused)
-                    return [.. plan.Left, .. refused];
+                    return [.. plan.UnrepairedProblems, .. refused];
                 if (!taken.ContainsKey(RepairFormatter.Step(step)))
                 {
                     nextStep.Renew();
@@ -94,7 +94,7 @@ public sealed class ClusterRepairer(
             }
 
             if (!await nextStep.TryPauseAsync(cancellationToken))
-                return [.. plan.Left, Unsettled(reason)];
+                return [.. plan.UnrepairedProblems, Unsettled(reason)];
         }
 
         bool IsDue(RepairStep step)
@@ -126,7 +126,7 @@ public sealed class ClusterRepairer(
             return (cluster, plan);
         var stranded = await StrandedKeys.FindAsync(
             _nodes, _where, cluster.Observed, cluster.Members, cancellationToken);
-        return (cluster, plan with { Left = [.. plan.Left, .. stranded] });
+        return (cluster, plan with { UnrepairedProblems = [.. plan.UnrepairedProblems, .. stranded] });
     }
 
     /// <summary>
@@ -147,7 +147,7 @@ public sealed class ClusterRepairer(
                 await SendAsync(follow.Replica, ["CLUSTER", "REPLICATE", id.Value], cancellationToken);
                 return [];
             case RepairStep.AllowReplicaMigration:
-                await ReplicaMigrationGuard.RestoreLeftAsync(_nodes, cluster.Observed);
+                await ReplicaMigrationGuard.RestoreAfterKilledRunAsync(_nodes, cluster.Observed);
                 return [];
             case RepairStep.FinishOpenSlots:
                 return await FinishAsync(cluster, cancellationToken);

@@ -27,7 +27,7 @@ public static class RepairFormatter
         if (plan.IsSound)
             lines.Add("nothing to repair");
         lines.AddRange(plan.Steps.Select(step => $"do: {Step(step)}"));
-        lines.AddRange(Left(plan.Left));
+        lines.AddRange(Left(plan.UnrepairedProblems));
         if (plan.Waiting is { } reason)
             lines.Add($"may settle by itself: {reason}");
         return [.. lines];

@@ -61,7 +61,7 @@ public sealed class ClusterVerifier(
     /// </summary>
     private async Task<int> UseAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var direct = connections.Reach.CanReachAnnounced && connections.Access.Tls is null;
+        var direct = connections.Connector.CanReachAnnounced && connections.Access.Tls is null;
         await using var tunnel = direct ? null : new MemberTunnel(connections, observed);
         return await new ClientCheck(desired.Name, connections, tunnel, _options).RunAsync(observed, cancellationToken);
     }

@@ -63,7 +63,7 @@ internal sealed class MemberTunnel(ClusterConnections connections, ObservedClust
             _ => throw new ArgumentException($"{endpoint} has no host and port", nameof(endpoint)),
         };
         var member = await FindAsync(address, linked.Token);
-        var stream = await connections.Reach.ConnectAsync(member, linked.Token);
+        var stream = await connections.Connector.ConnectAsync(member, linked.Token);
         return access.Tls is null ? stream : await access.Tls.WrapAsync(stream, member.Host, linked.Token);
     }
 

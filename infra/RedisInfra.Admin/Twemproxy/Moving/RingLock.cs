@@ -37,11 +37,12 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
             Connection = _connections[member.Name],
         }, cancellationToken);
 
-    public Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        nodes.NameAsync(member, name, cancellationToken);
+    public Task<NamedConnection> SetConnectionNameAsync(
+        Member member, string name, CancellationToken cancellationToken) =>
+        nodes.SetConnectionNameAsync(member, name, cancellationToken);
 
-    public Task UnnameAsync(Member member, string name, CancellationToken cancellationToken) =>
-        nodes.UnnameAsync(member, name, cancellationToken);
+    public Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken) =>
+        nodes.ClearConnectionNameAsync(member, name, cancellationToken);
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
         nodes.GossipIpAsync(member, cancellationToken);
@@ -54,7 +55,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
         {
             foreach (var member in members)
             {
-                var named = await nodes.NameAsync(member, Name, cancellationToken);
+                var named = await nodes.SetConnectionNameAsync(member, Name, cancellationToken);
                 if (named.Refusal is { } refusal)
                     throw new RedisErrorException("CLIENT SETNAME", refusal);
                 _connections[member.Name] = named.Number;
@@ -80,7 +81,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
         {
             try
             {
-                await nodes.UnnameAsync(member, Name, deadline.Token);
+                await nodes.ClearConnectionNameAsync(member, Name, deadline.Token);
             }
             catch (Exception exception)
                 when (exception.IsRequestFailure() || exception is OperationCanceledException)

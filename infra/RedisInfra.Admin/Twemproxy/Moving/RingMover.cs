@@ -28,7 +28,7 @@ public sealed class RingMover(
     /// <summary>
     /// The fingerprint of the move, 16 hexadecimal digits: the same for the same rings at any addresses.
     /// </summary>
-    public string Fingerprint { get; } = FingerprintOf(change.Old.Pool, change.New.Pool);
+    public string Fingerprint { get; } = FingerprintOf(change.OldRing.Pool, change.NewRing.Pool);
 
     /// <summary>The <see cref="Fingerprint"/> of a move from one ring to the other.</summary>
     public static string FingerprintOf(RingPool from, RingPool to)
@@ -77,7 +77,7 @@ public sealed class RingMover(
             var reason = cancellationToken.IsCancellationRequested
                 ? StoppedException.Explain("it was cancelled")
                 : StoppedException.Explain(exception);
-            var state = RingStopText.Describe($"pool \"{change.New.Pool.Name}\"", run.Phase, reason);
+            var state = RingStopText.Describe($"pool \"{change.NewRing.Pool.Name}\"", run.Phase, reason);
             throw new RingMoveStoppedException(state, run.Context.Tally.Progress, exception);
         }
         finally
@@ -246,12 +246,12 @@ public sealed class RingMover(
     private static async Task VerifyAsync(RingContext context, CancellationToken cancellationToken)
     {
         var reports = await new RingVerifier(context.Nodes, context.Change).RunAsync(cancellationToken);
-        var wrong = reports.Where(report => report.Wrong > 0).ToImmutableArray();
+        var wrong = reports.Where(report => report.MisplacedKeys > 0).ToImmutableArray();
         if (wrong.IsEmpty)
             return;
         throw new DiagnosticException([.. wrong.Select(report => TwemproxyErrors.WritesBypassProxies.At(
             $"server {report.Member.Name} at {report.Member.Endpoint}",
-            $"After the switch, this server has {Amounts.Count(report.Wrong, "key")} that the new ring places "
+            $"After the switch, this server has {Amounts.Count(report.MisplacedKeys, "key")} that the new ring places "
                 + $"elsewhere, for example {report.Samples[0]}."))]);
     }
 

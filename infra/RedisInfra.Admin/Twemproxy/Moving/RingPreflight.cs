@@ -21,7 +21,7 @@ internal sealed class RingPreflight(RingContext context)
         if (!isResumed && load.MisplacedKeys.Sum() > 0)
         {
             var reports = await new RingVerifier(context.Nodes, context.Change).RunAsync(cancellationToken);
-            if (reports.All(report => report.Wrong == 0))
+            if (reports.All(report => report.MisplacedKeys == 0))
                 return true;
         }
         if (context.Options.Mode == RingMoveMode.Cache)

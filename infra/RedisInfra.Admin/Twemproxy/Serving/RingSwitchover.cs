@@ -58,8 +58,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             existing = existing.Union(other.Servers.Select(server => server.Name));
         return new RingView(marker?.Phase ?? RingMovePhase.None, steps)
         {
-            Existing = existing,
-            Known = [.. known],
+            ExistingServerNames = existing,
+            KnownServers = [.. known],
         };
     }
 
@@ -72,9 +72,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         if (!refusals.IsEmpty)
             return new RingResult.Refused(refusals);
         var load = await RingReader.ReadAsync(
-            nodes, RingChange.Between(move.From, move.To), cancellationToken, view.Existing.Contains);
-        if (copiesKeys && !load.Outsized.IsEmpty)
-            return new RingResult.Refused(load.Outsized);
+            nodes, RingChange.Between(move.From, move.To), cancellationToken, view.ExistingServerNames.Contains);
+        if (copiesKeys && !load.OversizedKeyRefusals.IsEmpty)
+            return new RingResult.Refused(load.OversizedKeyRefusals);
         return RingPlanner.Plan(move.From, move.To, load);
     }
 
@@ -129,8 +129,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         }
 
         // Shards that leave count too, because their keys would be lost with them.
-        var withLeaving = target with { Servers = [.. target.Servers.UnionBy(view.Known, server => server.Name)] };
-        var misplaced = await CountMisplacedAsync(target, withLeaving, view.Existing, cancellationToken);
+        var withLeaving =
+            target with { Servers = [.. target.Servers.UnionBy(view.KnownServers, server => server.Name)] };
+        var misplaced = await CountMisplacedAsync(target, withLeaving, view.ExistingServerNames, cancellationToken);
         if (misplaced == 0)
             return;
         throw new DiagnosticException(TwemproxyErrors.ConflictingRecords.At(

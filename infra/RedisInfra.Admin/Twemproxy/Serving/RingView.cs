@@ -10,10 +10,10 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep> Steps)
 {
     /// <summary>The names of the servers that exist, and so may hold keys.</summary>
-    public ImmutableHashSet<string> Existing { get; init; } = [];
+    public ImmutableHashSet<string> ExistingServerNames { get; init; } = [];
 
     /// <summary>The existing servers of the declared ring and of the ring that was declared before.</summary>
-    public ImmutableArray<RingServer> Known { get; init; } = [];
+    public ImmutableArray<RingServer> KnownServers { get; init; } = [];
 
     /// <summary>
     /// A digest of the steps, as a preview shows them: their kinds and rings. It includes neither the progress of a
@@ -27,5 +27,5 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
 
     /// <summary>Whether all servers exist that the steps need.</summary>
     public bool CanBegin => Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
-        .All(server => Existing.Contains(server.Name));
+        .All(server => ExistingServerNames.Contains(server.Name));
 }

@@ -94,7 +94,7 @@ internal static class RepairCommand
     private static object Document(RepairPlan plan) => new
     {
         Steps = plan.Steps.Select(RepairFormatter.Step),
-        Left = JsonText.ToDocuments(plan.Left),
+        Left = JsonText.ToDocuments(plan.UnrepairedProblems),
         plan.Waiting,
     };
 

@@ -4,12 +4,12 @@ namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>What an agent knows while no server runs in its pod. No server starts without the agent.</summary>
 /// <param name="Names">The names of the members.</param>
-/// <param name="Known">The member's nodes.conf.</param>
-/// <param name="Saved">The member's data files.</param>
+/// <param name="KnownNodes">The member's nodes.conf.</param>
+/// <param name="SavedFiles">The member's data files.</param>
 /// <param name="NodeTimeout">The declared cluster-node-timeout.</param>
 /// <param name="Waited">For how long no server has run.</param>
 public sealed record StartInput(
-    MemberNames Names, NodeTable Known, SavedData Saved, TimeSpan NodeTimeout, TimeSpan Waited)
+    MemberNames Names, NodeTable KnownNodes, SavedData SavedFiles, TimeSpan NodeTimeout, TimeSpan Waited)
 {
     /// <summary>Counts the decisions, so that each one queries different members of other shards.</summary>
     public int Round { get; init; }
@@ -34,9 +34,9 @@ public sealed record StartInput(
     /// after it has announced its new role, but it has data all along, so declared peers are included too.
     /// </summary>
     public IEnumerable<NodeRecord> ShardPeers =>
-        Known.ShardPeers.Union(
-            Known.Lines.Where(line => !line.IsMyself && Names.ShardPeers.Contains(Names.HostOf(line))));
+        KnownNodes.ShardPeers.Union(
+            KnownNodes.Lines.Where(line => !line.IsMyself && Names.ShardPeers.Contains(Names.HostOf(line))));
 
     /// <summary>The other members of its shard, known or declared.</summary>
-    public IReadOnlyList<string> Shard => [.. Known.ShardPeers.Select(Names.HostOf).Union(Names.ShardPeers)];
+    public IReadOnlyList<string> Shard => [.. KnownNodes.ShardPeers.Select(Names.HostOf).Union(Names.ShardPeers)];
 }

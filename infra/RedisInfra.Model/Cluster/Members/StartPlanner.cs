@@ -23,12 +23,12 @@ public static class StartPlanner
     public static IReadOnlyList<string> Hosts(StartInput input) => input switch
     {
         // The member also queries itself, because the others will only find it if its name leads to this pod.
-        { Known.IsMember: false, Saved: SavedData.None } =>
+        { KnownNodes.IsMember: false, SavedFiles: SavedData.None } =>
             [input.Names.Host, .. input.Names.ShardPeers, .. SomeOthers(input)],
-        { Known.Self.HasSlots: true, Saved.IsEmpty: true, IsElectionOver: true } =>
+        { KnownNodes.Self.HasSlots: true, SavedFiles.IsEmpty: true, IsElectionOver: true } =>
             [.. input.Shard, .. SomeOthers(input)],
-        { Saved: SavedData.Aof, LastPosition: null } => [],
-        { Known.Self.HasSlots: true } or { Saved: SavedData.None or SavedData.Damaged } => input.Shard,
+        { SavedFiles: SavedData.Aof, LastPosition: null } => [],
+        { KnownNodes.Self.HasSlots: true } or { SavedFiles: SavedData.None or SavedData.Damaged } => input.Shard,
         _ => [],
     };
 
@@ -37,10 +37,11 @@ public static class StartPlanner
     /// <param name="answers">The reports of the hosts that have answered.</param>
     public static NodeDecision Next(StartInput input, Answers answers) => input switch
     {
-        { Known.IsMember: false, Saved: SavedData.None } => PlanMemberWithoutDisk(input.Names, answers),
-        { Known: { IsMember: true, Self: { HasSlots: true } self } } =>
+        { KnownNodes.IsMember: false, SavedFiles: SavedData.None } => PlanMemberWithoutDisk(input.Names, answers),
+        { KnownNodes: { IsMember: true, Self: { HasSlots: true } self } } =>
             FollowSuccessor(input, self, answers) ?? PlanMaster(input, self, answers),
-        { Known.Self: { Master: not null } self, Saved: SavedData.None } => PlanEmptyReplica(input, self, answers),
+        { KnownNodes.Self: { Master: not null } self, SavedFiles: SavedData.None } => PlanEmptyReplica(
+            input, self, answers),
         _ => new(NodeStep.Start, "no replica can lose data by it"),
     };
 
@@ -116,7 +117,7 @@ public static class StartPlanner
     /// </summary>
     private static NodeDecision PlanEmptyReplica(StartInput input, NodeRecord self, Answers answers)
     {
-        var epoch = input.Known.Find(self.Master)?.ConfigEpoch ?? 0;
+        var epoch = input.KnownNodes.Find(self.Master)?.ConfigEpoch ?? 0;
         foreach (var (host, report) in answers)
         {
             if (report.Nodes?.Find(self.Id) is { HasSlots: true } elected && elected.ConfigEpoch > epoch)
@@ -144,7 +145,7 @@ public static class StartPlanner
             answers.Any(answer => !input.Shard.Contains(answer.Key) && answer.Value.Nodes is not null);
         var isClaimKnown = TablesOf(answers).Any(nodes => nodes.Find(self.Id) is { HasSlots: true });
         var isForgotten =
-            input.Saved.IsEmpty && input.Shard.All(answers.ContainsKey) && hasOtherShardAnswered && !isClaimKnown;
+            input.SavedFiles.IsEmpty && input.Shard.All(answers.ContainsKey) && hasOtherShardAnswered && !isClaimKnown;
 
         var (table, successor) = TablesOf(answers)
             .Where(nodes => nodes.Find(self.Id) is { HasSlots: false })
@@ -170,7 +171,7 @@ public static class StartPlanner
             .ThenByDescending(answer => answer.Key == input.Order?.Replica)
             .ThenBy(answer => answer.Value.Declines)
             .FirstOrDefault();
-        var lacksData = input.Saved is SavedData.None or SavedData.Snapshot;
+        var lacksData = input.SavedFiles is SavedData.None or SavedData.Snapshot;
         if (best is not null)
         {
             // Before Redis has had the time for its own election, there must be no doubt about the successor.
@@ -184,7 +185,7 @@ public static class StartPlanner
 
         // Starting from a snapshot is better than waiting forever. But a master without any data keeps waiting, because
         // a replica that returns would copy the empty master and lose its own data.
-        var awaited = input.Saved.IsEmpty || !input.IsElectionOver ? unreachable : [];
+        var awaited = input.SavedFiles.IsEmpty || !input.IsElectionOver ? unreachable : [];
         if (best is not null)
             awaited.Insert(0, best);
         if (!lacksData || awaited.Count == 0)
@@ -210,7 +211,7 @@ public static class StartPlanner
     }
 
     /// <summary>Whether the shard loses less, or nothing, if this replica becomes its master.</summary>
-    private static bool IsBetter(StartInput input, NodeReport replica) => input.Saved switch
+    private static bool IsBetter(StartInput input, NodeReport replica) => input.SavedFiles switch
     {
         { IsEmpty: true } => replica.HasData,
         SavedData.Snapshot snapshot => replica.HasData && IsAhead(replica, snapshot, input.ReplicationId),

@@ -35,7 +35,8 @@ internal static class MemoryChecks
 
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
         ByDestination(draft).Where(group => group.Any(move => move.Keys > 0))
-            .Where(group => !draft.Load.Memory.ContainsKey(group.Key) && !draft.Input.Assumed.Contains(group.Key))
+            .Where(group => !draft.Load.Memory.ContainsKey(group.Key) && !draft.Input.AssumedNewMembers.Contains(
+                group.Key))
             .Select(group => ClusterErrors.MemoryUnknown.At(
                 draft.Input.Where, $"The memory of {group.Key} isn't known."));
 

@@ -16,7 +16,7 @@ internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest
     /// <summary>
     /// The names of members that aren't part of the cluster yet, and are assumed to be new and empty.
     /// </summary>
-    public required ImmutableHashSet<string> Assumed { get; init; }
+    public required ImmutableHashSet<string> AssumedNewMembers { get; init; }
 
     /// <summary>All masters that give, take or keep slots; a shard without a master has none.</summary>
     public required ImmutableArray<PlannedMaster> PlannedMasters { get; init; }
@@ -35,7 +35,7 @@ internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest
         {
             Live = live,
             ById = byId,
-            Assumed = assumed,
+            AssumedNewMembers = assumed,
             PlannedMasters = [.. PlannedMastersOf(request, byName, assumed)],
         };
     }

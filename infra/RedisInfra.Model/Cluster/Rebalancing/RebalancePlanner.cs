@@ -77,7 +77,7 @@ public static class RebalancePlanner
 
     private static string? UnreachableReasons(RebalanceInput input)
     {
-        var unreachable = input.Observed.Unreachable.Where(view => !input.Assumed.Contains(view.Member.Name))
+        var unreachable = input.Observed.Unreachable.Where(view => !input.AssumedNewMembers.Contains(view.Member.Name))
             .Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})").ToList();
         return unreachable.Count == 0 ? null : string.Join("; ", unreachable);
     }

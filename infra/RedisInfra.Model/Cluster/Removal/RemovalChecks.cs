@@ -63,7 +63,7 @@ internal static class RemovalChecks
     /// <summary>Reports slots whose owner is unreachable and has no replica that can be promoted.</summary>
     private static IEnumerable<Diagnostic> Uncovered(RemovalInput input)
     {
-        var uncovered = SlotSet.All.Except(input.Covered);
+        var uncovered = SlotSet.All.Except(input.CoveredSlots);
         if (uncovered.IsEmpty || FailoverDue(input) is not null)
             yield break;
         var owner = input.UnknownPeers.FirstOrDefault(peer => peer.Record.Slots.Overlaps(uncovered));
@@ -117,7 +117,7 @@ internal static class RemovalChecks
 
     private static IEnumerable<Diagnostic> Masterless(RemovalInput input) =>
         input.Leaving.Where(view => input.NeedsSwitchover(view) && !input.StayingReplicasOf(view).Any())
-            .Where(view => !input.Changing.Any(other => other.Member.Shard == view.Member.Shard))
+            .Where(view => !input.MembersChangingShard.Any(other => other.Member.Shard == view.Member.Shard))
             .Select(view => ServerErrors.NoReplicaToPromote.At(
                 $"{input.Where}, member {view.Member.Name}",
                 $"This master of shard {view.Member.Shard} would be removed with "
@@ -127,7 +127,7 @@ internal static class RemovalChecks
 
     /// <summary>A new master doesn't know which slots its predecessor had open (redis #6339).</summary>
     private static IEnumerable<Diagnostic> OpenAtSwitchover(RemovalInput input) =>
-        input.Leaving.Where(input.NeedsSwitchover).Concat(input.Changing.Where(input.OwnsOldShard))
+        input.Leaving.Where(input.NeedsSwitchover).Concat(input.MembersChangingShard.Where(input.OwnsOldShard))
             .Where(view => !view.Self.OpenSlots.IsEmpty)
             .Select(view => ClusterErrors.OpenSlotsBeforeSwitchover.At(
                 $"{input.Where}, member {view.Member.Name}",
@@ -136,7 +136,7 @@ internal static class RemovalChecks
     /// <summary>Waits for the replica of a dead owner to be promoted.</summary>
     private static string? FailoverDue(RemovalInput input)
     {
-        var uncovered = SlotSet.All.Except(input.Covered);
+        var uncovered = SlotSet.All.Except(input.CoveredSlots);
         if (uncovered.IsEmpty)
             return null;
         foreach (var (_, record) in input.UnknownPeers.Where(peer => peer.Record.Slots.Overlaps(uncovered)))

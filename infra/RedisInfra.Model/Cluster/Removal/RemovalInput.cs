@@ -24,7 +24,7 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     public string Where => $"Redis Cluster \"{Request.Staying.Name}\"";
 
     /// <summary>All slots that the answering members claim for themselves.</summary>
-    public SlotSet Covered => Observed.ClaimedSlots;
+    public SlotSet CoveredSlots => Observed.ClaimedSlots;
 
     /// <summary>Whether staying members own all slots.</summary>
     public bool IsCarriedByStaying => Staying.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))
@@ -69,7 +69,7 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     /// </summary>
     public int ShardOf(NodeView.Live view)
     {
-        if (!Request.Changing.TryGetValue(view.Member.Name, out var oldShard))
+        if (!Request.OldShardsByMember.TryGetValue(view.Member.Name, out var oldShard))
             return view.Member.Shard;
 
         var hasOtherOwner = Observed.Live.Any(other => other.Member.Shard == oldShard && !other.Self.Slots.IsEmpty);
@@ -81,8 +81,8 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
         Observed.Live.FirstOrDefault(view => !view.Self.Slots.IsEmpty && ShardOf(view) == shard);
 
     /// <summary>Members that change their shard and are part of the cluster, by name.</summary>
-    public IEnumerable<NodeView.Live> Changing =>
-        Staying.Where(view => Request.Changing.ContainsKey(view.Member.Name) && view.Records.Length > 1)
+    public IEnumerable<NodeView.Live> MembersChangingShard =>
+        Staying.Where(view => Request.OldShardsByMember.ContainsKey(view.Member.Name) && view.Records.Length > 1)
             .OrderBy(view => view.Member.Name, StringComparer.Ordinal);
 
     /// <summary>Whether a member that changes its shard still owns the slots of the old one.</summary>
@@ -92,7 +92,7 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     /// <summary>Whether a member must follow the owner of another shard and doesn't yet.</summary>
     public bool IsToFollow(NodeView.Live view)
     {
-        if (!Request.Changing.ContainsKey(view.Member.Name) || !view.Self.Slots.IsEmpty)
+        if (!Request.OldShardsByMember.ContainsKey(view.Member.Name) || !view.Self.Slots.IsEmpty)
             return false;
 
         return OwnerOf(view.Member.Shard) is { } owner && view.Self.Master != owner.Self.Id;

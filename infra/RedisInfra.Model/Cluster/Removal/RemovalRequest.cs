@@ -15,13 +15,13 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
     /// Staying members that change their shard: their names and their old shards. Both the old and the new shard have
     /// other members that stay. Empty by default.
     /// </summary>
-    public ImmutableDictionary<string, int> Changing { get; init; } = ImmutableDictionary<string, int>.Empty;
+    public ImmutableDictionary<string, int> OldShardsByMember { get; init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>
     /// The names of leaving members whose pods are deleted afterwards, and whose data files are erased when the pods
     /// stop. These members aren't reset, so they redirect clients until the end. Empty by default.
     /// </summary>
-    public ImmutableHashSet<string> Retiring { get; init; } = [];
+    public ImmutableHashSet<string> RetiringMemberNames { get; init; } = [];
 
     /// <summary>All members to observe: the staying ones, then the leaving ones.</summary>
     public IEnumerable<Member> Members => Staying.Members.Concat(Leaving);
@@ -49,7 +49,7 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
             [.. existing.Where(member => leaving.Contains(member.Name))
                 .Select(member => member with { Shard = numbers[member.Shard] })])
         {
-            Changing = existing.Where(member => changing.ContainsKey(member.Name))
+            OldShardsByMember = existing.Where(member => changing.ContainsKey(member.Name))
                 .ToImmutableDictionary(member => member.Name, member => numbers[member.Shard]),
         };
     }

@@ -8,10 +8,10 @@ namespace RedisInfra.Model.Cluster.Removal;
 /// <summary>Builds the steps that remain of a removal, in the order of their phases.</summary>
 internal static class RemovalStepBuilder
 {
-    public static ImmutableArray<RemovalStep> Build(RemovalInput input, IReadOnlySet<string> cleared) =>
+    public static ImmutableArray<RemovalStep> Build(RemovalInput input, IReadOnlySet<string> resetInThisRun) =>
     [
-        .. ForgetGone(input), .. Changes(input), .. Switchovers(input), .. MoveSlots(input),
-        .. Follows(input), .. Forgets(input), .. Resets(input, cleared),
+        .. ForgetGone(input), .. ShardChangeSteps(input), .. Switchovers(input), .. MoveSlots(input),
+        .. ReassignReplicaSteps(input), .. Forgets(input), .. Resets(input, resetInThisRun),
     ];
 
     /// <summary>Returns why the first step can't be taken yet; null if it can.</summary>
@@ -60,7 +60,7 @@ internal static class RemovalStepBuilder
         if (!linked.IsEmpty)
             return linked;
 
-        var joining = input.Changing.Where(view => view.Member.Shard == master.Member.Shard)
+        var joining = input.MembersChangingShard.Where(view => view.Member.Shard == master.Member.Shard)
             .Where(view => input.IsToFollow(view) || input.OwnsOldShard(view));
         return [.. joining.Select(view => view.Member).Take(1)];
     }
@@ -75,11 +75,11 @@ internal static class RemovalStepBuilder
     /// The steps for members that change their shard. A replica starts to replicate the master of its new shard. A
     /// master first does a switchover in its old shard.
     /// </summary>
-    private static IEnumerable<RemovalStep> Changes(RemovalInput input)
+    private static IEnumerable<RemovalStep> ShardChangeSteps(RemovalInput input)
     {
-        foreach (var view in input.Changing)
+        foreach (var view in input.MembersChangingShard)
         {
-            var oldShard = input.Request.Changing[view.Member.Name];
+            var oldShard = input.Request.OldShardsByMember[view.Member.Name];
             var reason = $"{view.Member.Name} changes from shard {oldShard} to {view.Member.Shard}";
             if (input.OwnsOldShard(view))
             {
@@ -119,7 +119,7 @@ internal static class RemovalStepBuilder
     /// The steps that give staying replicas of a leaving master another master. Such replicas exist in an adopted
     /// cluster whose replicas are distributed differently from the declaration.
     /// </summary>
-    private static IEnumerable<RemovalStep> Follows(RemovalInput input)
+    private static IEnumerable<RemovalStep> ReassignReplicaSteps(RemovalInput input)
     {
         var followers = input.Staying.Where(view => view.Self.Master is not null)
             .CountBy(view => view.Self.Master!.Value).ToDictionary();
@@ -152,12 +152,12 @@ internal static class RemovalStepBuilder
         }
     }
 
-    private static IEnumerable<RemovalStep> Resets(RemovalInput input, IReadOnlySet<string> cleared)
+    private static IEnumerable<RemovalStep> Resets(RemovalInput input, IReadOnlySet<string> resetInThisRun)
     {
         foreach (var view in input.Leaving)
         {
-            var retires = input.Request.Retiring.Contains(view.Member.Name) && input.IsPart(view);
-            var isCleared = cleared.Contains(view.Member.Name) && IsFresh(view);
+            var retires = input.Request.RetiringMemberNames.Contains(view.Member.Name) && input.BelongedToCluster(view);
+            var isCleared = resetInThisRun.Contains(view.Member.Name) && IsFresh(view);
             if (retires && !view.IsRetired)
                 yield return new RemovalStep.Retire(view.Member);
             else if (!retires && !isCleared)

@@ -39,7 +39,7 @@ public static class RepairPlanner
             return OpenSlots(observed, counts);
         if (settling is not null && !IsAboutReplicas(observed))
             return new RepairPlan([], [.. unrepaired], settling);
-        if (KeptRoles(observed) is { IsEmpty: false } kept)
+        if (RestoreReplicaMigration(observed) is { IsEmpty: false } kept)
             return new RepairPlan(kept, [.. unrepaired], null);
         var (moves, replicaProblems) = ReplicaChoice.Choose(where, observed);
         unrepaired.AddRange(replicaProblems);
@@ -61,7 +61,7 @@ public static class RepairPlanner
     /// The steps that set cluster-allow-replica-migration back to yes. There are none during an atomic slot migration,
     /// because the run that changed the setting may still be active and need it.
     /// </summary>
-    private static ImmutableArray<RepairStep> KeptRoles(ObservedCluster observed)
+    private static ImmutableArray<RepairStep> RestoreReplicaMigration(ObservedCluster observed)
     {
         if (observed.Live.Any(view => !view.SlotTasks.IsEmpty))
             return [];

@@ -102,7 +102,7 @@ public static class SentinelDrainPlanner
 
     private static IEnumerable<SentinelSetStep> Steps(SentinelSetView view, ObservedServer master)
     {
-        var observed = view.Seen;
+        var observed = view.Observation;
         // Settings that fewer members can't fulfil are lowered before members leave.
         var quorum = view.Declared.Quorum;
         foreach (var sentinel in view.Watching.Where(sentinel => sentinel.Quorum > quorum))

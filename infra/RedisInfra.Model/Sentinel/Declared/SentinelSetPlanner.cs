@@ -109,9 +109,9 @@ public static class SentinelSetPlanner
 
     private static IEnumerable<Diagnostic> Unsettled(SentinelSetView view, ObservedServer master)
     {
-        foreach (var finding in SentinelHealth.Check(view.Seen).Where(IsError))
+        foreach (var finding in SentinelHealth.Check(view.Observation).Where(IsError))
             yield return finding;
-        var leavingServers = view.Seen.Answering.Select(server => server.Endpoint).Where(view.IsLeaving);
+        var leavingServers = view.Observation.Answering.Select(server => server.Endpoint).Where(view.IsLeaving);
         var leavingSentinels = view.LeavingSentinels.Where(sentinel => sentinel.IsWatching)
             .Select(sentinel => sentinel.Endpoint);
         foreach (var endpoint in leavingServers.Concat(leavingSentinels))
@@ -124,7 +124,7 @@ public static class SentinelSetPlanner
         }
         foreach (var sentinel in view.Watching)
         {
-            var known = sentinel.Replicas.Select(replica => view.Seen.Identity(replica.Endpoint)).ToHashSet();
+            var known = sentinel.Replicas.Select(replica => view.Observation.Identity(replica.Endpoint)).ToHashSet();
             var replicas = view.Members.Where(member => member.RunId != master.RunId);
             foreach (var server in replicas.Where(replica => !known.Contains(replica.RunId)))
             {

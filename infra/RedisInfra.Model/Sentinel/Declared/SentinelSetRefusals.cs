@@ -10,7 +10,7 @@ internal static class SentinelSetRefusals
 {
     public static IEnumerable<Diagnostic> Find(SentinelSetView view) =>
     [
-        .. Denied(view.Seen), .. ForeignSentinels(view), .. Undeclared(view), .. ForeignReplicas(view),
+        .. Denied(view.Observation), .. ForeignSentinels(view), .. Undeclared(view), .. ForeignReplicas(view),
         .. SeveralMasters(view),
     ];
 
@@ -35,7 +35,7 @@ internal static class SentinelSetRefusals
         {
             if (sentinel.Replicas.Any(replica => view.IsOurs(replica.Endpoint)))
                 continue; // the same set: see Undeclared
-            if (!areAllThere && !view.Seen.AnswersAt(sentinel.Master))
+            if (!areAllThere && !view.Observation.AnswersAt(sentinel.Master))
                 continue; // it may be a declared server's old address
             yield return SentinelErrors.NameInUse.At(
                 $"sentinel {sentinel.Endpoint}",
@@ -47,7 +47,7 @@ internal static class SentinelSetRefusals
     private static IEnumerable<Diagnostic> Undeclared(SentinelSetView view)
     {
         var sentinels = view.Sentinels.Concat(view.LeavingSentinels).Select(sentinel => sentinel.Id).ToHashSet();
-        foreach (var sentinel in view.Seen.Watching.Where(sentinel => !sentinels.Contains(sentinel.Id)))
+        foreach (var sentinel in view.Observation.Watching.Where(sentinel => !sentinels.Contains(sentinel.Id)))
         {
             yield return SentinelErrors.Undeclared.At(
                 $"sentinel {sentinel.Endpoint}",
@@ -55,7 +55,7 @@ internal static class SentinelSetRefusals
                 cause: "It counts for the majority.",
                 remedy: "Declare it, or run SENTINEL REMOVE there and stop it.");
         }
-        var undeclaredServers = view.Seen.Answering.Where(server => IsUndeclared(view, server.Endpoint));
+        var undeclaredServers = view.Observation.Answering.Where(server => IsUndeclared(view, server.Endpoint));
         foreach (var server in undeclaredServers.Where(server => IsInSet(view, server)))
         {
             yield return SentinelErrors.Undeclared.At(
@@ -72,7 +72,7 @@ internal static class SentinelSetRefusals
     /// <summary>Whether the server is the set's master, or a known replica of a declared master.</summary>
     private static bool IsInSet(SentinelSetView view, ObservedServer server)
     {
-        if (view.Seen.Master is not { } master)
+        if (view.Observation.Master is not { } master)
             return false;
         if (server.RunId == master.RunId)
             return true;
@@ -101,14 +101,15 @@ internal static class SentinelSetRefusals
     /// </summary>
     private static bool FollowsOtherSet(SentinelSetView view, ObservedServer server)
     {
-        var followed = view.Seen.Answering.FirstOrDefault(other => other.RunId == view.Seen.Identity(server.Follows));
+        var followed = view.Observation.Answering.FirstOrDefault(
+            other => other.RunId == view.Observation.Identity(server.Follows));
         return followed is not null && !view.IsKnown(followed);
     }
 
     /// <summary>Reports several masters with keys, of which only one could keep them.</summary>
     private static IEnumerable<Diagnostic> SeveralMasters(SentinelSetView view)
     {
-        var isWatched = view.Seen.Watching.Any();
+        var isWatched = view.Observation.Watching.Any();
         var masters = view.Members.Where(server => server.IsMaster && server.Keys > 0
             && !(isWatched && view.IsKnown(server))).ToList();
         if (masters.Count > (isWatched ? 0 : 1))

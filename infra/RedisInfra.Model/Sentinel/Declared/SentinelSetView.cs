@@ -12,7 +12,7 @@ internal sealed class SentinelSetView
 
     public SentinelSetView(ObservedSet seen, DeclaredSet declared, IEnumerable<DeclaredMember> leaving)
     {
-        Seen = seen;
+        Observation = seen;
         Declared = declared;
         Members = AnsweringServers(declared.Members);
         Sentinels = AnsweringSentinels(declared.Sentinels);
@@ -22,7 +22,7 @@ internal sealed class SentinelSetView
             [.. AnsweringSentinels(leaving).Where(sentinel => Sentinels.All(other => other.Id != sentinel.Id))];
     }
 
-    public ObservedSet Seen { get; }
+    public ObservedSet Observation { get; }
 
     public DeclaredSet Declared { get; }
 
@@ -39,33 +39,34 @@ internal sealed class SentinelSetView
     public IEnumerable<ObservedSentinel> Watching => Sentinels.Where(sentinel => sentinel.IsWatching);
 
     /// <summary>Whether the address belongs to a declared server.</summary>
-    public bool IsOurs(string endpoint) => _ours.Contains(endpoint) || _ours.Contains(Seen.Identity(endpoint));
+    public bool IsOurs(string endpoint) => _ours.Contains(endpoint) || _ours.Contains(Observation.Identity(endpoint));
 
     /// <summary>Whether the address belongs to a leaving server.</summary>
     public bool IsLeaving(string endpoint) =>
-        !IsOurs(endpoint) && (_leaving.Contains(endpoint) || _leaving.Contains(Seen.Identity(endpoint)));
+        !IsOurs(endpoint) && (_leaving.Contains(endpoint) || _leaving.Contains(Observation.Identity(endpoint)));
 
     /// <summary>Whether a server replicates that master, whichever address either uses for the other.</summary>
     public bool Follows(ObservedServer server, ObservedServer master) => server.IsReplicaOf(master)
-        || (!server.IsMaster && Seen.Identity(server.Follows) == master.RunId);
+        || (!server.IsMaster && Observation.Identity(server.Follows) == master.RunId);
 
     /// <summary>Whether a Sentinel knows the server.</summary>
-    public bool IsKnown(ObservedServer server) => Seen.Watching.Any(sentinel =>
-        Seen.Identity(sentinel.Master) == server.RunId
-        || sentinel.Replicas.Any(replica => Seen.Identity(replica.Endpoint) == server.RunId));
+    public bool IsKnown(ObservedServer server) => Observation.Watching.Any(sentinel =>
+        Observation.Identity(sentinel.Master) == server.RunId
+        || sentinel.Replicas.Any(replica => Observation.Identity(replica.Endpoint) == server.RunId));
 
     private ImmutableHashSet<string> Identities(IEnumerable<DeclaredMember> members) =>
-        [.. members.SelectMany(member => (string[])[member.Endpoint, Seen.Identity(member.Endpoint)])];
+        [.. members.SelectMany(member => (string[])[member.Endpoint, Observation.Identity(member.Endpoint)])];
 
     private ImmutableArray<ObservedServer> AnsweringServers(IEnumerable<DeclaredMember> members) =>
     [
-        .. members.Select(member => Seen.Servers.FirstOrDefault(server => server.Endpoint == member.Endpoint))
+        .. members.Select(member => Observation.Servers.FirstOrDefault(server => server.Endpoint == member.Endpoint))
             .OfType<ObservedServer>().Where(server => server.Problem is null),
     ];
 
     private ImmutableArray<ObservedSentinel> AnsweringSentinels(IEnumerable<DeclaredMember> members) =>
     [
-        .. members.Select(member => Seen.Sentinels.FirstOrDefault(sentinel => sentinel.Endpoint == member.Endpoint))
+        .. members.Select(
+            member => Observation.Sentinels.FirstOrDefault(sentinel => sentinel.Endpoint == member.Endpoint))
             .OfType<ObservedSentinel>().Where(sentinel => sentinel.Problem is null),
     ];
 }

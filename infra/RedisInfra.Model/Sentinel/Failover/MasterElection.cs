@@ -17,7 +17,7 @@ internal static class MasterElection
     {
         var self = input.Self;
         var set = input.Set;
-        var running = set.Running.ToList();
+        var running = set.RunningMembers.ToList();
         if (running.Any(replica => replica.IsLinkUp && running.All(member => member.Host != replica.Upstream)))
             return Hold("no master answers, but a replica still has its link");
 
@@ -54,24 +54,24 @@ internal static class MasterElection
         if (set.Members.Any(member => member.Phase == MemberPhase.Loading && !self.Term.IsAfter(member.Term)))
             return Hold("no master answers, and a member that may have newer data loads it");
 
-        var named = set.Named;
+        var named = set.LatestSentinelTerm;
         var isNamedMasterUp = set.Sentinels.Any(sentinel => sentinel.Term == named && !sentinel.IsMasterDown);
         if (isNamedMasterUp && MayBeMaster(named.Master, set))
             return Hold($"{named.Master} doesn't answer, but a Sentinel considers it up");
 
         // Only an AOF has all of a master's writes. The master's RDB file may be older than the data of a replica.
-        var hasAllWrites = set.Latest.Master == self.Host && self.IsFromAof;
+        var hasAllWrites = set.LatestTerm.Master == self.Host && self.IsFromAof;
         var supporters = set.Sentinels.Count(sentinel => sentinel.Term.Master == self.Host);
         if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
             return input.After(10, s_missing, Campaign("the Sentinels haven't replaced it"));
 
         // If nobody knows the last master, as after a destroy, the files of all members that answer may be outdated.
-        if (named == Term.None && !set.Running.Any(member => member.HasJoined))
+        if (named == Term.None && !set.RunningMembers.Any(member => member.HasJoined))
             return Hold(s_missing);
 
         // If all members that answer have restarted, the master may have taken writes after they had stopped.
-        var hasWitness = set.Running.Any(member => member.HasJoined || member.Host == set.Latest.Master);
-        if (hasWitness && IsMajority(set.Running.Count(), set.DeclaredMembers))
+        var hasWitness = set.RunningMembers.Any(member => member.HasJoined || member.Host == set.LatestTerm.Master);
+        if (hasWitness && IsMajority(set.RunningMembers.Count(), set.DeclaredMembers))
             return input.After(30, s_missing, Campaign("it has the newest data of most members"));
         return Hold(s_missing);
     }
@@ -82,7 +82,7 @@ internal static class MasterElection
     /// </summary>
     private static bool HasSeenMasterEnd(MemberReport self, SentinelObservation set)
     {
-        var isUpToDate = self.HasJoined && !set.Latest.IsAfter(self.Term);
+        var isUpToDate = self.HasJoined && !set.LatestTerm.IsAfter(self.Term);
         if (!isUpToDate || set.DeclaredMembers.Any(host => MayBeMaster(host, set)))
             return false;
         return set.Members.Any(master => master.Host == self.Term.Master && master.Phase != MemberPhase.Running
@@ -100,8 +100,8 @@ internal static class MasterElection
         // The AOF of a master has all writes of its term, but no offset. Its agent may not have recorded the term for
         // which the Sentinels have promoted it.
         var hasAof = member is { IsFromAof: true, Contents: Contents.Keys };
-        var isRestartedMaster = hasAof && !member.HasJoined && set.Named.Master == member.Host;
-        var term = isRestartedMaster ? Term.Latest([member.Term, set.Named]) : member.Term;
+        var isRestartedMaster = hasAof && !member.HasJoined && set.LatestSentinelTerm.Master == member.Host;
+        var term = isRestartedMaster ? Term.Latest([member.Term, set.LatestSentinelTerm]) : member.Term;
         var hasAllWrites = hasAof && term.Master == member.Host;
         var ordinal = set.DeclaredMembers.TakeWhile(host => host != member.Host).Count();
         return (member.Contents, term.Number, hasAllWrites, member.Offset, member.IsPromotable, -ordinal);

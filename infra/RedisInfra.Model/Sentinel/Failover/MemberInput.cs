@@ -10,7 +10,7 @@ public sealed record MemberInput(
     MemberReport Self, SentinelObservation Set, int Port, MemberDecision Last, TimeSpan Since, DateTimeOffset Now)
 {
     /// <summary>The other members whose servers answer.</summary>
-    public IEnumerable<MemberReport> Others => Set.Running.Where(member => member.Host != Self.Host);
+    public IEnumerable<MemberReport> Others => Set.RunningMembers.Where(member => member.Host != Self.Host);
 
     /// <summary>A new term with this member as the master.</summary>
     public Term NextTerm => Set.NextTerm(Self.Host, Now);

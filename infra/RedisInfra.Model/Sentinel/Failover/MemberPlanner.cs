@@ -35,7 +35,7 @@ public static class MemberPlanner
 
     /// <summary>Whether this replica's master has paused writes, and waits for a replica to confirm them.</summary>
     public static bool IsAwaited(MemberReport self, SentinelObservation set) =>
-        self.IsLinkUp && set.Running.Any(member => member.IsSwitchingOver && member.Host == self.Upstream);
+        self.IsLinkUp && set.RunningMembers.Any(member => member.IsSwitchingOver && member.Host == self.Upstream);
 
     /// <summary>The next step of a member whose server is running.</summary>
     public static MemberDecision Next(MemberInput input)
@@ -60,7 +60,7 @@ public static class MemberPlanner
     private static MemberDecision PlanRole(MemberInput input)
     {
         var self = input.Self;
-        var latestMaster = input.Set.Latest.Master;
+        var latestMaster = input.Set.LatestTerm.Master;
         if (!self.IsMaster)
             return PlanReplica(input);
         if (latestMaster == self.Host)
@@ -87,7 +87,7 @@ public static class MemberPlanner
     private static MemberDecision PlanMaster(MemberInput input)
     {
         var self = input.Self;
-        var term = input.Set.Latest with { ReplicationId = self.ReplicationId! };
+        var term = input.Set.LatestTerm with { ReplicationId = self.ReplicationId! };
 
         // A Sentinel only accepts another master with a higher term.
         var isDisputed = input.Set.Sentinels
@@ -126,7 +126,7 @@ public static class MemberPlanner
         const string Unnamed = "it was promoted, but the Sentinels don't name it yet";
         var self = input.Self;
         var set = input.Set;
-        var latest = set.Latest;
+        var latest = set.LatestTerm;
         var isFollowedByOldMaster = input.Others
             .Any(member => member.Host == latest.Master && member.Upstream == self.Host && !member.IsSwitchingOver);
         if (isFollowedByOldMaster)
@@ -176,7 +176,7 @@ public static class MemberPlanner
         var isFollowing = self.Upstream == master.Host && self.UpstreamPort == input.Port;
         if (isFollowing && self.IsLinkUp && self.ReplicationId == master.ReplicationId)
         {
-            var term = input.Set.Latest with { ReplicationId = master.ReplicationId! };
+            var term = input.Set.LatestTerm with { ReplicationId = master.ReplicationId! };
             if (term != self.Term)
                 return RecordTerm(term, $"it has the data of {master.Host}");
             if (!self.HasJoined)
@@ -184,7 +184,7 @@ public static class MemberPlanner
             return new(MemberStep.Stay, $"it is a replica of {master.Host}");
         }
 
-        if (WouldLoseData(self, master, input.Set.Latest))
+        if (WouldLoseData(self, master, input.Set.LatestTerm))
         {
             var reason = $"it doesn't copy {master.Host}, which is empty. To keep the data here, see \"If the newest "
                 + "data was missing\" in docs/explanation/sentinel-failover.md";

@@ -14,24 +14,27 @@ public sealed record SentinelObservation(
     /// <summary>
     /// The members whose servers answer, except those for which <see cref="HasForeignTerm"/> is true.
     /// </summary>
-    public IEnumerable<MemberReport> Running => Trusted.Where(member => member.Phase == MemberPhase.Running);
+    public IEnumerable<MemberReport> RunningMembers =>
+        TrustedMembers.Where(member => member.Phase == MemberPhase.Running);
 
     /// <summary>The latest term that a Sentinel knows.</summary>
-    public Term Named => Term.Latest(Sentinels.Select(sentinel => sentinel.Term));
+    public Term LatestSentinelTerm => Term.Latest(Sentinels.Select(sentinel => sentinel.Term));
 
     /// <summary>The latest term that a Sentinel knows, or a member that has no foreign term.</summary>
-    public Term Latest => Term.Latest(Trusted.Select(member => member.Term).Append(Named));
+    public Term LatestTerm => Term.Latest(TrustedMembers.Select(member => member.Term).Append(LatestSentinelTerm));
 
     /// <summary>The master of the latest term; null unless it answers as a master.</summary>
-    public MemberReport? Master => Running.FirstOrDefault(member => member.IsMaster && member.Host == Latest.Master);
+    public MemberReport? Master =>
+        RunningMembers.FirstOrDefault(member => member.IsMaster && member.Host == LatestTerm.Master);
 
     /// <summary>Whether the server of every declared member answers.</summary>
-    public bool IsComplete => DeclaredMembers.All(host => Running.Any(member => member.Host == host));
+    public bool IsComplete => DeclaredMembers.All(host => RunningMembers.Any(member => member.Host == host));
 
     /// <summary>Whether a Sentinel that knows the latest term tries to promote a replica.</summary>
-    public bool IsPromoting => Sentinels.Any(sentinel => sentinel.IsPromoting && !Named.IsAfter(sentinel.Term));
+    public bool IsPromoting =>
+        Sentinels.Any(sentinel => sentinel.IsPromoting && !LatestSentinelTerm.IsAfter(sentinel.Term));
 
-    private IEnumerable<MemberReport> Trusted => Members.Where(member => !HasForeignTerm(member));
+    private IEnumerable<MemberReport> TrustedMembers => Members.Where(member => !HasForeignTerm(member));
 
     /// <summary>
     /// Whether a member has just started with a later term than the serving members, although its data has never been
@@ -40,7 +43,7 @@ public sealed record SentinelObservation(
     /// </summary>
     public bool HasForeignTerm(MemberReport member)
     {
-        if (member.HasJoined || member.IsMaster || member.PastTerms is null || !member.Term.IsAfter(Named))
+        if (member.HasJoined || member.IsMaster || member.PastTerms is null || !member.Term.IsAfter(LatestSentinelTerm))
             return false;
 
         // The term of the serving members only counts if most Sentinels confirm it. Without that confirmation, the
@@ -61,5 +64,5 @@ public sealed record SentinelObservation(
     /// only unreachable members and Sentinels know.
     /// </summary>
     public Term NextTerm(string master, DateTimeOffset now) =>
-        new(Math.Max(Latest.Number + 1, now.ToUnixTimeSeconds()), master);
+        new(Math.Max(LatestTerm.Number + 1, now.ToUnixTimeSeconds()), master);
 }

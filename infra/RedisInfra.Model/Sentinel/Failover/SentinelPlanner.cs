@@ -11,7 +11,8 @@ public static class SentinelPlanner
     /// What a Sentinel should monitor; <see cref="Term.None"/> if nobody knows. While no master answers, the
     /// terms of the members don't count, because an absent member may have a later term.
     /// </summary>
-    public static Term ToMonitor(SentinelObservation set) => set.Master is null ? set.Named : set.Latest;
+    public static Term ToMonitor(SentinelObservation set) =>
+        set.Master is null ? set.LatestSentinelTerm : set.LatestTerm;
 
     /// <summary>The next step.</summary>
     /// <param name="self">The Sentinel.</param>

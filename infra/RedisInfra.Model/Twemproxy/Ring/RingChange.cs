@@ -16,18 +16,18 @@ public sealed class RingChange
     private RingChange(KeyRing old, KeyRing desired, ImmutableArray<Member> members,
         ImmutableArray<int> oldMembers, ImmutableArray<int> newMembers)
     {
-        Old = old;
-        New = desired;
+        OldRing = old;
+        NewRing = desired;
         Members = members;
         _oldMembers = oldMembers;
         _newMembers = newMembers;
     }
 
     /// <summary>The present ring.</summary>
-    public KeyRing Old { get; }
+    public KeyRing OldRing { get; }
 
     /// <summary>The declared ring.</summary>
-    public KeyRing New { get; }
+    public KeyRing NewRing { get; }
 
     /// <summary>The servers: those of the new ring in order, then those that are only in the old one.</summary>
     public ImmutableArray<Member> Members { get; }
@@ -67,15 +67,15 @@ public sealed class RingChange
     }
 
     /// <summary>The index in <see cref="Members"/> of the server that has a key before the change.</summary>
-    public int OldOwner(ReadOnlySpan<byte> key) => _oldMembers[Old.IndexOf(key)];
+    public int OldOwner(ReadOnlySpan<byte> key) => _oldMembers[OldRing.IndexOf(key)];
 
     /// <summary>The index in <see cref="Members"/> of the server that has a key after the change.</summary>
-    public int NewOwner(ReadOnlySpan<byte> key) => _newMembers[New.IndexOf(key)];
+    public int NewOwner(ReadOnlySpan<byte> key) => _newMembers[NewRing.IndexOf(key)];
 
     /// <summary>The shares of all hashes that move, by server: the least possible for this change.</summary>
     public ImmutableArray<RingShare> Shares() =>
     [
-        .. RingShares.Compute(Old, New)
+        .. RingShares.Compute(OldRing, NewRing)
             .GroupBy(share => (From: _oldMembers[share.Old], To: _newMembers[share.Desired]))
             .Where(pair => pair.Key.From != pair.Key.To)
             .OrderBy(pair => pair.Key.From).ThenBy(pair => pair.Key.To)

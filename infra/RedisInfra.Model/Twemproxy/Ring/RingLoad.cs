@@ -13,7 +13,7 @@ public sealed record RingLoad(
     ImmutableArray<long> Bytes)
 {
     /// <summary>A refusal for each key that must move, but is too big for its server's memory.</summary>
-    public ImmutableArray<Diagnostic> Outsized { get; init; } = [];
+    public ImmutableArray<Diagnostic> OversizedKeyRefusals { get; init; } = [];
 
     /// <summary>Number of all keys.</summary>
     public long TotalKeys => Keys.Sum();

@@ -29,7 +29,7 @@ public static class RingMoveChecks
             if (load is not null)
                 refusals.AddRange(CheckMemory(servers[i], i, load));
         }
-        refusals.AddRange(load?.Outsized ?? []);
+        refusals.AddRange(load?.OversizedKeyRefusals ?? []);
         if (load is not null)
             refusals.AddRange(CheckMisplacedKeys(change, load));
         return refusals.ToImmutable();

@@ -37,7 +37,7 @@ public static class RingPlanner
         if (!change.Staying.Contains(from))
             return $"{from.Name} leaves the ring";
 
-        var isNew = change.Old.Servers.All(server => server.Name != to.Name && server.Endpoint != to.Endpoint);
+        var isNew = change.OldRing.Servers.All(server => server.Name != to.Name && server.Endpoint != to.Endpoint);
         return isNew ? $"{to.Name} joins the ring" : "its place in the ring changes";
     }
 }

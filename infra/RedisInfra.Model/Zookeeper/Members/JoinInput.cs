@@ -1,10 +1,10 @@
 namespace RedisInfra.Model.Zookeeper.Members;
 
 /// <summary>What the agent of a ZooKeeper server knows while its server waits for the start.</summary>
-/// <param name="Own">What the server's volumes hold.</param>
+/// <param name="OwnState">What the server's volumes hold.</param>
 /// <param name="Host">The server's host name.</param>
-/// <param name="Declared">The declared number of servers.</param>
-public sealed record JoinInput(SavedState Own, string Host, int Declared)
+/// <param name="DeclaredServerCount">The declared number of servers.</param>
+public sealed record JoinInput(SavedState OwnState, string Host, int DeclaredServerCount)
 {
     /// <summary>The answers to <c>conf</c> of the other servers that run.</summary>
     public IReadOnlyList<string> Configurations { get; init; } = [];

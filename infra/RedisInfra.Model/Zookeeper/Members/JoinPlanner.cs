@@ -31,7 +31,7 @@ public static class JoinPlanner
 
     private static JoinDecision Join(JoinInput input, string serving)
     {
-        var saved = input.Own;
+        var saved = input.OwnState;
         var isAhead = saved.HasData && (saved.Version > VersionOf(serving) || saved.Epoch > LeaderEpoch(input));
         if (isAhead)
             return Ahead();
@@ -56,7 +56,7 @@ public static class JoinPlanner
 
     private static JoinDecision PlanWithoutLeader(JoinInput input)
     {
-        var saved = input.Own;
+        var saved = input.OwnState;
         // A server with newer files would win the election that the other servers are holding.
         if (input.WasAhead)
             return Ahead();
@@ -74,8 +74,8 @@ public static class JoinPlanner
 
     private static JoinDecision PlanEmptyServer(JoinInput input)
     {
-        if (input.Own.Id != 1 || input.FormedSize > 0)
-            return Wait($"server {input.Own.Id} has no data: it waits for the other servers");
+        if (input.OwnState.Id != 1 || input.FormedSize > 0)
+            return Wait($"server {input.OwnState.Id} has no data: it waits for the other servers");
         if (input.Peers.FirstOrDefault(peer => peer.HasData) is { } holder)
             return Wait($"server {holder.Id} has data, so no new ensemble is started. If it stays so, see {Guide}");
         if (Unreachable(input) is [_, ..] missing)
@@ -93,7 +93,7 @@ public static class JoinPlanner
     /// </summary>
     private static JoinDecision PlanWithUnconfirmedList(JoinInput input)
     {
-        var saved = input.Own;
+        var saved = input.OwnState;
         if (Unreachable(input) is [_, ..] missing)
             return Wait($"it compares its files with those of all other servers first. {NoAnswer(missing)}");
 
@@ -120,7 +120,8 @@ public static class JoinPlanner
         && Voters(newer).Except(Voters(older)).Count() > 1;
 
     private static List<int> Unreachable(JoinInput input) =>
-        [.. Enumerable.Range(1, input.Declared).Except(input.Peers.Append(input.Own).Select(server => server.Id))];
+        [.. Enumerable.Range(1, input.DeclaredServerCount).Except(
+            input.Peers.Append(input.OwnState).Select(server => server.Id))];
 
     private static string NoAnswer(List<int> ids) => $"No answer from the agent of server {string.Join(", ", ids)}";
 
@@ -145,7 +146,7 @@ public static class JoinPlanner
         list.Split('\n').Select(ZookeeperServer.Read).OfType<ZookeeperServer>();
 
     private static string LineOf(JoinInput input, string role) =>
-        $"{ServerPrefix}{input.Own.Id}={input.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
+        $"{ServerPrefix}{input.OwnState.Id}={input.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
 
     /// <summary>
     /// The epoch of the leader; null if no leader has answered. Followers aren't used, because they show the previous

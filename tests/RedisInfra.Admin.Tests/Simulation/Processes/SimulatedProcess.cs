@@ -79,13 +79,14 @@ internal sealed class SimulatedProcess : INodes, IDisposable
             return Task.FromException<RespValue[]>(new RedisConnectionException(
                 ConnectionFailure.Closed, $"the connection to {member.Name} was lost"));
         }
-        return ConnectionTo(member, options.Aside)
+        return ConnectionTo(member, options.UsesSecondConnection)
             .SendAsync(commands, options.Timeout ?? Access.CommandTimeout, cancellationToken);
     }
 
-    public async Task<NamedConnection> NameAsync(Member member, string name, CancellationToken cancellationToken)
+    public async Task<NamedConnection> SetConnectionNameAsync(
+        Member member, string name, CancellationToken cancellationToken)
     {
-        World.Pump.CheckThread(nameof(NameAsync));
+        World.Pump.CheckThread(nameof(SetConnectionNameAsync));
         if (!IsAlive)
             await s_never.Task;
         if (World.Find(member) is null)
@@ -99,7 +100,7 @@ internal sealed class SimulatedProcess : INodes, IDisposable
         return new NamedConnection(connection.Number, connection.Name);
     }
 
-    public async Task UnnameAsync(Member member, string name, CancellationToken cancellationToken)
+    public async Task ClearConnectionNameAsync(Member member, string name, CancellationToken cancellationToken)
     {
         if (!IsAlive)
             await s_never.Task;

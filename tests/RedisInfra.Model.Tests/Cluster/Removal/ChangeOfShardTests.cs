@@ -107,7 +107,7 @@ public sealed class ChangeOfShardTests
         Assert.Equal(["a-0 0", "a-1 0", "b-0 1", "b-1 1", "a-2 2", "b-2 2"],
             request.Staying.Members.Select(member => $"{member.Name} {member.Shard}"));
         Assert.All(request.Leaving, member => Assert.Equal(2, member.Shard));
-        Assert.Equal([0, 1], request.Changing.OrderBy(pair => pair.Key).Select(pair => pair.Value));
+        Assert.Equal([0, 1], request.OldShardsByMember.OrderBy(pair => pair.Key).Select(pair => pair.Value));
     }
 
     private static void HandOver(StandingCluster cluster, string from, string to)

@@ -44,8 +44,10 @@ public class RepairPlannerTests
         cluster["c-0"].Slots = cluster["c-0"].Slots.Union(SlotSet.FromSlots(cluster["b-0"].Slots.First()));
 
         AssertLeft(cluster, "RI3403");
-        Assert.Contains(Plan(cluster).Left, found => found.Where.EndsWith("member b-0", StringComparison.Ordinal));
-        Assert.Contains(Plan(cluster).Left, found => found.Text.Contains("b-0 and c-0", StringComparison.Ordinal));
+        Assert.Contains(
+            Plan(cluster).UnrepairedProblems, found => found.Where.EndsWith("member b-0", StringComparison.Ordinal));
+        Assert.Contains(
+            Plan(cluster).UnrepairedProblems, found => found.Text.Contains("b-0 and c-0", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -147,7 +149,7 @@ public class RepairPlannerTests
         if (moves)
             AssertFollows(cluster, ("b-1", "b-0"));
         else
-            Assert.Equal("RI3406", Plan(cluster).Left[0].Code);
+            Assert.Equal("RI3406", Plan(cluster).UnrepairedProblems[0].Code);
     }
 
     [Theory]
@@ -165,7 +167,7 @@ public class RepairPlannerTests
         if (moves)
             AssertFollows(cluster, ("b-1", "b-0"));
         else
-            Assert.Equal("RI3406", Plan(cluster).Left[0].Code);
+            Assert.Equal("RI3406", Plan(cluster).UnrepairedProblems[0].Code);
     }
 
     [Fact]
@@ -187,7 +189,7 @@ public class RepairPlannerTests
         var plan = Plan(cluster);
 
         Assert.Empty(plan.Steps);
-        Assert.Equal(["RI3033"], plan.Left.Select(found => found.Code));
+        Assert.Equal(["RI3033"], plan.UnrepairedProblems.Select(found => found.Code));
     }
 
     private static void AssertFollows(StandingCluster cluster, params (string, string)[] expected) =>
@@ -199,7 +201,7 @@ public class RepairPlannerTests
         var plan = Plan(cluster);
         Assert.Empty(plan.Steps);
         Assert.False(plan.IsSound);
-        Assert.Equal(codes, plan.Left.Select(found => found.Code).Distinct().Order());
+        Assert.Equal(codes, plan.UnrepairedProblems.Select(found => found.Code).Distinct().Order());
     }
 
     private static void Open(StandingCluster cluster, int slot)

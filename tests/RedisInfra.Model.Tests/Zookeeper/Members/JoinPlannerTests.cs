@@ -21,16 +21,16 @@ public sealed class JoinPlannerTests
     [Fact]
     public void Next_EmptyServerThatMayHaveLostItsDisk_Waits()
     {
-        var input = new JoinInput(Empty(1), "zk-1", Declared: 3) { Peers = [Empty(2), Empty(3)] };
+        var input = new JoinInput(Empty(1), "zk-1", DeclaredServerCount: 3) { Peers = [Empty(2), Empty(3)] };
         JoinInput[] turns =
         [
             input with { Peers = [] },
             input with { Peers = [Empty(2)] },
             input with { Peers = [Empty(2), Empty(2)] },
             input with { Peers = [Empty(2), Kept(3, size: 3, version: 5)] },
-            input with { Peers = [], Own = Empty(1) with { Servers = List(1) } },
+            input with { Peers = [], OwnState = Empty(1) with { Servers = List(1) } },
             input with { FormedSize = 3 },
-            input with { Own = Empty(2), Peers = [Empty(1), Empty(3)] },
+            input with { OwnState = Empty(2), Peers = [Empty(1), Empty(3)] },
         ];
 
         Assert.All(turns, waiting => Assert.False(JoinPlanner.Next(waiting).Starts));
@@ -42,7 +42,7 @@ public sealed class JoinPlannerTests
         SavedState[] servers = [Empty(1), Kept(2, size: 3, version: 5), Kept(3, size: 3, version: 5)];
 
         Assert.Equal([2, 3], Starting(servers));
-        Assert.False(JoinPlanner.Next(new(servers[1], "zk-2", Declared: 3) { Peers = [servers[2]] }).Starts);
+        Assert.False(JoinPlanner.Next(new(servers[1], "zk-2", DeclaredServerCount: 3) { Peers = [servers[2]] }).Starts);
     }
 
     [Theory]
@@ -63,7 +63,8 @@ public sealed class JoinPlannerTests
     [InlineData(1, 3, false)]
     public void Next_NobodyAnswers_OnlyAVoterOfTheFormedEnsembleStarts(int listed, int formed, bool starts)
     {
-        var input = new JoinInput(Kept(id: listed, listed, version: 5), "zk", Declared: 3) { FormedSize = formed };
+        var input =
+            new JoinInput(Kept(id: listed, listed, version: 5), "zk", DeclaredServerCount: 3) { FormedSize = formed };
 
         Assert.Equal(starts, JoinPlanner.Next(input).Starts);
     }
@@ -111,7 +112,8 @@ public sealed class JoinPlannerTests
     [InlineData(Leaderless, false)]
     public void Next_AnotherServerRuns_UsesTlsOnlyIfThatAcceptsIt(string answer, bool usesTls)
     {
-        var input = new JoinInput(Kept(1, size: 3, version: 5), "zk-1", Declared: 3) { Configurations = [answer] };
+        var input =
+            new JoinInput(Kept(1, size: 3, version: 5), "zk-1", DeclaredServerCount: 3) { Configurations = [answer] };
 
         Assert.Equal(usesTls, JoinPlanner.Next(input).MayUseTls);
     }
@@ -123,7 +125,7 @@ public sealed class JoinPlannerTests
     private static string List(int size) => string.Concat(
         Enumerable.Range(1, size).Select(id => $"server.{id}=zk-{id}:2888:3888:participant;0.0.0.0:2181\n"));
 
-    private static JoinInput Running(SavedState own) => new(own, "host", Declared: 5)
+    private static JoinInput Running(SavedState own) => new(own, "host", DeclaredServerCount: 5)
     {
         Configurations = [$"membership: \n{List(2)}version=f", Leaderless, $"membership: \n{List(3)}version=10"],
         Statuses = ["Zxid: 0x100000009\nMode: follower\n", Leaderless, LeaderOfEpochTwo],

@@ -8,7 +8,7 @@ namespace RedisInfra.Admin.Servers;
 /// exactly when it loses the changed value: a restart resets both, and CONFIG REWRITE keeps both. The marker is
 /// appended to proc-title-template, which only affects the title in process lists. Pure.
 /// </summary>
-internal static class SavedSetting
+internal static class ReplicaMigrationMarker
 {
     /// <summary>The setting that contains the marker; exists since Redis 6.2.</summary>
     public const string Holder = "proc-title-template";

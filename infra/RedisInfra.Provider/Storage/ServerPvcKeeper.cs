@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Storage;
 /// Does for a single server what a StatefulSet does with its PVC template. It creates the PVC unless it exists, and
 /// never changes it: <see cref="VolumeGrowth"/> makes it grow.
 /// </summary>
-internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineLog log)
+internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog log)
 {
     public async Task<bool> ExistsAsync(ServerClaim inputs, CancellationToken cancellationToken)
     {
@@ -97,7 +97,7 @@ internal sealed class ServerClaimKeeper(ProviderEnvironment environment, EngineL
         {
             try
             {
-                var place = new ObjectText("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                var place = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
                 if (await objects.GetAsync(place, cancellationToken) is { } found
                     && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
                 {

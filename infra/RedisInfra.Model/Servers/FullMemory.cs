@@ -2,7 +2,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Model.Rollout;
+namespace RedisInfra.Model.Servers;
 
 /// <summary>Decides whether a master refuses writes for lack of memory, or soon will. Pure.</summary>
 public static class FullMemory
@@ -26,7 +26,7 @@ public static class FullMemory
             return null;
 
         var isFull = used * 100 >= maxMemory * FullPercent;
-        var error = isFull ? CommandLineErrors.MemoryFull : CommandLineErrors.MemoryNearlyFull;
+        var error = isFull ? ServerErrors.MemoryFull : ServerErrors.MemoryNearlyFull;
         return error.At(
             name, $"The master uses {Amounts.Bytes(used)} of {Amounts.Bytes(maxMemory)} (maxmemory) with {policy}.");
     }

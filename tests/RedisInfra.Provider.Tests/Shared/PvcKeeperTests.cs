@@ -7,13 +7,13 @@ namespace RedisInfra.Provider.Tests.Shared;
 
 /// <summary>Claims and files of what is destroyed, which are kept or go as declared, and told of, whatever it is.
 /// </summary>
-public sealed class ClaimKeeperTests
+public sealed class PvcKeeperTests
 {
     private readonly FakeEngine _engine = new();
     private readonly FakePods _pods = new("data-cache-0", "data-cache-1");
     private readonly RedisInfraProvider _provider;
 
-    public ClaimKeeperTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
+    public PvcKeeperTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
         TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
 
     public static TheoryData<string, string> Kinds => new()
@@ -31,7 +31,7 @@ public sealed class ClaimKeeperTests
         await DeleteAsync(kind, Bags.Kubernetes());
 
         Assert.StartsWith(
-            $"keeps 2 claim(s) of {whose} with their data, because they are declared to outlive it: data-cache-0, "
+            $"keeps 2 PVC(s) of {whose} with their data, because they are declared to outlive it: data-cache-0, "
             + "data-cache-1. To list them: kubectl get pvc -n prod -l ", Assert.Single(_engine.Lines).Message);
         Assert.Empty(_pods.Deleted);
     }

@@ -5,7 +5,7 @@ namespace RedisInfra.Components;
 /// <param name="IsCluster">Whether they form a Redis Cluster.</param>
 /// <param name="HasReplicas">Whether masters have replicas.</param>
 /// <param name="IsPersistent">Whether the servers write their data to a volume.</param>
-internal sealed record Monitored(int Members, bool IsCluster, bool HasReplicas, bool IsPersistent);
+internal sealed record MonitoredServers(int Members, bool IsCluster, bool HasReplicas, bool IsPersistent);
 
 /// <summary>An alert of Prometheus.</summary>
 /// <param name="Name">The name of the alert.</param>

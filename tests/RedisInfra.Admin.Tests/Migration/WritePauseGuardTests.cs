@@ -10,15 +10,15 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Admin.Tests.Migration;
 
 /// <summary>A source that can't be asked never counts as one that has lost no write.</summary>
-public sealed class HandoffsTests
+public sealed class WritePauseGuardTests
 {
     private static readonly Member s_source = new("a", 0, 0, "127.0.0.1", 7000);
     private static readonly Member s_destination = new("b", 1, 0, "127.0.0.1", 7001);
 
-    private readonly Handoffs _handoffs;
+    private readonly WritePauseGuard _handoffs;
     private RespValue _migrationsOfSource = RespValue.Create([]);
 
-    public HandoffsTests()
+    public WritePauseGuardTests()
     {
         var nodes = new Mock<INodes>();
         nodes.Setup(n => n.Time).Returns(TimeProvider.System);
@@ -67,7 +67,7 @@ public sealed class HandoffsTests
     private static ObservedCluster Observation(bool isSourceReachable) =>
         new(isSourceReachable ? [View(s_source, "0"), View(s_destination, "1")] : [View(s_destination, "1")]);
 
-    private Handoffs.Handoff Start(int secondsAgo) => _handoffs.Started(
+    private WritePauseGuard.Handoff Start(int secondsAgo) => _handoffs.Started(
         new(s_source, IdOf(s_source), s_destination, IdOf(s_destination), [1], 100),
         SlotTaskDialect.For(MigrationMethod.ValkeyMigrateSlots), "job",
         TimeProvider.System.GetTimestamp() - (secondsAgo * TimeProvider.System.TimestampFrequency));

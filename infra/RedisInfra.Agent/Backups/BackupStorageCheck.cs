@@ -5,7 +5,7 @@ using static RedisInfra.Agent.BackupCommand;
 namespace RedisInfra.Agent;
 
 /// <summary>Finds a wrong backup storage, credential or encryption key before any backup depends on it.</summary>
-internal static class TargetCheck
+internal static class BackupStorageCheck
 {
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {

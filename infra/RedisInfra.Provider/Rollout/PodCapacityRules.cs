@@ -11,7 +11,7 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Decides whether Kubernetes has room for the pods that replace the running ones. Pure.</summary>
-internal static class PodRules
+internal static class PodCapacityRules
 {
     private static readonly string[] s_resources = ["memory", "cpu"];
 

@@ -4,7 +4,7 @@ using RedisInfra.Model.Errors;
 namespace RedisInfra.Provider.Shared;
 
 /// <summary>Keeps or deletes PVCs, as declared, when a cluster or a set is deleted or members leave it.</summary>
-internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log)
+internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
     /// Deletes the PVCs of members that have left, if the declaration asks for that. PVCs that are kept belong to
@@ -33,7 +33,7 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             return;
         foreach (var claim in claims)
             await pods.DeleteClaimAsync(claim, cancellationToken);
-        await log.InfoAsync(urn, $"deletes {claims.Count} claim(s) of members that left, as declared; Kubernetes "
+        await log.InfoAsync(urn, $"deletes {claims.Count} PVC(s) of members that left, as declared; Kubernetes "
             + $"removes them when their pods are gone: {string.Join(", ", claims)}");
     }
 
@@ -71,7 +71,7 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             if (settings.KeepsClaims)
             {
                 await log.InfoAsync(urn,
-                    $"keeps {claims.Count} claim(s) of {whose} with their data, because "
+                    $"keeps {claims.Count} PVC(s) of {whose} with their data, because "
                     + $"they are declared to outlive it: {string.Join(", ", claims)}. To list them: "
                     + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
@@ -79,12 +79,12 @@ internal sealed class ClaimKeeper(ProviderEnvironment environment, EngineLog log
             foreach (var claim in claims)
                 await pods.DeleteClaimAsync(claim, cancellationToken);
             await log.InfoAsync(urn,
-                $"deletes {claims.Count} claim(s) with their data, as declared: {string.Join(", ", claims)}");
+                $"deletes {claims.Count} PVC(s) with their data, as declared: {string.Join(", ", claims)}");
         }
         catch (Exception exception)
             when (settings.KeepsClaims && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
-            await log.WarnAsync(urn, $"the claims of {whose} are kept, but can't be listed: "
+            await log.WarnAsync(urn, $"the PVCs of {whose} are kept, but can't be listed: "
                 + $"{exception.Message}. To see them: kubectl get pvc -n {settings.Namespace} -l {selector}");
         }
     }

@@ -15,7 +15,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// without those writes (hazard 20). So sources get a long pause, and are asked afterwards whether they have given the
 /// migration up.
 /// </summary>
-internal sealed class Handoffs(MoveContext context)
+internal sealed class WritePauseGuard(MoveContext context)
 {
     private static readonly TimeSpan s_restoreTimeout = TimeSpan.FromSeconds(5);
 

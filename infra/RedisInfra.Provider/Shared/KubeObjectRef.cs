@@ -5,20 +5,20 @@ namespace RedisInfra.Provider.Shared;
 
 /// <summary>An object as it is declared.</summary>
 /// <param name="Text">The manifest as JSON; "" if the record is only the address of an object.</param>
-internal sealed record ObjectText(string ApiVersion, string Kind, string Namespace, string Name, string Text)
+internal sealed record KubeObjectRef(string ApiVersion, string Kind, string Namespace, string Name, string Text)
 {
     /// <summary>The API version and the kind, in the form that the input <c>served</c> uses.</summary>
     public string ServedAs => $"{ApiVersion}/{Kind}";
 
     /// <summary>The name of the object in messages.</summary>
-    public string Words => $"{Kind} {Namespace}/{Name}";
+    public string DisplayName => $"{Kind} {Namespace}/{Name}";
 
     /// <summary>Whether both are the same object, whatever their content.</summary>
-    public bool IsSame(ObjectText other) =>
+    public bool IsSame(KubeObjectRef other) =>
         (ServedAs, Namespace, Name) == (other.ServedAs, other.Namespace, other.Name);
 
     /// <summary>The object that a manifest with a name and a namespace declares.</summary>
-    public static ObjectText FromManifest(JsonObject manifest) => new(
+    public static KubeObjectRef FromManifest(JsonObject manifest) => new(
         $"{manifest["apiVersion"]}", manifest.Kind(), manifest.Namespace()!, manifest.Name(), manifest.ToJsonString());
 
     /// <summary>A manifest for this address, with these labels and one more field, such as the spec.</summary>
@@ -31,7 +31,7 @@ internal sealed record ObjectText(string ApiVersion, string Kind, string Namespa
     };
 
     /// <summary>The object to apply: with the annotation that names its owner.</summary>
-    public JsonObject Marked(string owner)
+    public JsonObject WithOwner(string owner)
     {
         var value = JsonNode.Parse(Text)!.AsObject();
         var metadata = value["metadata"]!.AsObject();

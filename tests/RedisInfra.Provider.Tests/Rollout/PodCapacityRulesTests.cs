@@ -5,7 +5,7 @@ using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 
-public sealed class PodRulesTests
+public sealed class PodCapacityRulesTests
 {
     private static readonly V1Pod[] s_running = [Pod("256Mi").As<V1Pod>(), Pod("256Mi").As<V1Pod>()];
 
@@ -25,7 +25,7 @@ public sealed class PodRulesTests
               "status": { "hard": { "{{name}}": "{{hard}}" }, "used": { "{{name}}": "{{used}}" } } }
             """);
 
-        var risk = PodRules.Quota("q", Declared(memory), s_running, [quota.As<V1ResourceQuota>()]);
+        var risk = PodCapacityRules.Quota("q", Declared(memory), s_running, [quota.As<V1ResourceQuota>()]);
 
         Assert.Equal(why is null, risk is null);
         Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
@@ -43,7 +43,8 @@ public sealed class PodRulesTests
             """);
         var declared = Declared("256Mi", $"\"priorityClassName\": \"{priority}\",");
 
-        Assert.Equal(isRefused, PodRules.Quota("q", declared, s_running, [quota.As<V1ResourceQuota>()]) is not null);
+        Assert.Equal(
+            isRefused, PodCapacityRules.Quota("q", declared, s_running, [quota.As<V1ResourceQuota>()]) is not null);
     }
 
     [Theory]
@@ -62,9 +63,9 @@ public sealed class PodRulesTests
                 """),
         ];
 
-        var risk = PodRules.Nodes("q", Declared(memory, more), nodes.Select(KubeModels.As<V1Node>));
+        var risk = PodCapacityRules.Nodes("q", Declared(memory, more), nodes.Select(KubeModels.As<V1Node>));
 
-        Assert.True(PodRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
+        Assert.True(PodCapacityRules.NeedsOtherNode(Declared(memory, more), s_running[0]));
         Assert.Equal(why is null, risk is null);
         Assert.Contains(why ?? "", risk?.Finding.Text ?? "");
     }
