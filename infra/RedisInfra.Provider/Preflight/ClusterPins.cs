@@ -25,8 +25,8 @@ internal sealed class ClusterPins
     /// </summary>
     public ProviderEnvironment Pinned(ProviderEnvironment environment) => environment with
     {
-        OpenKubernetes = (settings, token) => environment.OpenKubernetes(Pinned(settings), token),
-        OpenObjects = (settings, token) => environment.OpenObjects(Pinned(settings), token),
-        OpenClient = (settings, token) => environment.OpenClient(Pinned(settings), token),
+        OpenKubernetes = (settings, deadline) => environment.OpenKubernetes(Pinned(settings), deadline),
+        OpenObjects = (settings, deadline) => environment.OpenObjects(Pinned(settings), deadline),
+        OpenClient = (settings, deadline) => environment.OpenClient(Pinned(settings), deadline),
     };
 }

@@ -20,13 +20,13 @@ internal static class FailedCreation
         CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Read,
-            async token =>
+            async deadline =>
             {
-                var facts = await readFacts(settings, new PreflightSpec { Service = recorded.Service }, token);
+                var facts = await readFacts(settings, new PreflightSpec { Service = recorded.Service }, deadline);
                 if (facts.HasOwnService is not false || recorded.OwnPods is null)
                     return facts.HasOwnService is false;
-                await using var objects = await environment.OpenObjects(settings, token);
-                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, token);
+                await using var objects = await environment.OpenObjects(settings, deadline);
+                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 return !pods.Any(PodDiagnosis.WasReady);
             },
             _ => Task.CompletedTask, cancellationToken);

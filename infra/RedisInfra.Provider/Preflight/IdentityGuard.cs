@@ -190,7 +190,7 @@ internal sealed class IdentityGuard(
     {
         Diagnostic? unread = null;
         var found = await environment.AskAsync(
-            timeout, token => environment.ReadIdentity!(settings.Target, token),
+            timeout, deadline => environment.ReadIdentity!(settings.Target, deadline),
             why =>
             {
                 unread = ClusterIdentity.Unread(settings.Namespace, why, expected);

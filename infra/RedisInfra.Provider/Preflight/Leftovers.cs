@@ -29,29 +29,29 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
         var selector = DeploymentLabels.Selector(settings);
         await environment.TryAsync(
             Timeouts.Leftovers,
-            async token =>
+            async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, token);
-                if (await UserAsync(objects, inputs, token) is { } user)
+                await using var objects = await environment.OpenObjects(settings, deadline);
+                if (await UserAsync(objects, inputs, deadline) is { } user)
                 {
                     await WarnAsync("Objects", $"they may be in use: {user} still exists");
                     return;
                 }
 
-                await DeleteKindsAsync(objects, s_others, token);
+                await DeleteKindsAsync(objects, s_others, deadline);
                 await using var monitoring = await environment.OpenObjects(
-                    settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, token);
-                await DeleteKindsAsync(monitoring, s_monitoring, token);
+                    settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, deadline);
+                await DeleteKindsAsync(monitoring, s_monitoring, deadline);
             },
             why => WarnAsync("Objects", why), cancellationToken);
 
-        async Task DeleteKindsAsync(IKubernetesObjects objects, (string, string)[] kinds, CancellationToken token)
+        async Task DeleteKindsAsync(IKubernetesObjects objects, (string, string)[] kinds, CancellationToken deadline)
         {
             foreach (var (apiVersion, kind) in kinds)
             {
                 try
                 {
-                    await DeleteAsync(objects, apiVersion, kind, selector, token);
+                    await DeleteAsync(objects, apiVersion, kind, selector, deadline);
                 }
                 catch (KubeException exception)
                 {

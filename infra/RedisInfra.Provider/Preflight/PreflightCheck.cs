@@ -37,7 +37,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         // An unreachable cluster isn't reported here: it was reported above, or will be by the search for unready pods.
         var conflicts = await environment.AskAsync(
             Timeouts.Preview,
-            token => ForeignObjects.FindAsync(environment, recorded, allNeeds, token),
+            deadline => ForeignObjects.FindAsync(environment, recorded, allNeeds, deadline),
             _ => Task.CompletedTask, cancellationToken);
         findings.AddRange(conflicts ?? []);
         if (KubernetesSettings.In(inputs) is not { } declared
@@ -48,7 +48,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 
         // An unreachable cluster was reported above. The update repeats this check, and fails without an answer.
         if (await environment.AskAsync(
-            Timeouts.Preview, token => LostState.FindAsync(environment, allNeeds, token),
+            Timeouts.Preview, deadline => LostState.FindAsync(environment, allNeeds, deadline),
             _ => Task.CompletedTask, cancellationToken) is { } lost)
         {
             findings.Add(lost);
@@ -84,9 +84,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         CancellationToken cancellationToken) =>
         await environment.AskAsync(
             Timeouts.Preview,
-            async token =>
+            async deadline =>
             {
-                var facts = await readFacts(settings, needs, token);
+                var facts = await readFacts(settings, needs, deadline);
                 var gaps = facts.Gaps.ToList();
                 if (gaps.Count > 0)
                 {

@@ -31,10 +31,10 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
     {
         var names = await environment.AskAsync(
             s_queryTimeout,
-            async token =>
+            async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, token);
-                var pods = await objects.ListAsync<V1Pod>(selector, token);
+                await using var objects = await environment.OpenObjects(settings, deadline);
+                var pods = await objects.ListAsync<V1Pod>(selector, deadline);
                 return pods.Where(pod => !PodDiagnosis.IsReady(pod) && StuckPods.SetOf(pod) is not null)
                     .Select(pod => pod.Name()).Order(StringComparer.Ordinal).ToList();
             },

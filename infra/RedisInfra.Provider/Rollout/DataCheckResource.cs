@@ -38,12 +38,12 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var hasFolderWork = false;
         var restart = await environment.AskAsync(
             old is null ? Timeouts.Preview : Timeouts.Plan,
-            async token =>
+            async deadline =>
             {
-                await using var review = await RestartReview.OpenAsync(environment, declared, token);
+                await using var review = await RestartReview.OpenAsync(environment, declared, deadline);
                 if (review.Folders is { } folders)
-                    hasFolderWork = await CheckFoldersAsync(urn, folders, failures, token);
-                return await review.ObserveAsync(old, token);
+                    hasFolderWork = await CheckFoldersAsync(urn, folders, failures, deadline);
+                return await review.ObserveAsync(old, deadline);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);

@@ -63,7 +63,8 @@ internal sealed class FolderReview(
 
         Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) => environment.AskAsync(
             Timeouts.Read,
-            async token => (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), token)).Folders,
+            async deadline =>
+                (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), deadline)).Folders,
             _ => Task.CompletedTask, cancellationToken);
     }
 
@@ -101,7 +102,7 @@ internal sealed class FolderReview(
 
         var waiting = observation.Answers.Where(answer => answer.Folders.Any(folder => !folder.IsAccepted));
         await Concurrently.ForEachAsync(waiting, answer => environment.TryAsync(
-            Timeouts.Read, token => pods.RefreshAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", token),
+            Timeouts.Read, deadline => pods.RefreshAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", deadline),
             _ => Task.CompletedTask, cancellationToken));
     }
 
@@ -165,7 +166,8 @@ internal sealed class FolderReview(
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, pvcs);
         var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>());
         var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
-            pod, token => pods.CallAsync(agent, new AgentCall.DescribeFolders(), token), report, cancellationToken);
+            pod, deadline => pods.CallAsync(agent, new AgentCall.DescribeFolders(), deadline), report,
+            cancellationToken);
         if (reply?.Folders is { } folders)
             return folders;
 

@@ -120,7 +120,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         var why = "";
         var agent = PodAgent.From(pod) with { Container = container };
         var reply = await environment.AskAsync(
-            Timeouts.Read, token => pods.CallAsync(agent, new AgentCall.Describe(), token),
+            Timeouts.Read, deadline => pods.CallAsync(agent, new AgentCall.Describe(), deadline),
             reason => Task.FromResult(why = reason), cancellationToken);
         var server = reply is null ? new ServerData.Unreachable(why) : reply.ToServerData();
         // A ready pod has a server, even if the usual port is closed.

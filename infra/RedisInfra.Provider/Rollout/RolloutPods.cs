@@ -87,7 +87,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             // If a pod doesn't report its role, the restart order may not be the best, but every order is safe.
             return await _environment.AskAsync(
                 Timeouts.Read,
-                token => WithRoleAsync(pod, state, token),
+                deadline => WithRoleAsync(pod, state, deadline),
                 why =>
                 {
                     UnreachablePods.Add((pod.Name, why));

@@ -28,14 +28,14 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             ? [.. change.Inputs.Digests.Except(old.Digests).Select(digest => digest.Key)] : [];
         return environment.TryAsync(
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
-            async token =>
+            async deadline =>
             {
-                await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, token);
-                var outdated = await pods.OutdatedAsync(changed, token);
+                await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
+                var outdated = await pods.OutdatedAsync(changed, deadline);
                 if (outdated.Length == 0)
                     return;
                 var rounds = RolloutPlan.Rounds(
-                    await pods.WithRolesAsync(outdated, token), change.Inputs.Spec.MaxUnavailable);
+                    await pods.WithRolesAsync(outdated, deadline), change.Inputs.Spec.MaxUnavailable);
                 var names = Amounts.List(
                     rounds.SelectMany(round => round, (_, pod) => $"{pod}"), RolloutWork.MaxPodsInPlan);
                 await log.InfoAsync(change.Urn, EffectKind.Restart,

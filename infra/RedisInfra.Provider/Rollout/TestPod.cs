@@ -73,12 +73,12 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
     /// <summary>Deletes the pod and waits until it is gone, because it counts against quotas until then.</summary>
     private Task DeleteAsync(KubeObjectRef address, CancellationToken cancellationToken) => environment.TryAsync(
         Timeouts.Read,
-        async token =>
+        async deadline =>
         {
-            await objects.DeleteAsync(address, token);
+            await objects.DeleteAsync(address, deadline);
             var wait = new Wait(
                 $"the pod {address.Name} to be deleted", Timeouts.Read, s_pollInterval, environment.Time);
-            await wait.UntilAsync(async () => await objects.GetAsync(address, token) is null, token);
+            await wait.UntilAsync(async () => await objects.GetAsync(address, deadline) is null, deadline);
         },
         _ => Task.CompletedTask, cancellationToken);
 }

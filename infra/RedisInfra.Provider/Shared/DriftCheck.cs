@@ -19,7 +19,7 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
     public async Task<bool> RunAsync(
         Urn urn, Func<CancellationToken, IAsyncEnumerable<Drift>> watch, CancellationToken cancellationToken) =>
         await environment.AskAsync<bool?>(
-            Timeouts.Plan, async token => await ObserveAsync(urn, watch(token), token),
+            Timeouts.Plan, async deadline => await ObserveAsync(urn, watch(deadline), deadline),
             why => log.UncheckedAsync(urn, new Unchecked("its state", why)), cancellationToken) ?? true;
 
     private async Task<bool> ObserveAsync(

@@ -57,7 +57,8 @@ internal sealed class KubernetesPods : IKubernetesPods
             if (!isDown)
                 throw;
             var files = await PodAgent.FilesAsync(_client, pod, cancellationToken);
-            var server = new ServerWithoutAgent(agent.Pod, files, (port, token) => TunnelAsync(agent.Pod, port, token));
+            var server = new ServerWithoutAgent(
+                agent.Pod, files, (port, deadline) => TunnelAsync(agent.Pod, port, deadline));
             return await server.DescribeAsync(cancellationToken);
         }
     }

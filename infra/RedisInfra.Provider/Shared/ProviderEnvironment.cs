@@ -17,7 +17,7 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>Opens the Kubernetes API for work in several namespaces.</summary>
     public Func<KubernetesSettings, CancellationToken, Task<KubeClient>> OpenClient { get; init; } =
-        (settings, token) => KubeClient.ShareAsync(settings.Target, token);
+        (settings, cancellationToken) => KubeClient.ShareAsync(settings.Target, cancellationToken);
 
     /// <summary>Reads the identity of a cluster; null in tests whose clusters are fakes without one.</summary>
     public Func<KubeTarget, CancellationToken, Task<ClusterIdentity>>? ReadIdentity { get; init; }
@@ -56,9 +56,9 @@ internal sealed record ProviderEnvironment(
         CancellationToken cancellationToken) =>
         AskAsync(
             timeout,
-            async token =>
+            async deadline =>
             {
-                await act(token);
+                await act(deadline);
                 return true;
             },
             onUnreachable, cancellationToken);
@@ -80,10 +80,10 @@ internal sealed record ProviderEnvironment(
         {
             PlanFolder = Environment.GetEnvironmentVariable(PlanFolderVariable) is { Length: > 0 } folder
                 ? folder : null,
-            ReadIdentity = async (target, token) =>
+            ReadIdentity = async (target, cancellationToken) =>
             {
-                await using var client = await KubeClient.ShareAsync(target, token);
-                return await client.IdentityAsync(token);
+                await using var client = await KubeClient.ShareAsync(target, cancellationToken);
+                return await client.IdentityAsync(cancellationToken);
             },
         };
 }

@@ -57,7 +57,7 @@ internal sealed class ServerWithoutAgent(
     {
         Name = pod,
         Host = pod,
-        Connect = async token => await connect(useTls ? PodLayout.ServerPort + 1 : PodLayout.ServerPort, token),
+        Connect = async deadline => await connect(useTls ? PodLayout.ServerPort + 1 : PodLayout.ServerPort, deadline),
         // A tunnel is opened to a pod, not to a host name.
         Tls = useTls ? TlsSettings.FromSecret(files) with { SkipNameCheck = true } : null,
         User = PodLayout.AdminUser,

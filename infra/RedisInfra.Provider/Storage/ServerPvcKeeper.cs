@@ -24,9 +24,9 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     {
         await environment.TryAsync(
             Timeouts.Preview,
-            async token =>
+            async deadline =>
             {
-                if (!await ExistsAsync(inputs, token))
+                if (!await ExistsAsync(inputs, deadline))
                     await WarnOfEmptyClaimAsync(urn, inputs);
             },
             why => log.UncheckedAsync(urn, new Unchecked("its PVC", why)), cancellationToken);

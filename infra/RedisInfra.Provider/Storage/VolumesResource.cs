@@ -63,7 +63,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     {
         var isChanged = old is not null && inputs.Spec.Differs(old);
         var refusals = await environment.AskAsync(
-            Timeouts.Preview, token => RefusalsAsync(urn, inputs, old, token),
+            Timeouts.Preview, deadline => RefusalsAsync(urn, inputs, old, deadline),
             why => isChanged
                 ? log.UncheckedAsync(urn, new Unchecked("its PVCs", why))
                 : _growth.ReportUncheckedAsync(urn, inputs.Spec, why),
