@@ -5,7 +5,6 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;

@@ -41,7 +41,7 @@ internal static class RemovalChecks
         if (input.Observed.Live.Any(view => view.Self is { IsMaster: true, OpenSlots.IsEmpty: false }))
             return null;
 
-        return input.Leaving.Where(input.IsPart)
+        return input.Leaving.Where(input.BelongedToCluster)
             .FirstOrDefault(view => view is { Self: { IsMaster: true, Slots.IsEmpty: true }, KeyCount: > 0 });
     }
 
@@ -95,7 +95,7 @@ internal static class RemovalChecks
 
     /// <summary>Reports servers at a leaving member's address that belong to another cluster and hold data.</summary>
     private static IEnumerable<Diagnostic> Outsiders(RemovalInput input) =>
-        input.Leaving.Where(view => !input.IsPart(view))
+        input.Leaving.Where(view => !input.BelongedToCluster(view))
             .Where(view => input.Observed.HasOwnData(view) || !view.Self.Slots.IsEmpty)
             .Select(view => ClusterErrors.MemberHasKeys.At(
                 $"{input.Where}, member {view.Member.Name}",
@@ -107,7 +107,7 @@ internal static class RemovalChecks
 
     /// <summary>Reports a leaving replica that has won an election just when the others were forgetting it.</summary>
     private static IEnumerable<Diagnostic> ForgottenOwners(RemovalInput input) =>
-        input.Leaving.Where(view => input.IsPart(view) && !input.IsKnown(view) && !view.Self.Slots.IsEmpty)
+        input.Leaving.Where(view => input.BelongedToCluster(view) && !input.IsKnown(view) && !view.Self.Slots.IsEmpty)
             .Select(view => ClusterErrors.ForgottenOwner.At(
                 $"{input.Where}, member {view.Member.Name}",
                 $"The cluster has forgotten this member, which has been promoted and claims slots {view.Self.Slots}.",

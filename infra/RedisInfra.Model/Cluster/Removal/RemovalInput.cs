@@ -54,7 +54,8 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
     /// <summary>
     /// Whether a leaving member is part of the staying members' cluster, or was until it was forgotten.
     /// </summary>
-    public bool IsPart(NodeView.Live view) => IsKnown(view) || Staying.Any(other => view.Knows(other.Self.Id));
+    public bool BelongedToCluster(NodeView.Live view) =>
+        IsKnown(view) || Staying.Any(other => view.Knows(other.Self.Id));
 
     /// <summary>Whether the shard continues with other members.</summary>
     public bool StaysAsShard(int shard) => shard < Request.Staying.Shards.Length;
