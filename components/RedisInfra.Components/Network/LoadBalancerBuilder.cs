@@ -24,32 +24,32 @@ internal static class LoadBalancerBuilder
     /// <summary>The annotations that make the load balancer internal.</summary>
     public static IReadOnlyDictionary<string, string> Internal(RedisInternalLoadBalancer controller) =>
         controller switch
-    {
-        RedisInternalLoadBalancer.None => new Dictionary<string, string>(),
-        // "external" means external to the cloud provider of Kubernetes, which then ignores the Service.
-        RedisInternalLoadBalancer.AwsController => new Dictionary<string, string>
         {
-            [Aws + "type"] = "external",
-            [Aws + "nlb-target-type"] = "instance",
-            [Aws + "scheme"] = "internal",
-        },
-        RedisInternalLoadBalancer.AwsCloudProvider => new Dictionary<string, string>
-        {
-            [Aws + "type"] = "nlb",
-            [Aws + "internal"] = "true",
-        },
-        RedisInternalLoadBalancer.Azure => new Dictionary<string, string>
-        {
-            ["service.beta.kubernetes.io/azure-load-balancer-internal"] = "true",
-        },
-        RedisInternalLoadBalancer.Gcp => new Dictionary<string, string>
-        {
-            ["networking.gke.io/load-balancer-type"] = "Internal",
-        },
-        RedisInternalLoadBalancer.Alibaba => new Dictionary<string, string>
-        {
-            ["service.beta.kubernetes.io/alibaba-cloud-loadbalancer-address-type"] = "intranet",
-        },
-        _ => throw new ArgumentOutOfRangeException(nameof(controller), controller, "bug in RedisInfra"),
-    };
+            RedisInternalLoadBalancer.None => new Dictionary<string, string>(),
+            // "external" means external to the cloud provider of Kubernetes, which then ignores the Service.
+            RedisInternalLoadBalancer.AwsController => new Dictionary<string, string>
+            {
+                [Aws + "type"] = "external",
+                [Aws + "nlb-target-type"] = "instance",
+                [Aws + "scheme"] = "internal",
+            },
+            RedisInternalLoadBalancer.AwsCloudProvider => new Dictionary<string, string>
+            {
+                [Aws + "type"] = "nlb",
+                [Aws + "internal"] = "true",
+            },
+            RedisInternalLoadBalancer.Azure => new Dictionary<string, string>
+            {
+                ["service.beta.kubernetes.io/azure-load-balancer-internal"] = "true",
+            },
+            RedisInternalLoadBalancer.Gcp => new Dictionary<string, string>
+            {
+                ["networking.gke.io/load-balancer-type"] = "Internal",
+            },
+            RedisInternalLoadBalancer.Alibaba => new Dictionary<string, string>
+            {
+                ["service.beta.kubernetes.io/alibaba-cloud-loadbalancer-address-type"] = "intranet",
+            },
+            _ => throw new ArgumentOutOfRangeException(nameof(controller), controller, "bug in RedisInfra"),
+        };
 }
