@@ -51,7 +51,10 @@ public sealed class LastCopyTests
         var cluster = new LiveCluster(project);
         string[] keys = ["a", "b", "c"]; // one on each shard
         await using (var client = new KeyClient(cluster))
-            await Task.WhenAll(keys.Select(key => client.SetAsync(key, "value")));
+        {
+            foreach (var key in keys)
+                await client.SetAsync(key, "value");
+        }
 
         project.Write($"{NoPersistence}\n      nodeTimeout: 5s");
         (await project.UpAsync()).Failed("RI4802 ", "3 keys");
@@ -61,7 +64,10 @@ public sealed class LastCopyTests
         (await project.UpAsync()).Succeeded();
 
         await using (var client = new KeyClient(cluster))
-            Assert.All(await Task.WhenAll(keys.Select(client.GetAsync)), value => Assert.Equal("value", value));
+        {
+            foreach (var key in keys)
+                Assert.Equal("value", await client.GetAsync(key));
+        }
     }
 
     private static void WriteSet(CliProject project, string memory) => project.WriteDeployment("cache", $$"""

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Harness;
 
-/// <summary>One client of a whole cluster, which follows MOVED and nothing else.</summary>
+/// <summary>One client of a whole cluster, which only follows MOVED. It takes one call at a time.</summary>
 internal sealed class KeyClient(LiveCluster cluster) : IAsyncDisposable
 {
     private readonly Dictionary<string, RespConnection> _open = new(StringComparer.Ordinal);
