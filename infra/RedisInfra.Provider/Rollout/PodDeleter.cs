@@ -17,13 +17,6 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 {
     private const string Instance = "app.kubernetes.io/instance";
 
-    /// <summary>
-    /// The names of server containers. Redis and ZooKeeper come before Sentinel, because a user's sidecar in a pod with
-    /// data may have one of these names too.
-    /// </summary>
-    private static readonly string[] s_servers =
-        [ServerContainers.Redis, ServerContainers.Zookeeper, ServerContainers.Sentinel];
-
     /// <inheritdoc cref="PodData.IsLossAllowed"/>
     public bool IsLossAllowed { get; init; }
 
@@ -111,14 +104,15 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     private static async Task<ServerData> AskAsync(
         ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, CancellationToken cancellationToken)
     {
-        if (ServerOf(pod) is not { } container)
+        var container = ServerOf(pod);
+        if (container is not (ServerContainers.Redis or ServerContainers.Zookeeper or ServerContainers.Sentinel))
             return new ServerData.Unreachable(ServerContainers.Missing);
         if (container == ServerContainers.Zookeeper)
             return new ServerData.Zookeeper();
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
         var why = "";
-        var agent = PodAgent.From(pod) with { Container = container };
+        var agent = PodAgent.From(pod);
         var reply = await environment.AskAsync(
             Timeouts.Read, deadline => pods.CallAsync(agent, new AgentCall.Describe(), deadline),
             reason => Task.FromResult(why = reason), cancellationToken);
@@ -128,6 +122,6 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             ? new ServerData.Unreachable("it refuses the connection") : server;
     }
 
-    private static string? ServerOf(V1Pod pod) =>
-        s_servers.FirstOrDefault(name => pod.Containers().Any(container => container.Name == name));
+    private static string ServerOf(V1Pod pod) =>
+        ServerContainers.Among(pod.Containers().Select(container => container.Name));
 }
