@@ -43,11 +43,19 @@ public sealed partial class KubeClient
             s_shared[key] = client;
         }
 
-        if (client.RecentIdentity is null)
-            await client.CheckAsync(cancellationToken);
-        if (target.Identity is { } expected)
-            await client.RequireAsync(expected, cancellationToken);
+        await client.CheckTargetAsync(target, cancellationToken);
         return client;
+    }
+
+    /// <summary>
+    /// Checks that the cluster answers and is the expected one. Only a shared client can have a recent identity.
+    /// </summary>
+    private async Task CheckTargetAsync(KubeTarget target, CancellationToken cancellationToken)
+    {
+        if (RecentIdentity is null)
+            await CheckAsync(cancellationToken);
+        if (target.Identity is { } expected)
+            await RequireAsync(expected, cancellationToken);
     }
 
     private sealed record SeenIdentity(ClusterIdentity Identity, long At);

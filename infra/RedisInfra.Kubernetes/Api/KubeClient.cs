@@ -58,9 +58,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         var client = new KubeClient(KubeLogin.Open(entry), entry.Context, time ?? TimeProvider.System);
         try
         {
-            await client.CheckAsync(cancellationToken);
-            if (target.Identity is { } expected)
-                await client.RequireAsync(expected, cancellationToken);
+            await client.CheckTargetAsync(target, cancellationToken);
             return client;
         }
         catch
