@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Servers;

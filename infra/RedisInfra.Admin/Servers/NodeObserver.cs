@@ -2,6 +2,7 @@ using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

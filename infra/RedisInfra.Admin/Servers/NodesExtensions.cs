@@ -49,6 +49,32 @@ public static class NodesExtensions
         }
     }
 
+    /// <summary>
+    /// Copies all libraries of a member to another member that has none. Doesn't use FUNCTION DUMP and RESTORE, because
+    /// an older server always refuses the dump of a newer server. Loads all libraries or none: a subset would look like
+    /// a different set of functions to the next run.
+    /// </summary>
+    /// <exception cref="RedisErrorException">A library was refused; the member has none of them.</exception>
+    internal static async Task CopyFunctionsAsync(
+        this INodes nodes, Member from, Member to, CancellationToken cancellationToken)
+    {
+        var listed = await nodes.ExecuteAsync(from, [FunctionLibrary.ListCommand], cancellationToken);
+        var libraries = FunctionLibrary.Read(listed[0]);
+        if (libraries.Count == 0)
+            return;
+        var commands = libraries.Select(library => RespCommand.OfBinary(["FUNCTION", "LOAD"], library.Code.Bytes));
+        var replies = await nodes.ExecuteAsync(to, RespCommand.Transaction(commands), cancellationToken);
+        var loads = replies[^1].Items;
+        var refused = loads.ToList().FindIndex(load => load.IsError);
+        if (refused < 0)
+            return;
+
+        var deletes = libraries.Where((_, i) => !loads[i].IsError)
+            .Select(library => RespCommand.OfBinary(["FUNCTION", "DELETE"], library.Name.Bytes));
+        await nodes.SendAsync(to, [.. deletes], default, cancellationToken);
+        throw new RedisErrorException($"FUNCTION LOAD of {libraries[refused].Name.Text}", loads[refused].Text);
+    }
+
     /// <summary>Observes all members at the same time, including those that don't answer.</summary>
     public static Task<ObservedCluster> ObserveAsync(
         this INodes nodes, DesiredCluster desired, CancellationToken cancellationToken) =>

@@ -1,4 +1,3 @@
-using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;

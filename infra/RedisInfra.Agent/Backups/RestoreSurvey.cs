@@ -100,11 +100,11 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
 
     private async Task ReadLibrariesAsync()
     {
-        var reply = await source.Server.ExecuteAsync(RespCommand.Create("FUNCTION", "LIST", "WITHCODE"), default);
-        foreach (var library in reply.Items)
+        var reply = await source.Server.ExecuteAsync(FunctionLibrary.ListCommand, default);
+        foreach (var library in FunctionLibrary.Read(reply))
         {
-            var name = library.Field("library_name").Text;
-            var code = library.Field("library_code");
+            var name = library.Name.Text;
+            var code = library.Code;
             if (ServerMarker.IsMarker(name))
                 continue;
             Libraries.TryAdd(name, code);

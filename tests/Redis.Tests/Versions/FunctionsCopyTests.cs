@@ -2,6 +2,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Cluster.Formation;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Versions;
@@ -49,7 +50,7 @@ public sealed class FunctionsCopyTests
         await LoadAsync(connections, to, deadline.Token, Two.Replace("name=two", "name=other"));
 
         var refused = await Assert.ThrowsAsync<RedisErrorException>(
-            () => FunctionLibrary.CopyAsync(connections, from, to, deadline.Token));
+            () => connections.CopyFunctionsAsync(from, to, deadline.Token));
 
         Assert.StartsWith("FUNCTION LOAD of two: ERR", refused.Message);
         var left = await connections.ExecuteAsync(to, [FunctionLibrary.ListCommand], deadline.Token);

@@ -44,7 +44,7 @@ internal sealed class FormationExecutor(INodes nodes, DesiredCluster desired, Fo
                 "CLUSTER", "SET-CONFIG-EPOCH", set.Epoch.ToString(CultureInfo.InvariantCulture)),
             FormationStep.Reset reset => ResetAsync(reset.Member, cancellationToken),
             FormationStep.CopyFunctions copy =>
-                FunctionLibrary.CopyAsync(nodes, copy.From, copy.Member, cancellationToken),
+                nodes.CopyFunctionsAsync(copy.From, copy.Member, cancellationToken),
             FormationStep.TakeOver promotion => PromoteAsync(promotion, cancellationToken),
             FormationStep.AddSlots add => AddSlotsAsync(observed, add, cancellationToken),
             FormationStep.Meet meet => MeetAsync(observed, meet, cancellationToken),

@@ -11,7 +11,7 @@ internal static class FunctionCopier
         foreach (var copy in copies)
         {
             context.Tally.Touch();
-            await FunctionLibrary.CopyAsync(context.Nodes, copy.From, copy.To, context.Abort);
+            await context.Nodes.CopyFunctionsAsync(copy.From, copy.To, context.Abort);
             context.Options.Report?.Invoke($"{copy.To.Name} got the functions of {copy.From.Name}");
         }
     }
