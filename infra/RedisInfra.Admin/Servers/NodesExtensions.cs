@@ -20,6 +20,20 @@ public static class NodesExtensions
     internal static KeyServer At(this INodes nodes, Member member) => new(
         member.Name, (commands, cancellationToken) => nodes.SendAsync(member, commands, default, cancellationToken));
 
+    /// <summary>Removes the name with which a run has marked its connection, if the member answers in time.</summary>
+    internal static async Task TryClearConnectionNameAsync(
+        this INodes nodes, Member member, string name, CancellationToken deadline)
+    {
+        try
+        {
+            await nodes.ClearConnectionNameAsync(member, name, deadline);
+        }
+        catch (Exception exception) when (exception.IsRequestFailure() || exception is OperationCanceledException)
+        {
+            // A connection that doesn't answer is closed, and its name is removed with it.
+        }
+    }
+
     /// <summary>Finds the replica with the highest replication offset.</summary>
     public static async Task<Member> FurthestAsync(
         this INodes nodes, IEnumerable<Member> replicas, CancellationToken cancellationToken)

@@ -88,18 +88,7 @@ internal sealed class MigrationLock : INodes
         IsHeld = false;
         _admitted.Clear();
         using var deadline = new CancellationTokenSource(s_leaveTimeout, Time);
-        await Task.WhenAll(Members.Select(async member =>
-        {
-            try
-            {
-                await _nodes.ClearConnectionNameAsync(member, _name, deadline.Token);
-            }
-            catch (Exception exception)
-                when (exception.IsRequestFailure() || exception is OperationCanceledException)
-            {
-                // A connection that doesn't answer is closed, and its name is removed with it.
-            }
-        }));
+        await Task.WhenAll(Members.Select(member => _nodes.TryClearConnectionNameAsync(member, _name, deadline.Token)));
     }
 
     /// <inheritdoc/>

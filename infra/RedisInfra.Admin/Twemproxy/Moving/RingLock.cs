@@ -78,17 +78,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     {
         using var deadline = new CancellationTokenSource(s_leaveTimeout, Time);
         foreach (var member in members)
-        {
-            try
-            {
-                await nodes.ClearConnectionNameAsync(member, Name, deadline.Token);
-            }
-            catch (Exception exception)
-                when (exception.IsRequestFailure() || exception is OperationCanceledException)
-            {
-                // The server removes the name with the connection.
-            }
-        }
+            await nodes.TryClearConnectionNameAsync(member, Name, deadline.Token);
     }
 
     private async Task<List<(Member Member, NamedClient Client)>> FindOtherRunsAsync(
