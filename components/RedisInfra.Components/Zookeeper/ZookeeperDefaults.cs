@@ -1,5 +1,3 @@
-using RedisInfra.Model.Zookeeper.Members;
-
 namespace RedisInfra.Components;
 
 /// <summary>The defaults and limits of <see cref="ZookeeperEnsemble"/>.</summary>
@@ -12,9 +10,6 @@ internal static class ZookeeperDefaults
     /// </summary>
     public const int MaxServers = 9;
 
-    public const int ClientPort = JoinPlanner.ClientPort;
-    public const int PeerPort = JoinPlanner.PeerPort;
-    public const int ElectionPort = JoinPlanner.ElectionPort;
     public const int MetricsPort = 7000;
 
     public const int MinMemoryMebibytes = 256;

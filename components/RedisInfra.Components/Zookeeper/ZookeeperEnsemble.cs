@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components;
 
@@ -87,7 +88,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
     private void SetOutputs(ZookeeperScope scope, ServerTls? tls, Resource service)
     {
         var spec = scope.Spec;
-        var port = scope.Ports.ClientPort(ZookeeperDefaults.ClientPort);
+        var port = scope.Ports.ClientPort(ZookeeperServer.ClientPort);
         Namespace = scope.Namespace.After(service.Urn);
         Host = Namespace.Apply(ns => $"{spec.ServiceName}.{ns}.svc");
         Port = Namespace.Apply(_ => port);

@@ -2,6 +2,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Zookeeper;
 
 namespace RedisInfra.Components;
 
@@ -19,9 +20,9 @@ internal static class ZookeeperServices
     {
         List<ServicePortArgs> ports =
         [
-            ServiceBuilder.Port("client", ZookeeperDefaults.ClientPort),
-            ServiceBuilder.Port("peer", ZookeeperDefaults.PeerPort),
-            ServiceBuilder.Port("election", ZookeeperDefaults.ElectionPort),
+            ServiceBuilder.Port("client", ZookeeperServer.ClientPort),
+            ServiceBuilder.Port("peer", ZookeeperServer.PeerPort),
+            ServiceBuilder.Port("election", ZookeeperServer.ElectionPort),
         ];
         if (scope.Spec.Metrics)
             ports.Add(ServiceBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
@@ -59,11 +60,11 @@ internal static class ZookeeperServices
         network.Declare(
             "policy", scope.Name, scope.LabelsOf("policy"), scope.Selector,
             NetworkPolicies.Pods(
-                [scope.Selector], ZookeeperDefaults.ClientPort, ZookeeperDefaults.PeerPort,
-                ZookeeperDefaults.ElectionPort, PodLayout.PeerPort),
+                [scope.Selector], ZookeeperServer.ClientPort, ZookeeperServer.PeerPort,
+                ZookeeperServer.ElectionPort, PodLayout.PeerPort),
             network.Clients(
                 [scope.Args.Service.Type, spec.ServerServices ?? RedisServiceType.ClusterIP],
-                scope.Ports.Open(ZookeeperDefaults.ClientPort)),
+                scope.Ports.Open(ZookeeperServer.ClientPort)),
             network.Metrics(spec.Metrics ? [ZookeeperDefaults.MetricsPort] : []));
     }
 
@@ -88,7 +89,7 @@ internal static class ZookeeperServices
     }
 
     private static IEnumerable<ServicePortArgs> ClientPorts(ZookeeperScope scope) =>
-        scope.Ports.ServicePorts("client", ZookeeperDefaults.ClientPort);
+        scope.Ports.ServicePorts("client", ZookeeperServer.ClientPort);
 
     private static void DeclareForServer(ZookeeperScope scope, int ordinal, RedisServiceType type, Topology topology)
     {

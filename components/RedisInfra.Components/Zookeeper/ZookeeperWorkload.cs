@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
@@ -79,9 +80,9 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Ro
             Command = { "sh", $"{ContainerBuilder.Folder}/start.sh" },
             Ports =
             {
-                ContainerBuilder.Port("client", ZookeeperDefaults.ClientPort),
-                ContainerBuilder.Port("peer", ZookeeperDefaults.PeerPort),
-                ContainerBuilder.Port("election", ZookeeperDefaults.ElectionPort),
+                ContainerBuilder.Port("client", ZookeeperServer.ClientPort),
+                ContainerBuilder.Port("peer", ZookeeperServer.PeerPort),
+                ContainerBuilder.Port("election", ZookeeperServer.ElectionPort),
             },
             Env =
             {
@@ -93,7 +94,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Ro
             SecurityContext = ContainerBuilder.Restricted(),
         };
         if (scope.Ports.HasTls)
-            container.Ports.Add(ContainerBuilder.Port("client-tls", ZookeeperDefaults.ClientPort + 1));
+            container.Ports.Add(ContainerBuilder.Port("client-tls", ZookeeperServer.ClientPort + 1));
         if (scope.Spec.Metrics)
             container.Ports.Add(ContainerBuilder.Port("metrics", ZookeeperDefaults.MetricsPort));
         return container;

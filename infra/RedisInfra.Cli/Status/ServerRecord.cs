@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Status;
 
@@ -9,15 +10,9 @@ namespace RedisInfra.Cli.Status;
 internal sealed record ServerRecord(string Name, PodLocation Pods, string Selector)
 {
     public const string ComponentType = "redisinfra:index:RedisStandalone";
-    public const int Port = 6379;
-    private const int TlsPort = 6380;
+    private const int TlsPort = PodLayout.ServerPort + 1;
     private static readonly ImmutableArray<string> s_workloads =
         ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
-
-    /// <summary>
-    /// The admin user that the component always creates, so status doesn't depend on a declared user.
-    /// </summary>
-    public const string User = "redisinfra-admin";
 
     /// <summary>The password of the admin user in clear text. It is only sent to Redis.</summary>
     public string? Password { get; init; }
@@ -26,7 +21,7 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
     public string Host => $"{Name}.{Pods.Namespace}.svc";
 
     /// <summary>The clients' Service.</summary>
-    public string Endpoint => $"{Host}:{(Pods.CaSecret is null ? Port : TlsPort)}";
+    public string Endpoint => $"{Host}:{(Pods.CaSecret is null ? PodLayout.ServerPort : TlsPort)}";
 
     public override string ToString() => Name;
 

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Cli.Status;
@@ -17,9 +18,9 @@ internal static class ServerStatusReader
             return new ServerStatus(record.Name, false, record.Endpoint, 0, null, null, "", "it has no pod");
         await using var nodes = new ClusterConnections(
             await new PodConnector(client, location.Namespace).WithTlsAsync(location.CaSecret, cancellationToken),
-            new ClusterAccess { User = ServerRecord.User, Password = record.Password });
+            new ClusterAccess { User = PodLayout.AdminUser, Password = record.Password });
         var answers = await ServerAnswers.QueryAsync(
-            nodes, new Member(pod, 0, 0, record.Host, ServerRecord.Port), cancellationToken);
+            nodes, new Member(pod, 0, 0, record.Host, PodLayout.ServerPort), cancellationToken);
         return BuildStatus(record, ready.Count, answers);
     }
 
