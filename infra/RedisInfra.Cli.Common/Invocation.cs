@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Common;
@@ -6,9 +7,7 @@ namespace RedisInfra.Cli.Common;
 /// <summary>Runs a program's command line: signals stop it, exceptions become a message and an exit code.</summary>
 internal static class Invocation
 {
-    /// <param name="refuses">Whether an exception means what <see cref="RefusedException"/> does.</param>
-    public static async Task<int> RunAsync(
-        Func<IAnsiConsole, RootCommand> create, string[] args, Predicate<Exception>? refuses = null)
+    public static async Task<int> RunAsync(Func<IAnsiConsole, RootCommand> create, string[] args)
     {
         try
         {
@@ -24,7 +23,7 @@ internal static class Invocation
             var exit = await parsed.InvokeAsync(configuration, interrupts.Token);
             return parsed.Errors.Count > 0 ? ExitCodes.Refused : exit;
         }
-        catch (Exception refused) when (refused is RefusedException || refuses?.Invoke(refused) == true)
+        catch (DiagnosticException refused)
         {
             Console.Error.WriteLine($"error: {refused.Message}");
             return ExitCodes.Refused;

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Common;
 
@@ -25,7 +26,7 @@ internal static class LabKubernetes
         : RuntimeInformation.OSArchitecture.ToString().ToLowerInvariant();
 
     /// <summary>Creates the links. A lab whose links work keeps its programs.</summary>
-    /// <exception cref="RefusedException">RI6063: the programs weren't found and couldn't be installed.</exception>
+    /// <exception cref="DiagnosticException">RI6063: the programs weren't found and couldn't be installed.</exception>
     public static async Task LinkAsync(string home, ToolInstaller installer, CancellationToken cancellationToken)
     {
         var bin = Directory.CreateDirectory(Path.Combine(home, "bin")).FullName;

@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Common;
 
@@ -65,7 +66,7 @@ internal static class LabScripts
             await LabKubernetes.LinkAsync(Home, installer, cancellationToken);
             return ExitCodes.Done;
         }
-        catch (RefusedException refused)
+        catch (DiagnosticException refused)
         {
             line(refused.Message);
             return ExitCodes.Failed;

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Common;
 
@@ -22,7 +23,7 @@ internal static class PulumiInstall
         $"{(OperatingSystem.IsMacOS() ? "darwin" : "linux")}-{RuntimeInformation.OSArchitecture}".ToLowerInvariant();
 
     /// <summary>The full path of the executable.</summary>
-    /// <exception cref="RefusedException">RI6063: it wasn't found and couldn't be installed.</exception>
+    /// <exception cref="DiagnosticException">RI6063: it wasn't found and couldn't be installed.</exception>
     public static async Task<string> FindAsync(Action<string> report, CancellationToken cancellationToken) =>
         (await ToolInstaller.Create(report).FindAsync(Tool, cancellationToken))[0];
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Common.Tools;
 
@@ -24,7 +25,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         new(cache ?? Path.Combine(UserCache.Folder, "tools"), Environment.GetEnvironmentVariable, report);
 
     /// <summary>The full paths of the tool's programs, in their order.</summary>
-    /// <exception cref="RefusedException">RI6063: no place has them.</exception>
+    /// <exception cref="DiagnosticException">RI6063: no place has them.</exception>
     public async Task<IReadOnlyList<string>> FindAsync(Tool tool, CancellationToken cancellationToken)
     {
         var home = Path.GetFullPath(Path.Combine(cache, $"{tool.Name}-{tool.Version}"));
@@ -60,7 +61,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         var mirror = tool.Release is null ? "" : $", or set {tool.Release.MirrorVariable} to a mirror of its releases";
         var places = string.Concat(tried.Select(line => $"  {line}\n"));
         var programs = string.Join(", ", tool.Programs);
-        throw new RefusedException(CommandLineErrors.ProgramMissing.At(
+        throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
             tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{places}",
             remedy: $"Install it and put {programs} on the PATH, or install micromamba{mirror}."));
     }

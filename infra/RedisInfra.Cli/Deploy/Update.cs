@@ -26,9 +26,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
 
     /// <summary>
-    /// Reviews a preview. Returns its effects as text, and the reason to refuse the command (null if there is none).
+    /// Reviews a preview. Returns its effects as text, and the reasons to refuse the command, if there are any.
     /// </summary>
-    public required Func<JsonNode, (string Text, string? Refusal)> Review { get; init; }
+    public required Func<JsonNode, (string Text, IReadOnlyList<Diagnostic> Refusals)> Review { get; init; }
 
     /// <summary>Whether an option depends on the effects.</summary>
     public required bool NeedsReview { get; init; }
@@ -119,7 +119,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         // skipped.
         if (summary.HasChanges && Has("--expect-no-changes"))
         {
-            throw new RefusedException(
+            throw new DiagnosticException(
                 CommandLineErrors.UnwantedEffect.At("--expect-no-changes", "The preview has changes."));
         }
 
@@ -141,7 +141,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     }
 
     /// <summary>Shows the effects of a preview. If it has failed, shows the errors and returns null.</summary>
-    /// <exception cref="RefusedException">The effects aren't allowed.</exception>
+    /// <exception cref="DiagnosticException">The effects aren't allowed.</exception>
     private PreviewSummary? ShowEffects(PulumiResult preview)
     {
         if (!preview.Output.StartsWith('{'))
@@ -160,11 +160,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             return null;
         }
 
-        var (effects, refusal) = Review(json);
+        var (effects, refusals) = Review(json);
         var output = IsJson ? Console.Error : Console.Out;
         output.WriteLine(effects);
-        if (refusal is not null)
-            throw new RefusedException(refusal);
+        if (refusals.Count > 0)
+            throw new DiagnosticException(refusals);
         return summary;
     }
 

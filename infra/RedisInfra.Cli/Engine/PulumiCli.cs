@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Engine;
 
@@ -21,14 +22,14 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     private static bool SharesTerminal => !Console.IsInputRedirected;
 
     /// <summary>Finds or installs the CLI, and prepares its environment for a project.</summary>
-    /// <exception cref="RefusedException">RI6063: there is no CLI that fits.</exception>
+    /// <exception cref="DiagnosticException">RI6063: there is no CLI that fits.</exception>
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
         // The official SDK needs the user's own Pulumi: the CLI that RedisInfra would install has no language host, and
         // only the stand-ins include a language host.
         if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))
         {
-            throw new RefusedException(CommandLineErrors.ProgramMissing.At(
+            throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
                 "pulumi", "Pulumi runs your program, but it isn't on the PATH.",
                 remedy: $"Install Pulumi {PulumiInstall.Tool.Needed} from https://www.pulumi.com/docs/install/."));
         }

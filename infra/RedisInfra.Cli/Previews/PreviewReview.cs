@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
 
@@ -50,9 +51,9 @@ internal sealed class PreviewReview
     public bool IsAsked(ParseResult parsed) =>
         parsed.GetValue(_failOn) is { Length: > 0 } || parsed.GetValue(_markdown) is not null;
 
-    /// <summary>The effects as text, and the reason to refuse the command (null if there is none).</summary>
+    /// <summary>The effects as text, and the reasons to refuse the command, if there are any.</summary>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
-    public (string Text, string? Refusal) Review(ParseResult parsed, JsonNode json)
+    public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(ParseResult parsed, JsonNode json)
     {
         var preview = PreviewDocument.Read(json);
         var effects = PreviewEffects.In(preview);
@@ -62,14 +63,14 @@ internal sealed class PreviewReview
         // What couldn't be checked may have any effect.
         bool IsRefused(EffectKind kind) => failOn.Contains(kind) || (kind == EffectKind.Unknown && failOn.Length > 0);
         var reasons = effects.Where(effect => IsRefused(effect.Kind)).Select(Line).ToArray();
-        List<string> refusals = [.. Removals.RenamesIn(preview).Select(rename => $"{rename}")];
+        var refusals = Removals.RenamesIn(preview).ToList();
         if (reasons.Length > 0)
         {
             var text = $"The preview shows these effects:{Lines(reasons)}\n";
-            refusals.Add(CommandLineErrors.UnwantedEffect.At("--fail-on", text).ToString());
+            refusals.Add(CommandLineErrors.UnwantedEffect.At("--fail-on", text));
         }
 
-        return (ToText(effects), refusals.Count == 0 ? null : string.Join('\n', refusals));
+        return (ToText(effects), refusals);
     }
 
     internal static string ToText(IReadOnlyList<PreviewEffect> effects)

@@ -5,6 +5,7 @@ using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
@@ -45,7 +46,7 @@ internal static class IdleBenchCommand
         var context = await new ClusterGuard(new ClusterProbe(console)).EnsureAsync(request, cancellationToken);
         if (context is null || !await IdleBench.IsHereAsync(cancellationToken))
         {
-            throw new RefusedException(LabErrors.NotInTheLab.At(
+            throw new DiagnosticException(LabErrors.NotInTheLab.At(
                 "bench idle", "The benchmark needs a Kubernetes whose pods run on this machine.",
                 remedy: "Run `./redisinfra lab up`."));
         }

@@ -83,7 +83,8 @@ public sealed class PreviewReviewTests
     {
         var (review, command) = (new PreviewReview(), new Command("preview"));
         review.AddTo(command);
-        return review.Review(command.Parse(options), _document);
+        var (text, refusals) = review.Review(command.Parse(options), _document);
+        return (text, refusals.Count == 0 ? null : string.Join('\n', refusals));
     }
 
     private static JsonNode Recorded()

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Tools;
 
@@ -79,7 +80,7 @@ public sealed class LabKubernetesTests : IDisposable
     {
         _machine.Server.Files[PathOf("kubelet")][0]++;
 
-        var refused = await Assert.ThrowsAsync<RefusedException>(LinkAsync);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(LinkAsync);
 
         Assert.StartsWith("RI6063 kubernetes: Version 1.34 is needed", refused.Message);
         Assert.Contains("download: kubelet doesn't have the published checksum", refused.Message);

@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Cli.Common;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Tools;
 
@@ -171,7 +172,7 @@ public sealed class PulumiInstallTests : IDisposable
     {
         File.CreateSymbolicLink(_machine.Cache, "/dev/null");
 
-        var refused = await Assert.ThrowsAsync<RefusedException>(FindAsync);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(FindAsync);
         Assert.Contains($"installing in {_machine.Cache}: ", refused.Message);
     }
 
@@ -245,7 +246,7 @@ public sealed class PulumiInstallTests : IDisposable
 
     private async Task<string> RefusalAsync()
     {
-        var refused = await Assert.ThrowsAsync<RefusedException>(FindAsync);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(FindAsync);
         Assert.Empty(_machine.Files);
         return refused.Message;
     }

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
@@ -52,7 +54,10 @@ internal static class TestCommand
                 return await runner.RunAsync(plan, token);
 
             if (plan != TestPlan.Main)
-                throw new RefusedException("--budget chooses the tests. Leave out names, --filter and --no-lab.");
+            {
+                throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+                    "--budget", "This option chooses the tests.", remedy: "Leave out names, --filter and --no-lab."));
+            }
 
             var order = await FindOrderAsync(token);
             return await runner.RunWithFeaturesAsync(order, TimeSpan.FromMinutes(minutes), token);

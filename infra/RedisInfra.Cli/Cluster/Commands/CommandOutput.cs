@@ -1,6 +1,7 @@
 using System.Text.Json;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Commands;
@@ -31,11 +32,11 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
     }
 
     /// <summary>Asks for a confirmation.</summary>
-    /// <exception cref="RefusedException">There is no terminal to ask at.</exception>
+    /// <exception cref="DiagnosticException">There is no terminal to ask at.</exception>
     public async Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken)
     {
         if (!IsLive || System.Console.IsInputRedirected)
-            throw new RefusedException(CommandLineErrors.NeedsConfirmation.At("plan"));
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At("plan"));
 
         return await Confirmation.AskAsync(Console, question, defaultAnswer: false, cancellationToken);
     }

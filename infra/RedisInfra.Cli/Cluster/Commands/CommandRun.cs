@@ -35,7 +35,7 @@ internal static class CommandRun
     /// <summary>The exit code and the message for an exception; null for a bug of ours.</summary>
     private static (int ExitCode, string Message)? Outcome(Exception exception, bool hasTimedOut) => exception switch
     {
-        DiagnosticException or RefusedException => (ExitCodes.Refused, exception.Message),
+        DiagnosticException => (ExitCodes.Refused, exception.Message),
         OperationCanceledException when hasTimedOut => (ExitCodes.Failed, "not finished within --timeout"),
         OperationCanceledException => (ExitCodes.Failed, "cancelled"),
         StoppedException => (ExitCodes.Failed, exception.Message),
