@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Common.Tools;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Common;
@@ -17,11 +18,11 @@ internal static class LabScripts
     public static string Kubeconfig => Path.Combine(Home, "kubeconfig");
 
     /// <summary>The reason why this machine can't run a lab; null when it can.</summary>
-    public static async Task<string?> FindObstacleAsync(CancellationToken cancellationToken)
+    public static async Task<Diagnostic?> FindObstacleAsync(CancellationToken cancellationToken)
     {
         var lines = new List<string>();
-        var exit = await RunAsync("check.sh", [], lines.Add, cancellationToken);
-        return exit == ExitCodes.Done ? null : string.Join(Environment.NewLine, lines);
+        var exit = await RunAsync("check.sh", ["--reason-only"], lines.Add, cancellationToken);
+        return exit == ExitCodes.Done ? null : LabErrors.UnfitMachine.At("lab", string.Join(' ', lines));
     }
 
     public static async Task<bool> IsUpAsync(CancellationToken cancellationToken) =>

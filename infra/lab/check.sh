@@ -1,12 +1,17 @@
 #!/bin/bash
-# check.sh: checks whether this machine can run a lab, and changes nothing. Exit code 0: yes. 3: no, with the reason on
-# stderr.
+# check.sh [--reason-only]: checks whether this machine can run a lab, and changes nothing. Exit code 0: yes. 3: no,
+# with the reason on stderr. --reason-only leaves out the error code, for a caller that creates the finding itself.
 set -u
 . "$(dirname "$0")/common.sh"
 
 alive kube-apiserver && exit 0 # a lab is already running
 
-impossible() { refuse RI6001 $IMPOSSIBLE "$1"; }
+option=${1:-}
+impossible() {
+  [ "$option" = --reason-only ] || refuse RI6001 $IMPOSSIBLE "$1"
+  echo "$1" >&2
+  exit $IMPOSSIBLE
+}
 
 [ "$(id -u)" = 0 ] || impossible \
   "The user is $(id -un), but only root can create namespaces and mounts. Run it as root, or use another cluster."

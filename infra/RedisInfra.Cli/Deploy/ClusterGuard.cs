@@ -86,11 +86,7 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         ClusterRequest request, DiagnosticException noCluster, CancellationToken cancellationToken)
     {
         if (await probe.FindLabObstacleAsync(cancellationToken) is { } obstacle)
-        {
-            // The lab's script has already put the code and the place before its sentences.
-            var text = obstacle.Replace($"{LabErrors.UnfitMachine.Code} lab: ", "", StringComparison.Ordinal);
-            throw new DiagnosticException([.. noCluster.Diagnostics, LabErrors.UnfitMachine.At("lab", text)]);
-        }
+            throw new DiagnosticException([.. noCluster.Diagnostics, obstacle]);
 
         const string Offer = "No cluster is configured. Create a lab on this machine (about a minute the first time, "
             + "later seconds) and deploy to it?";

@@ -1,5 +1,6 @@
 using RedisInfra.Cli.Common;
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Deploy;
@@ -23,7 +24,7 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
 
     public Task<bool> IsLabUpAsync(CancellationToken cancellationToken) => LabScripts.IsUpAsync(cancellationToken);
 
-    public Task<string?> FindLabObstacleAsync(CancellationToken cancellationToken) =>
+    public Task<Diagnostic?> FindLabObstacleAsync(CancellationToken cancellationToken) =>
         LabScripts.FindObstacleAsync(cancellationToken);
 
     public async Task<bool> StartLabAsync(Action<string> report, CancellationToken cancellationToken) =>

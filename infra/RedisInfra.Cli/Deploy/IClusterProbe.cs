@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deploy;
 
@@ -25,7 +26,7 @@ internal interface IClusterProbe
     Task<bool> IsLabUpAsync(CancellationToken cancellationToken);
 
     /// <summary>The reason why this machine can't run a lab; null when it can.</summary>
-    Task<string?> FindLabObstacleAsync(CancellationToken cancellationToken);
+    Task<Diagnostic?> FindLabObstacleAsync(CancellationToken cancellationToken);
 
     /// <summary>Creates and starts the lab.</summary>
     Task<bool> StartLabAsync(Action<string> report, CancellationToken cancellationToken);

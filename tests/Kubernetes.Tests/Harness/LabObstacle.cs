@@ -1,4 +1,5 @@
 using RedisInfra.Cli.Common;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -6,9 +7,9 @@ namespace Kubernetes.Tests.Harness;
 internal static class LabObstacle
 {
 #pragma warning disable RS0030 // An attribute's constructor asks, and can't await.
-    private static readonly Lazy<string?> s_asked = new(
+    private static readonly Lazy<Diagnostic?> s_asked = new(
         () => Task.Run(() => LabScripts.FindObstacleAsync(CancellationToken.None)).GetAwaiter().GetResult());
 #pragma warning restore RS0030
 
-    public static string? Reason => s_asked.Value;
+    public static string? Reason => s_asked.Value?.ToString();
 }

@@ -1,6 +1,7 @@
 using Moq;
 using RedisInfra.Cli.Deploy;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Deploy;
@@ -187,7 +188,8 @@ public class ClusterGuardTests
     public async Task Ensure_LabImpossible_SaysWhyAndStartsNothing()
     {
         Refuses("RI4002");
-        _probe.Setup(probe => probe.FindLabObstacleAsync(default)).ReturnsAsync("RI6001 lab: needs root.");
+        _probe.Setup(probe => probe.FindLabObstacleAsync(default))
+            .ReturnsAsync(LabErrors.UnfitMachine.At("lab", "The lab needs root."));
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => EnsureAsync(Up(yes: true)));
         Assert.Equal("RI6001", refused.Diagnostics[^1].Code);
         Assert.Contains("needs root", refused.Message);

@@ -48,7 +48,7 @@ internal static class LabCommands
         command.SetAction(async (_, token) =>
         {
             var obstacle = await LabScripts.FindObstacleAsync(token);
-            console.WriteLine(obstacle ?? "lab: possible here");
+            console.WriteLine(obstacle?.ToString() ?? "lab: possible here");
             return obstacle is null ? ExitCodes.Done : ExitCodes.Impossible;
         });
         return command;

@@ -59,7 +59,7 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
     {
         if (await LabScripts.FindObstacleAsync(cancellationToken) is { } obstacle)
         {
-            console.WriteLine(obstacle); // the tests skip themselves and say why
+            console.WriteLine(obstacle.ToString()); // the tests skip themselves and say why
             return true;
         }
 
