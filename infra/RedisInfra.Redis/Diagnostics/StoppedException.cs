@@ -10,8 +10,10 @@ public abstract class StoppedException : Exception
     /// <param name="findings">What was done and what is left, followed by related findings.</param>
     /// <param name="inner">What stopped the work. If it has findings of its own, they are added.</param>
     protected StoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner)
-        : base(string.Join(Environment.NewLine, findings.Concat(FindingsIn(inner))), inner) =>
-        Diagnostics = [.. findings, .. FindingsIn(inner)];
+        : base(message: null, inner) => Diagnostics = [.. findings, .. FindingsIn(inner)];
+
+    /// <inheritdoc/>
+    public override string Message => string.Join(Environment.NewLine, Diagnostics);
 
     /// <summary>All findings. The first one describes the state.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; }
