@@ -19,7 +19,7 @@ internal static class InputValues
     /// <exception cref="DiagnosticException">The value is malformed.</exception>
     public static T? Read<T>(this PropertyBag bag, string name)
     {
-        var value = bag.Find(JsonNamingPolicy.CamelCase.ConvertName(name));
+        var value = bag.Find(KeyOf(name));
         if (value is null || PropertyValues.HasUnknown(value))
             return default;
         return bag.Require<T>(name);
@@ -32,7 +32,7 @@ internal static class InputValues
     /// <exception cref="DiagnosticException">The value is malformed.</exception>
     public static T? ReadKnown<T>(this PropertyBag bag, string name)
     {
-        var key = JsonNamingPolicy.CamelCase.ConvertName(name);
+        var key = KeyOf(name);
         return bag.Find(key) is { } value ? bag.SetItem(key, KnownPart(value)).Read<T>(key) : default;
     }
 
@@ -40,7 +40,7 @@ internal static class InputValues
     /// <exception cref="DiagnosticException">The value is absent or malformed.</exception>
     public static T Require<T>(this PropertyBag bag, string name)
     {
-        var key = JsonNamingPolicy.CamelCase.ConvertName(name);
+        var key = KeyOf(name);
         try
         {
             return SpecJson.Read<T>(ToJson(bag.Find(key) ?? PropertyValue.Null));
@@ -57,6 +57,9 @@ internal static class InputValues
 
     public static DiagnosticException Invalid(string name, string reason) =>
         new(ProviderErrors.InvalidInput.At($"input \"{name}\"", $"The provider can't read this input. {reason}"));
+
+    /// <summary>The engine's key for a property of the arguments. A key is returned as it is.</summary>
+    private static string KeyOf(string name) => JsonNamingPolicy.CamelCase.ConvertName(name);
 
     private static PropertyValue KnownPart(PropertyValue value)
     {
