@@ -63,14 +63,17 @@ public static class ReadinessRules
     {
         // With this mode, a PVC is only bound when a pod uses it, so there is nothing to wait for before that.
         const string LateBinding = "WaitForFirstConsumer";
-        var bindsLate = related.StorageClass?.VolumeBindingMode == LateBinding
-            || related.Events.About("PersistentVolumeClaim", pvc.Name()).Any(entry => entry.Reason == LateBinding);
+        var events = related.Events.About("PersistentVolumeClaim", pvc.Name());
+        var classBindsLate = related.StorageClass?.VolumeBindingMode == LateBinding;
+        var waitsForPod = events.Any(entry => entry.Reason == LateBinding);
         var phase = pvc.Status?.Phase;
-        if (phase == "Bound" || bindsLate)
+        if (phase == "Bound" || classBindsLate || waitsForPod)
             return ReadinessState.Ready;
 
-        var reason = PodDiagnosis.DiagnoseClaim(pvc.Name(), related.Events);
-        return ReadinessState.Waiting(string.IsNullOrEmpty(phase) ? "Pending" : phase, reason is null ? [] : [reason]);
+        var progress = string.IsNullOrEmpty(phase) ? "Pending" : phase;
+        if (PodDiagnosis.DiagnoseClaim(pvc.Name(), related.Events) is { } reason)
+            return ReadinessState.Waiting(progress, [reason]);
+        return ReadinessState.Waiting(progress, []);
     }
 
     private static bool Waits(V1Service service)

@@ -39,15 +39,11 @@ public static class PodDeletion
     /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {
-        var cause = pod.Server is Unreachable unreachable
-            ? $"It may have the last copy of some data, and its server doesn't say ({unreachable.Reason.TrimEnd('.')})."
-            : $"Its data is only in {(pod.IsEphemeral ? "the pod" : "its memory")}, and no ready pod has a copy.";
-        return RolloutErrors.LastCopy.At(
-            pod.Name, NotDeleted, cause,
-            remedy: "Run up again when its server answers and a master or replica has the same data: it continues. If "
-                + "this change also adds replicas, add them in an up of their own first. If a sidecar keeps the other "
-                + "pods from being ready, repair what it needs first. "
-                + $"{DestructiveAdvice.DeletePod(pod.Name, Evidence.None)}.");
+        var remedy = "Run up again when its server answers and a master or replica has the same data: it continues. "
+            + "If this change also adds replicas, add them in an up of their own first. "
+            + "If a sidecar keeps the other pods from being ready, repair what it needs first. "
+            + $"{DestructiveAdvice.DeletePod(pod.Name, Evidence.None)}.";
+        return RolloutErrors.LastCopy.At(pod.Name, NotDeleted, CauseOfRefusal(pod), remedy);
     }
 
     /// <summary>
@@ -63,6 +59,18 @@ public static class PodDeletion
         pod.Name, NotDeleted,
         cause: "Its data needs a copy in another pod, and their PodDisruptionBudget allows no eviction now.",
         remedy: "Run up again when all pods are ready and no node is being drained: it continues.");
+
+    private static string CauseOfRefusal(PodData pod)
+    {
+        if (pod.Server is Unreachable unreachable)
+        {
+            var reason = unreachable.Reason.TrimEnd('.');
+            return $"It may have the last copy of some data, and its server doesn't say ({reason}).";
+        }
+
+        var place = pod.IsEphemeral ? "the pod" : "its memory";
+        return $"Its data is only in {place}, and no ready pod has a copy.";
+    }
 
     private static bool IsDisposable(PodData pod) => pod.Server is Stopped || (pod.IsReady && pod.IsLossAllowed);
 
