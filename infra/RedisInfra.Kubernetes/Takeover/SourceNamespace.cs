@@ -69,7 +69,7 @@ public static class SourceNamespace
             Ips = [.. ips.OfType<string>().Distinct()],
             Hostname = pod.Spec?.Hostname,
             Subdomain = pod.Spec?.Subdomain,
-            Image = containers.FirstOrDefault()?.Image ?? "",
+            ContainerNames = [.. containers.Select(container => container.Name)],
             Ports = [.. ports],
             HasTcpLivenessProbe = containers.Any(container => container.LivenessProbe?.TcpSocket is not null),
             Secrets = [.. secretsInVariables.Concat(secretsInVolumes).OfType<string>()],

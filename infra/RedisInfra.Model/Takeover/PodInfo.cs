@@ -18,8 +18,8 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     /// <summary>The second label of its DNS name, which is the name of a headless Service.</summary>
     public string? Subdomain { get; init; }
 
-    /// <summary>The image of its first container.</summary>
-    public string Image { get; init; } = "";
+    /// <summary>The names of its containers.</summary>
+    public IReadOnlyList<string> ContainerNames { get; init; } = [];
 
     /// <summary>The ports of all its containers. They have no target.</summary>
     public IReadOnlyList<ServicePort> Ports { get; init; } = [];
@@ -33,13 +33,22 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     /// <summary>The Secrets with passwords and certificates, if it is a pod of RedisInfra.</summary>
     public IReadOnlyList<MountedSecret> AccessSecrets { get; init; } = [];
 
-    /// <summary>Whether its name or its image says that it is a proxy.</summary>
-    public bool IsProxy => SoundsLikeProxy(Name) || SoundsLikeProxy(Image);
+    /// <summary>Whether its name, its labels or the names of its containers say that it is a proxy.</summary>
+    public bool IsProxy => SoundsLikeProxy(Name) || HasProxyLabel || HasOnlyProxyContainers;
 
     internal bool IsManagedByUs => AppLabel("managed-by") == "redisinfra";
+
+    private bool HasProxyLabel =>
+        SoundsLikeProxy(AppLabel("name"))
+        || SoundsLikeProxy(AppLabel("component"))
+        || SoundsLikeProxy(Labels.GetValueOrDefault("app"));
+
+    /// <summary>One such container isn't enough: a service mesh adds "istio-proxy" to server pods, too.</summary>
+    private bool HasOnlyProxyContainers => ContainerNames.Count > 0 && ContainerNames.All(SoundsLikeProxy);
 
     /// <summary>One of the recommended labels, app.kubernetes.io/NAME.</summary>
     internal string? AppLabel(string name) => Labels.GetValueOrDefault($"app.kubernetes.io/{name}");
 
-    private static bool SoundsLikeProxy(string name) => name.Contains("proxy") || name.Contains("nutcracker");
+    private static bool SoundsLikeProxy(string? name) =>
+        name is not null && (name.Contains("proxy") || name.Contains("nutcracker"));
 }
