@@ -191,11 +191,12 @@ internal sealed class RestartReview(
         var declaredDigests = digests.Where(entry => Owns(entry.Key, pod)).Select(entry => entry.Value).ToList();
         if (declaredDigests.Count == 0)
             return false;
-        if (workload is null || declaredDigests.Any(digest => digest != Annotation(workload, TemplateAnnotation.Key)))
+        if (workload is null)
             return true;
 
-        // An interrupted update has applied the template, but hasn't restarted every pod.
-        return StuckPods.SetOf(pod) is not null && StuckPods.IsOutdated(pod, workload.As<V1StatefulSet>());
+        var applied = Annotation(workload, TemplateAnnotation.Key);
+        var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
+        return declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
     }
 
     private static bool Owns(string workload, V1Pod pod) =>

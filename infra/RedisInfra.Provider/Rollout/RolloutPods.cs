@@ -50,27 +50,17 @@ internal sealed class RolloutPods : IAsyncDisposable
         await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <summary>The pods that have another template than their StatefulSet, in the order of their workloads.</summary>
-    /// <param name="changed">In a preview, the StatefulSets whose declared template has changed; else null.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    public async Task<ImmutableArray<RolloutPod>> OutdatedAsync(
-        IReadOnlyCollection<string>? changed, CancellationToken cancellationToken)
-    {
-        var sets = await SetsAsync(cancellationToken);
-        var pods = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
-            .ToLookup(StuckPods.SetOf);
-        var digests = _inputs.Digests;
-        var outdated = new List<RolloutPod>();
-        foreach (var (index, set) in sets.Index())
-        {
-            // An interrupted update may have applied a template that isn't in the Pulumi state.
-            var applied = set.GetAnnotation(TemplateAnnotation.Key);
-            var willChange = changed is not null
-                && (changed.Contains(set.Name()) || (applied is not null && applied != digests[set.Name()]));
-            foreach (var pod in pods[set.Name()].Where(pod => willChange || StuckPods.IsOutdated(pod, set)))
-                outdated.Add(new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false));
-        }
+    public Task<ImmutableArray<RolloutPod>> OutdatedAsync(CancellationToken cancellationToken) =>
+        FindAsync(StuckPods.IsOutdated, cancellationToken);
 
-        return RolloutPlan.Order(outdated);
+    /// <summary>For a preview: the pods that are outdated once the declared templates are applied.</summary>
+    public Task<ImmutableArray<RolloutPod>> PredictRestartsAsync(CancellationToken cancellationToken)
+    {
+        var digests = _inputs.Digests;
+        return FindAsync(Restarts, cancellationToken);
+
+        bool Restarts(V1Pod pod, V1StatefulSet set) =>
+            RestartRule.Restarts(pod, digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set);
     }
 
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>
@@ -259,5 +249,21 @@ internal sealed class RolloutPods : IAsyncDisposable
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new TimeoutException($"{wait.TimeoutMessage}. Check that its controller manager runs");
         }
+    }
+
+    private async Task<ImmutableArray<RolloutPod>> FindAsync(
+        Func<V1Pod, V1StatefulSet, bool> restarts, CancellationToken cancellationToken)
+    {
+        var sets = await SetsAsync(cancellationToken);
+        var pods = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
+            .ToLookup(StuckPods.SetOf);
+        var found = new List<RolloutPod>();
+        foreach (var (index, set) in sets.Index())
+        {
+            foreach (var pod in pods[set.Name()].Where(pod => restarts(pod, set)))
+                found.Add(new RolloutPod(pod.Name(), index, PodDiagnosis.IsReady(pod), IsMaster: false));
+        }
+
+        return RolloutPlan.Order(found);
     }
 }

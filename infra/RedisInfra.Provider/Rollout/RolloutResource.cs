@@ -17,21 +17,19 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
-        var outdated = await pods.OutdatedAsync(null, cancellationToken);
+        var outdated = await pods.OutdatedAsync(cancellationToken);
         var missing = await pods.MissingSetsAsync(cancellationToken);
         yield return outdated.Length > 0 || missing.Count > 0 ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
-        string[] changed = change.OldInputs is { } old
-            ? [.. change.Inputs.Digests.Except(old.Digests).Select(digest => digest.Key)] : [];
         return environment.TryAsync(
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
                 await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
-                var outdated = await pods.OutdatedAsync(changed, deadline);
+                var outdated = await pods.PredictRestartsAsync(deadline);
                 if (outdated.Length == 0)
                     return;
                 var rounds = RolloutPlan.Rounds(

@@ -48,7 +48,7 @@ internal sealed class RolloutWork(
             "a pod that can be deleted safely", s_copyTimeout, s_pollInterval, environment.Time);
         var maxAtOnce = 0;
         Diagnostic? refusal = null;
-        while (await pods.OutdatedAsync(null, cancellationToken) is [_, ..] left)
+        while (await pods.OutdatedAsync(cancellationToken) is [_, ..] left)
         {
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;

@@ -174,6 +174,8 @@ public sealed partial class RolloutTests
     {
         PutSet("cache-0", "old");
         PutSet("cache-1", "old");
+        PutAppliedDigest("cache-0", "same");
+        PutAppliedDigest("cache-1", "1");
 
         await UpdateAsync(preview: true);
 
@@ -186,12 +188,24 @@ public sealed partial class RolloutTests
     public async Task Preview_AnInterruptedChangeIsSetBack_NamesThePodsThatHaveIt()
     {
         PutSet("cache-0", "old");
-        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
-            new JsonObject { [TemplateAnnotation.Key] = "interrupted" };
+        PutAppliedDigest("cache-0", "interrupted");
 
         await UpdateAsync(preview: true);
 
         Assert.Contains(_engine.Lines, line => line.Message.StartsWith("restart order: cache-0-0, cache-0-1 (master)"));
+    }
+
+    [Fact]
+    public async Task Preview_PodsHaveTheDeclaredTemplateButTheStateDoesNot_NamesNoPod()
+    {
+        PutSet("cache-0", "old");
+        PutSet("cache-1", "old");
+        PutAppliedDigest("cache-0", "same");
+        PutAppliedDigest("cache-1", "2");
+
+        await UpdateAsync(preview: true);
+
+        Assert.DoesNotContain(_engine.Lines, line => line.Message.StartsWith("restart order"));
     }
 
     [Fact]
@@ -240,6 +254,10 @@ public sealed partial class RolloutTests
         "labels":{"app.kubernetes.io/instance":"cache"} },"spec":{"replicas":2},
         "status":{"observedGeneration":1,"updateRevision":"{{{revision}}}","readyReplicas":2} }
         """)!.AsObject();
+
+    private void PutAppliedDigest(string set, string digest) =>
+        _cluster.Standing[$"StatefulSet prod/{set}"]["metadata"]!["annotations"] =
+            new JsonObject { [TemplateAnnotation.Key] = digest };
 
     private void PutPod(string name, string revision) => _cluster.Standing[$"Pod prod/{name}"] = JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{name}}}","namespace":"prod","uid":"{{{Guid.NewGuid()}}}",
