@@ -40,7 +40,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         var pins = new ClusterPins();
         environment = pins.Pinned(environment);
         readFacts ??= PreflightReader.ReadAsync;
-        openVolumes ??= VolumeClaims.OpenAsync;
+        openVolumes ??= PvcClient.OpenAsync;
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [

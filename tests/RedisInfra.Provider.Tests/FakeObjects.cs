@@ -56,7 +56,7 @@ internal sealed class FakeObjects : IKubernetesObjects
             OpenObjects = (at, _) => Task.FromResult<IKubernetesObjects>(Others.GetValueOrDefault(at.Namespace, this)),
         },
         (_, _, _) => Task.FromResult(new PreflightFacts()),
-        (_, _) => Task.FromResult<IVolumeClaims>(new FakeVolumes()));
+        (_, _) => Task.FromResult<IPvcClient>(new FakeVolumes()));
 
     public Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         IsThere ? Task.FromResult(Served.Contains($"{apiVersion}/{kind}"))

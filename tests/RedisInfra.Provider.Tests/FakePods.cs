@@ -47,10 +47,10 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     public Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>(Workloads);
 
-    public Task<IReadOnlyList<string>> ClaimsAsync(string selector, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<string>> ListPvcsAsync(string selector, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>(claims);
 
-    public Task DeleteClaimAsync(string name, CancellationToken cancellationToken)
+    public Task DeletePvcAsync(string name, CancellationToken cancellationToken)
     {
         Deleted.Add(name);
         return Task.CompletedTask;

@@ -37,7 +37,7 @@ internal sealed class BackupPod
             $"{Name}-account", new ServiceAccountArgs { Metadata = metadata, AutomountServiceAccountToken = false },
             scope.Child());
 
-        var policies = new NetworkPolicies(scope) { MayConnectAnywhere = Remote.Claim is null };
+        var policies = new NetworkPolicies(scope) { MayConnectAnywhere = Remote.PvcName is null };
         policies.Declare($"{role}-policy", Name, Labels, selector: Labels);
     }
 
@@ -47,7 +47,7 @@ internal sealed class BackupPod
     public Dictionary<string, string> Labels { get; }
 
     /// <summary>What must exist before a pod can start.</summary>
-    public IEnumerable<Output<JobNeed>> Needs => Remote.Claim is { } pvc
+    public IEnumerable<Output<JobNeed>> Needs => Remote.PvcName is { } pvc
         ? Secrets.Append(pvc.Apply(name => new JobNeed("PersistentVolumeClaim", name)))
         : Secrets;
 
@@ -153,7 +153,7 @@ internal sealed class BackupPod
         var rclone = Sidecar("rclone", "rclone", _args.Image, _args.Resources);
         rclone.Args = BackupLayout.RcloneArguments.ToArray();
         rclone.Env = Remote.Variables.Append(new() { Name = "TMPDIR", Value = BackupLayout.Scratch }).ToArray();
-        if (Remote.Claim is not null)
+        if (Remote.PvcName is not null)
             rclone.VolumeMounts.Add(new VolumeMountArgs { Name = TargetVolume, MountPath = RcloneRemote.Mount });
         return rclone;
     }
@@ -187,7 +187,7 @@ internal sealed class BackupPod
         InputList<VolumeArgs> volumes = [PodBuilder.RunVolume(), AgentFiles.Volume(_scope), Scratch(command)];
         if (UserOf(command) is { } user)
             volumes.Add(_scope.Credentials.VolumeForJob(user));
-        if (Remote.Claim is { } pvc)
+        if (Remote.PvcName is { } pvc)
             volumes.Add(VolumeBuilder.FromPvc(TargetVolume, pvc));
         if (_args.EncryptionSecret is { } secret)
         {
@@ -210,7 +210,7 @@ internal sealed class BackupPod
 
         var pvc = new PersistentVolumeClaimTemplateArgs
         {
-            Spec = VolumeBuilder.ClaimSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
+            Spec = VolumeBuilder.PvcSpec("ReadWriteOnce", _args.ScratchSize, _args.ScratchStorageClass),
         };
         return new VolumeArgs
         {

@@ -24,7 +24,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
     private (string Key, string Variable)[] Entries { get; init; } = [];
 
     /// <summary>The PVC that is mounted; null for a bucket.</summary>
-    public Input<string>? Claim { get; private init; }
+    public Input<string>? PvcName { get; private init; }
 
     /// <summary>More labels of the pods.</summary>
     public Dictionary<string, string> Labels { get; private init; } = [];
@@ -49,8 +49,8 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
 
     /// <summary>No bucket is ever created, so a misspelled bucket name is an error.</summary>
     /// <param name="target">The declared backup storage.</param>
-    /// <param name="nfsClaim">Declares the PVC of an NFS export, and returns its name.</param>
-    public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> nfsClaim) =>
+    /// <param name="declareNfsPvc">Declares the PVC of an NFS export, and returns its name.</param>
+    public static RcloneRemote Create(RedisBackupTarget target, Func<RedisBackupTarget.Nfs, string> declareNfsPvc) =>
         target switch
         {
             RedisBackupTarget.S3 s3 => new(Output.Format($"target:{s3.Bucket}"), Output.Format($"s3://{s3.Bucket}"))
@@ -85,11 +85,11 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
                 Entries = [("AZURE_STORAGE_KEY", $"{Option}KEY")],
                 Labels = azure.Secret is null ? new() { ["azure.workload.identity/use"] = "true" } : [],
             },
-            RedisBackupTarget.Claim claim =>
-                new(Output.Create(Mount), Output.Format($"claim://{claim.Name}")) { Claim = claim.Name },
+            RedisBackupTarget.Claim pvc =>
+                new(Output.Create(Mount), Output.Format($"claim://{pvc.Name}")) { PvcName = pvc.Name },
             RedisBackupTarget.Nfs nfs =>
                 new(Output.Create(Mount), Output.Create($"nfs://{nfs.Server}{nfs.Path.TrimEnd('/')}"))
-                { Claim = nfsClaim(nfs) },
+                { PvcName = declareNfsPvc(nfs) },
             _ => throw new InvalidOperationException($"bug in RedisInfra: {target.GetType().Name} is not handled"),
         };
 

@@ -52,7 +52,7 @@ internal static class ClusterActions
     private static TopologyArgs Args(ClusterScope scope, Output<ClusterSpec> spec)
     {
         var kubernetes = VolumeBuilder.Access(
-            scope, scope.Data.ClaimLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
+            scope, scope.Data.PvcLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
         return scope.TopologyArgsFor(spec, kubernetes);
     }
 }

@@ -8,7 +8,7 @@ internal sealed record ClusterWorkload(string Name, string Role, int? Shard, int
 /// <summary>A Redis server. <paramref name="Index"/> 0 is the first master of its shard.</summary>
 internal sealed record ClusterMember(string Pod, int Shard, int Index)
 {
-    public string Claim => "data-" + Pod;
+    public string PvcName => "data-" + Pod;
 }
 
 /// <summary>The objects of a Redis Cluster and their names, computed from its spec.</summary>

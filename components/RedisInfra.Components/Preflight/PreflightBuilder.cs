@@ -77,7 +77,7 @@ internal sealed class PreflightBuilder
         AddPermission(CoreGroup, ["persistentvolumeclaims"], ["get"]);
         var storageClass = Inputs.OrNull(pvcs.StorageClass?.ToOutput());
         var argument = $"{prefix}Storage.StorageClass";
-        Needs.Claims.Add(storageClass.Apply(name => SpecJson.Write(new ClaimNeed(argument, name))));
+        Needs.Claims.Add(storageClass.Apply(name => SpecJson.Write(new PvcNeed(argument, name))));
     }
 
     /// <summary>

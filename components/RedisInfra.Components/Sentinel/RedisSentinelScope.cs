@@ -26,7 +26,7 @@ internal sealed class RedisSentinelScope(
     /// <summary>The volume of each member.</summary>
     public ServerVolume Data => new(Spec.Storage, Labels.Create(Name, Labels.NodeComponent))
     {
-        SharedClaim = Spec.Storage is RedisStorage.Nfs { ExportPerMember: false }
+        SharedPvc = Spec.Storage is RedisStorage.Nfs { ExportPerMember: false }
             ? $"{Layout.WorkloadName}-data"
             : null,
     };

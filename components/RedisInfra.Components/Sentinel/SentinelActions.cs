@@ -11,7 +11,7 @@ internal static class SentinelActions
     public static TopologyArgs Args(RedisSentinelScope scope)
     {
         var kubernetes = VolumeBuilder.Access(
-            scope, scope.Data.ClaimLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
+            scope, scope.Data.PvcLabels, scope.Spec.Storage, caSecret: scope.Credentials.CaSecret);
         return scope.TopologyArgsFor(Output.Create(Set(scope)), kubernetes);
     }
 

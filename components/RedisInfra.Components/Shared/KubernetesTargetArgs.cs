@@ -36,14 +36,14 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     /// <summary>The label selector of the members' PVCs.</summary>
     /// <value>No PVCs unless set.</value>
     [Input("claimSelector")]
-    public Input<string>? ClaimSelector { get; set; }
+    public Input<string>? PvcSelector { get; set; }
 
     /// <summary>
     /// Whether these PVCs are kept or deleted when their member is removed or the resource is deleted.
     /// </summary>
     /// <value>"retain" (unless set) or "delete".</value>
     [Input("claimPolicy")]
-    public Input<string>? ClaimPolicy { get; set; }
+    public Input<string>? PvcPolicy { get; set; }
 
     /// <summary>
     /// The folder of an NFS server that contains the members' folders. These folders are never deleted, and messages

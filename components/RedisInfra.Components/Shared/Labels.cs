@@ -20,7 +20,7 @@ internal static class Labels
     private const string Name = "app.kubernetes.io/name";
     private const string Component = "app.kubernetes.io/component";
     private const string ManagedBy = "app.kubernetes.io/managed-by";
-    private static readonly string[] s_ofClaims = [Name, Instance, Pool, ManagedBy];
+    private static readonly string[] s_pvcLabelKeys = [Name, Instance, Pool, ManagedBy];
 
     /// <summary>The value of the component label of pods that run Redis.</summary>
     internal const string NodeComponent = "node";
@@ -182,6 +182,6 @@ internal static class Labels
         + Format(OwnSelector());
 
     /// <summary>The label selector of PVCs with these labels, in the notation of <c>kubectl -l</c>.</summary>
-    internal static string ClaimSelector(IReadOnlyDictionary<string, string> labels) => string.Join(
-        ',', s_ofClaims.Where(labels.ContainsKey).Select(key => $"{key}={labels[key]}"));
+    internal static string PvcSelector(IReadOnlyDictionary<string, string> labels) => string.Join(
+        ',', s_pvcLabelKeys.Where(labels.ContainsKey).Select(key => $"{key}={labels[key]}"));
 }

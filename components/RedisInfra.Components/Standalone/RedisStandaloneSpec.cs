@@ -11,7 +11,7 @@ internal sealed record RedisStandaloneSpec(
 
     public string AuthSecretName => $"{Name}-auth";
 
-    public string ClaimName => $"{Name}-data";
+    public string PvcName => $"{Name}-data";
 
     /// <summary>
     /// The folder on the volume, with the name of the StatefulSet's pod or of the Deployment. When the kind of workload

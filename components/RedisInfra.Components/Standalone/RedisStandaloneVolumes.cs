@@ -17,8 +17,8 @@ internal static class RedisStandaloneVolumes
         return scope.Spec.Storage switch
         {
             RedisStorage.Nfs nfs => NfsExport.Create(
-                scope, nfs, NfsPair.Shared("", scope.Spec.ClaimName, labels) with { Member = scope.Spec.Folder }),
-            RedisStorage.Claims claims => [Claim(scope, claims, labels)],
+                scope, nfs, NfsPair.Shared("", scope.Spec.PvcName, labels) with { Member = scope.Spec.Folder }),
+            RedisStorage.Claims storage => [DeclarePvc(scope, storage, labels)],
             _ => [],
         };
     }
@@ -26,7 +26,7 @@ internal static class RedisStandaloneVolumes
     public static VolumeArgs PodVolume(RedisStandaloneScope scope) =>
         scope.Spec.Storage is RedisStorage.Ephemeral ephemeral
             ? VolumeBuilder.Folder(VolumeBuilder.DataVolume, ephemeral)
-            : VolumeBuilder.FromPvc(VolumeBuilder.DataVolume, scope.Spec.ClaimName);
+            : VolumeBuilder.FromPvc(VolumeBuilder.DataVolume, scope.Spec.PvcName);
 
     /// <summary>The mount of the server's folder, or of the whole volume if only this server uses it.</summary>
     public static VolumeMountArgs Mount(RedisStandaloneScope scope)
@@ -37,12 +37,12 @@ internal static class RedisStandaloneVolumes
         return mount;
     }
 
-    private static Volumes Claim(
-        RedisStandaloneScope scope, RedisStorage.Claims claims, Dictionary<string, string> labels)
+    private static Volumes DeclarePvc(
+        RedisStandaloneScope scope, RedisStorage.Claims storage, Dictionary<string, string> labels)
     {
-        var spec = GrowingVolumes.Claim(scope.Spec.ClaimName, claims)
-            .Apply(claim => new VolumesSpec(scope.Name, Pods: [], [claim]) { Labels = labels });
-        var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, claims) };
+        var spec = GrowingVolumes.ToDeclaredPvc(scope.Spec.PvcName, storage)
+            .Apply(pvc => new VolumesSpec(scope.Name, Pods: [], [pvc]) { Labels = labels });
+        var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = VolumeBuilder.Access(scope, labels, storage) };
         return new Volumes(scope.ChildName("volumes"), args, scope.ProtectedChild());
     }
 }

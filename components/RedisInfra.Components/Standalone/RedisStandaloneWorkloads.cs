@@ -29,7 +29,7 @@ internal static class RedisStandaloneWorkloads
             Template(scope, config))
         {
             Kind = $"{spec.Workload}",
-            Volumes = [new(spec.Storage, ClaimLabels: []) { SharedClaim = spec.ClaimName }],
+            Volumes = [new(spec.Storage, PvcLabels: []) { SharedPvc = spec.PvcName }],
             Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
         };
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);

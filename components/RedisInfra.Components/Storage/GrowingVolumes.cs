@@ -22,11 +22,11 @@ internal static class GrowingVolumes
         IEnumerable<string> pods, Resource drain,
         params IEnumerable<(string Name, RedisStorage Storage)> templates)
     {
-        var claims = templates.Where(template => template.Storage is RedisStorage.Claims)
-            .Select(template => Claim(template.Name, (RedisStorage.Claims)template.Storage)).ToList();
-        if (claims.Count == 0)
+        var pvcs = templates.Where(template => template.Storage is RedisStorage.Claims)
+            .Select(template => ToDeclaredPvc(template.Name, (RedisStorage.Claims)template.Storage)).ToList();
+        if (pvcs.Count == 0)
             return;
-        var spec = Output.All(claims).Apply(declared => new VolumesSpec(workload, [.. pods], declared));
+        var spec = Output.All(pvcs).Apply(declared => new VolumesSpec(workload, [.. pods], declared));
         var args = new SpecArgs<VolumesSpec>(spec) { Kubernetes = scope.Kubernetes };
         var volumeOptions = new CustomResourceOptions { Parent = scope.Parent, Protect = false };
         volumeOptions.DependsOn.AddRange(options.DependsOn);
@@ -34,7 +34,7 @@ internal static class GrowingVolumes
         options.DependsOn.Add(new Volumes(scope.ChildName($"{role}-volumes"), args, volumeOptions));
     }
 
-    public static Output<DeclaredClaim> Claim(string name, RedisStorage.Claims claims) => Output
-        .Tuple(Inputs.Text(claims.Size)!.ToOutput(), Inputs.OrNull(claims.StorageClass?.ToOutput()))
-        .Apply(values => new DeclaredClaim(name, values.Item1, values.Item2));
+    public static Output<DeclaredPvc> ToDeclaredPvc(string name, RedisStorage.Claims storage) => Output
+        .Tuple(Inputs.Text(storage.Size)!.ToOutput(), Inputs.OrNull(storage.StorageClass?.ToOutput()))
+        .Apply(values => new DeclaredPvc(name, values.Item1, values.Item2));
 }

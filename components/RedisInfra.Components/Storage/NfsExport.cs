@@ -23,7 +23,7 @@ internal static class NfsExport
             },
             scope.Child());
         // With an empty class, the provisioner of the default class ignores the PVC.
-        var spec = VolumeBuilder.ClaimSpec(AccessMode, nfs.Size, "");
+        var spec = VolumeBuilder.PvcSpec(AccessMode, nfs.Size, "");
         spec.VolumeName = name;
         var options = scope.Child(volume);
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
@@ -33,8 +33,8 @@ internal static class NfsExport
         [
             volume,
             new PersistentVolumeClaim(
-                scope.ChildName(pair.ClaimRole),
-                new PersistentVolumeClaimArgs { Metadata = scope.Meta(pair.Claim, pair.ClaimLabels), Spec = spec },
+                scope.ChildName(pair.PvcRole),
+                new PersistentVolumeClaimArgs { Metadata = scope.Meta(pair.Pvc, pair.PvcLabels), Spec = spec },
                 options),
         ];
     }
@@ -43,9 +43,9 @@ internal static class NfsExport
     /// A PVC template for a StatefulSet whose PVCs are declared separately: the StatefulSet finds them by their
     /// names. It never changes, because no PVC is created from it.
     /// </summary>
-    public static PersistentVolumeClaimArgs ClaimTemplate(
+    public static PersistentVolumeClaimArgs PvcTemplate(
         string name, IEnumerable<KeyValuePair<string, string>> labels) =>
-        VolumeBuilder.ClaimTemplate(name, labels, AccessMode, Quantity.Gibibytes(1), "");
+        VolumeBuilder.PvcTemplate(name, labels, AccessMode, Quantity.Gibibytes(1), "");
 
     /// <summary>The location of the members' folders: "server:/path".</summary>
     public static Output<string> Location(RedisStorage.Nfs nfs) =>
@@ -60,7 +60,7 @@ internal static class NfsExport
     private static string Below(string path, string folder) => $"{path.TrimEnd('/')}/{folder}";
 
     private static PersistentVolumeSpecArgs VolumeSpec(
-        RedisStorage.Nfs nfs, Input<string> claimNamespace, NfsPair pair) => new()
+        RedisStorage.Nfs nfs, Input<string> pvcNamespace, NfsPair pair) => new()
         {
             AccessModes = { AccessMode },
             Capacity = { ["storage"] = Inputs.Text(nfs.Size)! },
@@ -68,8 +68,8 @@ internal static class NfsExport
             {
                 ApiVersion = "v1",
                 Kind = "PersistentVolumeClaim",
-                Namespace = claimNamespace,
-                Name = pair.Claim,
+                Namespace = pvcNamespace,
+                Name = pair.Pvc,
             },
             MountOptions = nfs.MountOptions,
             Nfs = new NFSVolumeSourceArgs

@@ -6,14 +6,14 @@ namespace RedisInfra.Components;
 
 /// <summary>A volume of each server of a StatefulSet: a PVC, an NFS export or a folder of the pod.</summary>
 /// <param name="Storage">The declared storage.</param>
-/// <param name="ClaimLabels">The labels of the servers' PVCs.</param>
-internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> ClaimLabels)
+/// <param name="PvcLabels">The labels of the servers' PVCs.</param>
+internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, string> PvcLabels)
 {
     /// <summary>The name of the volume and of the PVC template. The volume is mounted at /NAME.</summary>
     public string Name { get; init; } = VolumeBuilder.DataVolume;
 
     /// <summary>The PVC of a shared NFS export or of a single server; null if each pod has its own PVC.</summary>
-    public string? SharedClaim { get; init; }
+    public string? SharedPvc { get; init; }
 
     /// <summary>The first part of the roles of its objects among the component's children.</summary>
     public string RolePrefix { get; init; } = "";
@@ -28,11 +28,11 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     /// The PVC template of the StatefulSet; null if there is none. NFS PVCs are declared separately, and the
     /// StatefulSet finds them by their names, so only the name of such a template matters.
     /// </summary>
-    public PersistentVolumeClaimArgs? ClaimTemplate => Storage switch
+    public PersistentVolumeClaimArgs? PvcTemplate => Storage switch
     {
-        RedisStorage.Claims claims =>
-            VolumeBuilder.ClaimTemplate(Name, ClaimLabels, "ReadWriteOnce", claims.Size, claims.StorageClass),
-        RedisStorage.Nfs when SharedClaim is null => NfsExport.ClaimTemplate(Name, ClaimLabels),
+        RedisStorage.Claims pvcs =>
+            VolumeBuilder.PvcTemplate(Name, PvcLabels, "ReadWriteOnce", pvcs.Size, pvcs.StorageClass),
+        RedisStorage.Nfs when SharedPvc is null => NfsExport.PvcTemplate(Name, PvcLabels),
         _ => null,
     };
 
@@ -40,7 +40,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     public VolumeArgs? PodVolume => Storage switch
     {
         RedisStorage.Ephemeral ephemeral => VolumeBuilder.Folder(Name, ephemeral),
-        RedisStorage.Nfs when SharedClaim is { } claim => VolumeBuilder.FromPvc(Name, claim),
+        RedisStorage.Nfs when SharedPvc is { } pvc => VolumeBuilder.FromPvc(Name, pvc),
         _ => null,
     };
 
@@ -61,7 +61,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     {
         var volume = new DataVolume(Name);
         if (Storage is not RedisStorage.Ephemeral ephemeral)
-            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedClaim });
+            return Output.Create(volume with { IsOnNfs = Storage is RedisStorage.Nfs, SharedClaim = SharedPvc });
         var folder = volume with { IsEphemeral = true };
         return ephemeral.SizeLimit?.Apply(limit => folder with { SizeLimit = limit.Bytes }) ?? Output.Create(folder);
     }
@@ -76,8 +76,8 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
     {
         if (Storage is not RedisStorage.Nfs nfs)
             return [];
-        if (SharedClaim is { } claim)
-            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, claim, volumeLabels));
+        if (SharedPvc is { } pvc)
+            return NfsExport.Create(scope, nfs, NfsPair.Shared(RolePrefix, pvc, volumeLabels));
         return
         [
             .. pods.SelectMany(pod =>
@@ -85,7 +85,7 @@ internal sealed record ServerVolume(RedisStorage Storage, Dictionary<string, str
                 var number = pod[(workload.Length + 1)..];
                 return NfsExport.Create(scope, nfs, new NfsPair(
                     $"{RolePrefix}volume-{number}", $"{RolePrefix}claim-{number}", FolderOf(pod), $"{Name}-{pod}",
-                    volumeLabels, ClaimLabels, FolderOf(pod)));
+                    volumeLabels, PvcLabels, FolderOf(pod)));
             }),
         ];
     }

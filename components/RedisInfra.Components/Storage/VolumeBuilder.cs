@@ -11,15 +11,15 @@ internal static class VolumeBuilder
     public const string DataVolume = "data";
 
     /// <summary>A PVC template of a StatefulSet.</summary>
-    public static PersistentVolumeClaimArgs ClaimTemplate(
+    public static PersistentVolumeClaimArgs PvcTemplate(
         string name, IEnumerable<KeyValuePair<string, string>> labels, string accessMode, Input<Quantity> size,
         Input<string>? storageClass) => new()
         {
             Metadata = new ObjectMetaArgs { Name = name, Labels = Inputs.Map(labels) },
-            Spec = ClaimSpec(accessMode, size, storageClass),
+            Spec = PvcSpec(accessMode, size, storageClass),
         };
 
-    public static PersistentVolumeClaimSpecArgs ClaimSpec(
+    public static PersistentVolumeClaimSpecArgs PvcSpec(
         string accessMode, Input<Quantity> size, Input<string>? storageClass)
     {
         var spec = new PersistentVolumeClaimSpecArgs
@@ -42,10 +42,10 @@ internal static class VolumeBuilder
     }
 
     /// <summary>The volume of a PVC.</summary>
-    public static VolumeArgs FromPvc(string name, Input<string> claim) => new()
+    public static VolumeArgs FromPvc(string name, Input<string> pvcName) => new()
     {
         Name = name,
-        PersistentVolumeClaim = new PersistentVolumeClaimVolumeSourceArgs { ClaimName = claim },
+        PersistentVolumeClaim = new PersistentVolumeClaimVolumeSourceArgs { ClaimName = pvcName },
     };
 
     /// <summary>
@@ -54,23 +54,23 @@ internal static class VolumeBuilder
     /// location.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
-    /// <param name="claimLabels">The labels of the members' PVCs.</param>
+    /// <param name="pvcLabels">The labels of the members' PVCs.</param>
     /// <param name="storage">The storage of the members.</param>
     /// <param name="second">
     /// The storage of the members' second volumes, or null without such volumes. Messages don't name its NFS folders.
     /// </param>
     /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
-        ComponentScope scope, Dictionary<string, string> claimLabels, RedisStorage storage,
+        ComponentScope scope, Dictionary<string, string> pvcLabels, RedisStorage storage,
         RedisStorage? second = null, Output<string>? caSecret = null)
     {
         var target = scope.Kubernetes;
         if (caSecret is not null)
             target.CaSecret = caSecret;
-        if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } claims)
+        if ((storage as RedisStorage.Claims ?? second as RedisStorage.Claims) is { } pvcs)
         {
-            target.ClaimPolicy = claims.RetentionPolicy == "Delete" ? "delete" : "retain";
-            target.ClaimSelector = Labels.ClaimSelector(claimLabels);
+            target.PvcPolicy = pvcs.RetentionPolicy == "Delete" ? "delete" : "retain";
+            target.PvcSelector = Labels.PvcSelector(pvcLabels);
         }
 
         if (storage is RedisStorage.Nfs nfs)
@@ -81,7 +81,7 @@ internal static class VolumeBuilder
     /// <summary>The declared size; null if none is declared.</summary>
     public static Input<Quantity>? SizeOf(RedisStorage storage) => storage switch
     {
-        RedisStorage.Claims claims => claims.Size,
+        RedisStorage.Claims pvcs => pvcs.Size,
         RedisStorage.Nfs nfs => nfs.Size,
         RedisStorage.Ephemeral ephemeral => ephemeral.SizeLimit,
         _ => throw new InvalidOperationException($"bug in RedisInfra: storage {storage.GetType().Name} is not handled"),

@@ -13,7 +13,7 @@ internal static class RingActions
         // Shards with replicas manage their own PVCs.
         var kubernetes = ring.HasReplicas
             ? scope.Kubernetes
-            : VolumeBuilder.Access(scope, scope.DataOf(ring).ClaimLabels, ring.Spec.Storage);
+            : VolumeBuilder.Access(scope, scope.DataOf(ring).PvcLabels, ring.Spec.Storage);
         return scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
     }
 

@@ -47,7 +47,7 @@ internal sealed class TwemproxyScope(
         new(ring.Spec.Storage, Labels.Create(Name, Labels.NodeComponent, pool: ring.Spec.Name))
         {
             RolePrefix = $"{ring.Spec.Name}-",
-            SharedClaim = ring.SharedClaim,
+            SharedPvc = ring.SharedPvc,
         };
 
     /// <summary>The arguments of a ring.</summary>

@@ -34,6 +34,6 @@ internal sealed class ZookeeperScope(
             Name = name,
             RolePrefix = $"{name}-",
             FolderSuffix = folderSuffix,
-            SharedClaim = storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
+            SharedPvc = storage is RedisStorage.Nfs { ExportPerMember: false } ? $"{Name}-{name}" : null,
         };
 }

@@ -33,13 +33,13 @@ public static class MountedVolumes
         V1Pod pod, string pvcName, V1PersistentVolumeClaim? pvc, V1PersistentVolume? volume)
     {
         if (pvc is null)
-            return new(VolumeFaultKind.ClaimMissing, pvcName);
+            return new(VolumeFaultKind.PvcMissing, pvcName);
         if (IsNewerThanMount(pvc, pod))
-            return new(VolumeFaultKind.ClaimReplaced, pvcName);
+            return new(VolumeFaultKind.PvcReplaced, pvcName);
         if (pvc.Status?.Phase == "Lost")
             return new(VolumeFaultKind.VolumeMissing, pvcName);
         if (pvc.IsTerminating())
-            return new(VolumeFaultKind.ClaimTerminating, pvcName, pvc.Spec?.VolumeName);
+            return new(VolumeFaultKind.PvcTerminating, pvcName, pvc.Spec?.VolumeName);
         if (volume is not null && volume.IsTerminating())
             return new(VolumeFaultKind.VolumeTerminating, pvcName, pvc.Spec?.VolumeName);
         return null;

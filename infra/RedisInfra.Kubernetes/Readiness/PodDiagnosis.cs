@@ -81,11 +81,11 @@ public static class PodDiagnosis
     }
 
     /// <summary>The reason why a PVC has no volume; null if its events give none.</summary>
-    public static NotReadyReason? DiagnoseClaim(string name, IReadOnlyList<Corev1Event> events)
+    public static NotReadyReason? DiagnosePvc(string name, IReadOnlyList<Corev1Event> events)
     {
         var failure = events.About("PersistentVolumeClaim", name)
             .FirstOrDefault(entry => entry.Reason is "ProvisioningFailed" or "FailedBinding");
-        return failure is null ? null : new(ReasonKind.Claim, name, $"the PVC gets no volume: {failure.OneLine()}");
+        return failure is null ? null : new(ReasonKind.Pvc, name, $"the PVC gets no volume: {failure.OneLine()}");
     }
 
     private static IEnumerable<V1ContainerStatus> Statuses(V1Pod pod) =>
@@ -120,7 +120,7 @@ public static class PodDiagnosis
         if (isAboutStorage)
         {
             var pvcNames = pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>();
-            reasons.AddRange(pvcNames.Select(name => DiagnoseClaim(name, events)).OfType<NotReadyReason>());
+            reasons.AddRange(pvcNames.Select(name => DiagnosePvc(name, events)).OfType<NotReadyReason>());
         }
 
         return reasons;

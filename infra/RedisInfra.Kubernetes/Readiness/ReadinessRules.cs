@@ -71,7 +71,7 @@ public static class ReadinessRules
             return ReadinessState.Ready;
 
         var progress = string.IsNullOrEmpty(phase) ? "Pending" : phase;
-        if (PodDiagnosis.DiagnoseClaim(pvc.Name(), related.Events) is { } reason)
+        if (PodDiagnosis.DiagnosePvc(pvc.Name(), related.Events) is { } reason)
             return ReadinessState.Waiting(progress, [reason]);
         return ReadinessState.Waiting(progress, []);
     }

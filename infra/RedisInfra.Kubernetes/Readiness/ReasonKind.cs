@@ -25,7 +25,7 @@ public enum ReasonKind
     PortClash,
 
     /// <summary>A PVC gets no volume: no such storage class, or no volume that fits.</summary>
-    Claim,
+    Pvc,
 
     /// <summary>Pods are refused: quota, limit ranges, pod security, a webhook.</summary>
     Refused,

@@ -53,7 +53,7 @@ public record PreflightSpec
     public string? ClusterDomain { get; init; }
 
     /// <summary>The storage classes that must exist.</summary>
-    public ImmutableArray<ClaimNeed> Claims { get; init; } = [];
+    public ImmutableArray<PvcNeed> Claims { get; init; } = [];
 
     /// <summary>The nodes or zones that must exist.</summary>
     public ImmutableArray<PlacesNeed> Places { get; init; } = [];
@@ -88,7 +88,7 @@ public record PreflightSpec
     {
         Images = [.. Images.Where(image => !old.Images.Any(known => known.Name == image.Name))],
         ClusterDomain = ClusterDomain == old.ClusterDomain ? null : ClusterDomain,
-        Claims = [.. Claims.Where(claim => !old.Claims.Any(known => known.StorageClass == claim.StorageClass))],
+        Claims = [.. Claims.Where(pvc => !old.Claims.Any(known => known.StorageClass == pvc.StorageClass))],
         Places = [.. Places.Where(places => !old.Places.Any(places.IsWithin))],
         NodePorts = [.. NodePorts.Where(port => !old.NodePorts.Any(known => known.Port == port.Port))],
         Certificates = [.. Certificates.Where(certificate => !old.Certificates.Any(certificate.IsSame))],

@@ -17,5 +17,5 @@ public sealed record DataVolume(string Name)
     public string? SharedClaim { get; init; }
 
     /// <summary>The name of a member's PVC.</summary>
-    public string ClaimOf(string member) => SharedClaim ?? $"{Name}-{member}";
+    public string PvcNameOf(string member) => SharedClaim ?? $"{Name}-{member}";
 }

@@ -8,19 +8,19 @@ namespace RedisInfra.Model.Rollout;
 /// restart: the new pod may not start at all, and the same mistake usually hits the PVCs of all copies.
 /// </summary>
 /// <param name="Kind">What has happened.</param>
-/// <param name="Claim">The name of the PVC.</param>
+/// <param name="Pvc">The name of the PVC.</param>
 /// <param name="Volume">The name of the PersistentVolume that the pod uses; null if it is gone or unknown.</param>
-public sealed record VolumeFault(VolumeFaultKind Kind, string Claim, string? Volume = null)
+public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volume = null)
 {
     private const string RetainPatch = """{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}""";
 
     private string Description => Kind switch
     {
-        VolumeFaultKind.ClaimTerminating => $"PVC {Claim} is being deleted",
-        VolumeFaultKind.ClaimMissing => $"PVC {Claim} no longer exists",
-        VolumeFaultKind.ClaimReplaced => $"PVC {Claim} was deleted and created again while the pod was running",
-        VolumeFaultKind.VolumeTerminating => $"PersistentVolume {Volume} of PVC {Claim} is being deleted",
-        _ => $"the PersistentVolume of PVC {Claim} no longer exists",
+        VolumeFaultKind.PvcTerminating => $"PVC {Pvc} is being deleted",
+        VolumeFaultKind.PvcMissing => $"PVC {Pvc} no longer exists",
+        VolumeFaultKind.PvcReplaced => $"PVC {Pvc} was deleted and created again while the pod was running",
+        VolumeFaultKind.VolumeTerminating => $"PersistentVolume {Volume} of PVC {Pvc} is being deleted",
+        _ => $"the PersistentVolume of PVC {Pvc} no longer exists",
     };
 
     /// <summary>The refusal to restart a pod, which says how to save its data.</summary>

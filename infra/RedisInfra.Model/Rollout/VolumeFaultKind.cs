@@ -4,13 +4,13 @@ namespace RedisInfra.Model.Rollout;
 public enum VolumeFaultKind
 {
     /// <summary>The PVC is Terminating. Kubernetes removes it as soon as no pod uses it.</summary>
-    ClaimTerminating,
+    PvcTerminating,
 
     /// <summary>The PVC is gone, because somebody has removed its finalizer.</summary>
-    ClaimMissing,
+    PvcMissing,
 
     /// <summary>The PVC was deleted and created again, so it may lead to another volume.</summary>
-    ClaimReplaced,
+    PvcReplaced,
 
     /// <summary>The PersistentVolume is Terminating. CSI drivers don't attach such a volume again.</summary>
     VolumeTerminating,

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Storage;
 /// <param name="Workload">The name of the StatefulSet, or of the single server.</param>
 /// <param name="Pods">The pods that get a PVC from each template; empty for a single server.</param>
 /// <param name="Claims">The PVC templates, or the PVC of the single server.</param>
-public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, ImmutableArray<DeclaredClaim> Claims)
+public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, ImmutableArray<DeclaredPvc> Claims)
 {
     /// <summary>The labels of a single server's PVC. An existing PVC must have them.</summary>
     public IReadOnlyDictionary<string, string>? Labels { get; init; }
@@ -18,16 +18,16 @@ public sealed record VolumesSpec(string Workload, ImmutableArray<string> Pods, I
     public string Where => $"volumes of \"{Workload}\"";
 
     /// <summary>The names of a template's PVCs, or of the PVC itself.</summary>
-    public IEnumerable<string> NamesOf(DeclaredClaim claim) =>
-        HasSet ? Pods.Select(pod => $"{claim.Name}-{pod}") : [claim.Name];
+    public IEnumerable<string> NamesOf(DeclaredPvc pvc) =>
+        HasSet ? Pods.Select(pod => $"{pvc.Name}-{pod}") : [pvc.Name];
 
     /// <summary>The template or PVC with this name; null if there is none.</summary>
-    public DeclaredClaim? Find(string name) => Claims.FirstOrDefault(claim => claim.Name == name);
+    public DeclaredPvc? Find(string name) => Claims.FirstOrDefault(pvc => pvc.Name == name);
 
     /// <summary>
     /// Whether <paramref name="old"/> has other sizes or classes. This must be true exactly when the Kubernetes
     /// provider replaces the StatefulSet, so the components write each size in only one way.
     /// </summary>
     public bool Differs(VolumesSpec old) =>
-        Claims.Any(claim => old.Find(claim.Name) is { } previous && previous != claim);
+        Claims.Any(pvc => old.Find(pvc.Name) is { } previous && previous != pvc);
 }

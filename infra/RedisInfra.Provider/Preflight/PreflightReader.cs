@@ -26,7 +26,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
 
     public async Task<PreflightFacts> ReadAsync(PreflightSpec needs, CancellationToken cancellationToken)
     {
-        var asksClass = needs.Claims.Any(claim => claim.StorageClass is not "");
+        var asksClass = needs.Claims.Any(pvc => pvc.StorageClass is not "");
         var phase = AskAsync(true, () => PhaseAsync(cancellationToken));
         var service = AskAsync(needs.Service is not null, () => ServiceAsync(needs.Service!, cancellationToken));
         var domain = AskAsync(needs.ClusterDomain is not null, () => client.ClusterDomainAsync(cancellationToken));

@@ -52,7 +52,7 @@ internal static class PreflightRules
     /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
     public static bool? HasStorageClasses(PreflightSpec needs, PreflightFacts facts)
     {
-        var answers = needs.Claims.Select(claim => HasStorageClass(claim.StorageClass, facts)).ToList();
+        var answers = needs.Claims.Select(pvc => HasStorageClass(pvc.StorageClass, facts)).ToList();
         if (answers.Contains(false))
             return false;
         return answers.Contains(null) ? null : true;
@@ -162,15 +162,15 @@ internal static class PreflightRules
     private static IEnumerable<Diagnostic> CheckStorageClasses(
         string subject, PreflightSpec needs, PreflightFacts facts)
     {
-        foreach (var claims in needs.Claims.GroupBy(claim => claim.StorageClass, claim => claim.Argument))
+        foreach (var arguments in needs.Claims.GroupBy(pvc => pvc.StorageClass, pvc => pvc.Argument))
         {
-            if (HasStorageClass(claims.Key, facts) is not false)
+            if (HasStorageClass(arguments.Key, facts) is not false)
                 continue;
 
-            var argument = string.Join(", ", claims);
+            var argument = string.Join(", ", arguments);
             var names = facts.StorageClasses.Value!.Select(item => item.Name).Order(StringComparer.Ordinal).ToList();
             var known = $"The cluster has {Listed(names, "storage class", "storage classes")}.";
-            if (claims.Key is null)
+            if (arguments.Key is null)
             {
                 yield return KubernetesErrors.SettingDoesNotFit.At(
                     subject, $"{argument} isn't set, and there is no default storage class.", cause: known,
@@ -179,7 +179,7 @@ internal static class PreflightRules
             else
             {
                 yield return KubernetesErrors.SettingDoesNotFit.At(
-                    subject, $"{argument} = \"{claims.Key}\" doesn't exist.", cause: known,
+                    subject, $"{argument} = \"{arguments.Key}\" doesn't exist.", cause: known,
                     remedy: "Name a class that exists, or create it.");
             }
         }

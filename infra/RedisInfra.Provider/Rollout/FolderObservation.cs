@@ -12,4 +12,4 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed record FolderObservation(
     FolderAssignment? Current,
     IReadOnlyList<(V1Pod Pod, IReadOnlyList<FolderReport> Folders)> Answers,
-    IReadOnlyList<(string Member, IReadOnlyDictionary<string, string> Claims)> Uninspected);
+    IReadOnlyList<(string Member, IReadOnlyDictionary<string, string> Pvcs)> Uninspected);

@@ -58,8 +58,8 @@ internal sealed class FolderReview(
         }
 
         var volumes = await Concurrently.SelectAsync(
-            unseen, async member => (Member: member, Claims: await FindPvcsAsync(member, cancellationToken)));
-        return new(current, answers, [.. volumes.Where(found => found.Claims.Count > 0)]);
+            unseen, async member => (Member: member, Pvcs: await FindPvcsAsync(member, cancellationToken)));
+        return new(current, answers, [.. volumes.Where(found => found.Pvcs.Count > 0)]);
 
         Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) => environment.AskAsync(
             Timeouts.Read,
@@ -74,7 +74,7 @@ internal sealed class FolderReview(
         FolderObservation observation, Action<string> report, CancellationToken cancellationToken)
     {
         var inspected = await Concurrently.SelectAsync(
-            observation.Uninspected, found => InspectAsync(found.Member, found.Claims, report, cancellationToken));
+            observation.Uninspected, found => InspectAsync(found.Member, found.Pvcs, report, cancellationToken));
         List<FolderReport> folders =
             [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
 
@@ -150,7 +150,7 @@ internal sealed class FolderReview(
         Dictionary<string, string> pvcs = [];
         foreach (var volume in inputs.Spec.Volumes.Where(volume => !volume.IsEphemeral))
         {
-            var name = volume.ClaimOf(member);
+            var name = volume.PvcNameOf(member);
             var pvc = await objects.GetAsync<V1PersistentVolumeClaim>(Namespace, name, cancellationToken);
             if (pvc?.Spec?.VolumeName is not null && !pvc.IsTerminating())
                 pvcs[volume.Name] = name;

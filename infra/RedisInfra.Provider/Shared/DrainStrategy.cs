@@ -7,7 +7,7 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>
 /// What a Drain does for one kind of deployment. It runs before the workloads change, and is deleted after them.
 /// </summary>
-internal abstract class DrainStrategy<TSpec>(PvcKeeper claims) : TopologyStrategy<Components.Drain, TSpec>
+internal abstract class DrainStrategy<TSpec>(PvcKeeper pvcKeeper) : TopologyStrategy<Components.Drain, TSpec>
     where TSpec : class, ITopologySpec<TSpec>
 {
     /// <summary>The pods that the workloads must have once the drain has succeeded.</summary>
@@ -21,5 +21,5 @@ internal abstract class DrainStrategy<TSpec>(PvcKeeper claims) : TopologyStrateg
     }
 
     protected override Task RemoveAsync(Urn urn, TopologyInputs<TSpec> inputs, CancellationToken cancellationToken) =>
-        claims.EndAsync(urn, inputs.Where, inputs.Kubernetes, inputs.Spec.Pods, cancellationToken);
+        pvcKeeper.EndAsync(urn, inputs.Where, inputs.Kubernetes, inputs.Spec.Pods, cancellationToken);
 }

@@ -37,8 +37,8 @@ internal interface IKubernetesPods : IAsyncDisposable
     Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken);
 
     /// <summary>The names of the PVCs that the selector matches.</summary>
-    Task<IReadOnlyList<string>> ClaimsAsync(string selector, CancellationToken cancellationToken);
+    Task<IReadOnlyList<string>> ListPvcsAsync(string selector, CancellationToken cancellationToken);
 
     /// <summary>Deletes a PVC, if it exists. Kubernetes removes it when no pod uses it any more.</summary>
-    Task DeleteClaimAsync(string name, CancellationToken cancellationToken);
+    Task DeletePvcAsync(string name, CancellationToken cancellationToken);
 }

@@ -89,10 +89,10 @@ internal sealed class KubernetesPods : IKubernetesPods
     public Task<IReadOnlyList<string>> WorkloadsAsync(string selector, CancellationToken cancellationToken) =>
         NamesAsync("apps/v1", "StatefulSet", selector, cancellationToken);
 
-    public Task<IReadOnlyList<string>> ClaimsAsync(string selector, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<string>> ListPvcsAsync(string selector, CancellationToken cancellationToken) =>
         NamesAsync("v1", "PersistentVolumeClaim", selector, cancellationToken);
 
-    public Task DeleteClaimAsync(string name, CancellationToken cancellationToken) =>
+    public Task DeletePvcAsync(string name, CancellationToken cancellationToken) =>
         _client.DeleteAsync("v1", "PersistentVolumeClaim", _namespace, name, null, cancellationToken);
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();

@@ -24,17 +24,17 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
                 + FoldersOf(folder, left));
         }
 
-        if (left.Count == 0 || kubernetes is not { ClaimSelector: { } selector, KeepsClaims: false } settings)
+        if (left.Count == 0 || kubernetes is not { PvcSelector: { } selector, KeepsPvcs: false } settings)
             return;
         await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
-        var claims = (await pods.ClaimsAsync(selector, cancellationToken)).Where(claim => left.Any(member =>
-            claim.EndsWith($"-{member}", StringComparison.Ordinal))).ToList();
-        if (claims.Count == 0)
+        var pvcs = (await pods.ListPvcsAsync(selector, cancellationToken)).Where(pvc => left.Any(member =>
+            pvc.EndsWith($"-{member}", StringComparison.Ordinal))).ToList();
+        if (pvcs.Count == 0)
             return;
-        foreach (var claim in claims)
-            await pods.DeleteClaimAsync(claim, cancellationToken);
-        await log.InfoAsync(urn, $"deletes {claims.Count} PVC(s) of members that left, as declared; Kubernetes "
-            + $"removes them when their pods are gone: {string.Join(", ", claims)}");
+        foreach (var pvc in pvcs)
+            await pods.DeletePvcAsync(pvc, cancellationToken);
+        await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
+            + $"removes them when their pods are gone: {string.Join(", ", pvcs)}");
     }
 
     private static string FoldersOf(string folder, IEnumerable<string> members) =>
@@ -58,31 +58,31 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
                 + $"server in {FoldersOf(folder, members)}. {DestructiveAdvice.DeleteKeptData()}");
         }
 
-        if (settings?.ClaimSelector is not { } selector)
+        if (settings?.PvcSelector is not { } selector)
             return;
         try
         {
             await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
             if ((await pods.WorkloadsAsync(selector, cancellationToken)).Count > 0)
                 return;
-            var claims = await pods.ClaimsAsync(selector, cancellationToken);
-            if (claims.Count == 0)
+            var pvcs = await pods.ListPvcsAsync(selector, cancellationToken);
+            if (pvcs.Count == 0)
                 return;
-            if (settings.KeepsClaims)
+            if (settings.KeepsPvcs)
             {
                 await log.InfoAsync(urn,
-                    $"keeps {claims.Count} PVC(s) of {whose} with their data, because "
-                    + $"they are declared to outlive it: {string.Join(", ", claims)}. To list them: "
+                    $"keeps {pvcs.Count} PVC(s) of {whose} with their data, because "
+                    + $"they are declared to outlive it: {string.Join(", ", pvcs)}. To list them: "
                     + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
             }
-            foreach (var claim in claims)
-                await pods.DeleteClaimAsync(claim, cancellationToken);
+            foreach (var pvc in pvcs)
+                await pods.DeletePvcAsync(pvc, cancellationToken);
             await log.InfoAsync(urn,
-                $"deletes {claims.Count} PVC(s) with their data, as declared: {string.Join(", ", claims)}");
+                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {string.Join(", ", pvcs)}");
         }
         catch (Exception exception)
-            when (settings.KeepsClaims && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+            when (settings.KeepsPvcs && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
             await log.WarnAsync(urn, $"the PVCs of {whose} are kept, but can't be listed: "
                 + $"{exception.Message}. To see them: kubectl get pvc -n {settings.Namespace} -l {selector}");

@@ -12,9 +12,9 @@ namespace RedisInfra.Provider.Storage;
 /// <param name="ReplacesStatefulSet">Whether the StatefulSet is replaced while its pods keep running.</param>
 /// <param name="Refusals">The reasons why the plan can't be carried out.</param>
 internal sealed record ExpansionPlan(
-    ImmutableArray<(VolumeClaim Claim, string Size)> PvcsToGrow,
-    ImmutableArray<(VolumeClaim Claim, string Size)> PvcsToAwait,
-    ImmutableArray<VolumeClaim> UnboundPvcs, bool ReplacesStatefulSet, ImmutableArray<Diagnostic> Refusals)
+    ImmutableArray<(ObservedPvc Pvc, string Size)> PvcsToGrow,
+    ImmutableArray<(ObservedPvc Pvc, string Size)> PvcsToAwait,
+    ImmutableArray<ObservedPvc> UnboundPvcs, bool ReplacesStatefulSet, ImmutableArray<Diagnostic> Refusals)
 {
     /// <summary>Whether there is nothing to do.</summary>
     public bool IsEmpty => PvcsToGrow.IsEmpty && !ReplacesStatefulSet;
@@ -26,25 +26,25 @@ internal sealed record ExpansionPlan(
     /// <param name="facts">The cluster's objects; empty if the cluster couldn't be reached.</param>
     public static ExpansionPlan Create(VolumesSpec inputs, VolumesSpec? old, VolumeFacts facts)
     {
-        List<(VolumeClaim Claim, string Size)> tooSmall = [];
+        List<(ObservedPvc Pvc, string Size)> tooSmall = [];
         foreach (var declared in inputs.Claims)
         {
-            var existing = inputs.NamesOf(declared).Select(facts.Find).OfType<VolumeClaim>();
+            var existing = inputs.NamesOf(declared).Select(facts.Find).OfType<ObservedPvc>();
             foreach (var pvc in existing.Where(pvc => !pvc.HasAtLeast(declared.Size)))
                 tooSmall.Add((pvc, declared.Size));
         }
 
-        var unrequested = tooSmall.Where(pair => !pair.Claim.RequestsAtLeast(pair.Size)).ToList();
-        var grows = unrequested.Where(pair => pair.Claim.IsBound).ToImmutableArray();
+        var unrequested = tooSmall.Where(pair => !pair.Pvc.RequestsAtLeast(pair.Size)).ToList();
+        var grows = unrequested.Where(pair => pair.Pvc.IsBound).ToImmutableArray();
         var fixedClasses = grows
-            .Where(pair => facts.Classes is not null && facts.ClassOf(pair.Claim) is not { AllowsExpansion: true })
-            .GroupBy(pair => pair.Claim.StorageClass)
+            .Where(pair => facts.Classes is not null && facts.ClassOf(pair.Pvc) is not { AllowsExpansion: true })
+            .GroupBy(pair => pair.Pvc.StorageClass)
             .Select(group => CannotGrow(inputs, group.Key, [.. group]));
         var refusedChanges = old is null ? [] : Changes(inputs, old, facts);
         return new ExpansionPlan(
             grows,
-            PvcsToAwait: [.. tooSmall.Where(pair => pair.Claim.IsBound)],
-            UnboundPvcs: [.. unrequested.Select(pair => pair.Claim).Where(pvc => !pvc.IsBound)],
+            PvcsToAwait: [.. tooSmall.Where(pair => pair.Pvc.IsBound)],
+            UnboundPvcs: [.. unrequested.Select(pair => pair.Pvc).Where(pvc => !pvc.IsBound)],
             ReplacesStatefulSet: inputs.HasSet && old is not null && inputs.Differs(old),
             Refusals: [.. refusedChanges, .. fixedClasses]);
     }
@@ -52,25 +52,25 @@ internal sealed record ExpansionPlan(
     private static IEnumerable<Diagnostic> Changes(
         VolumesSpec inputs, VolumesSpec old, VolumeFacts facts)
     {
-        foreach (var claim in inputs.Claims)
+        foreach (var wanted in inputs.Claims)
         {
-            if (old.Find(claim.Name) is not { } was)
+            if (old.Find(wanted.Name) is not { } was)
                 continue;
-            if (StorageSize.Bytes(claim.Size) < StorageSize.Bytes(was.Size))
+            if (StorageSize.Bytes(wanted.Size) < StorageSize.Bytes(was.Size))
             {
                 yield return StorageErrors.ImmutableSetting.At(
-                    inputs.Where, $"The size of \"{claim.Name}\" changes from {was.Size} to {claim.Size}.",
+                    inputs.Where, $"The size of \"{wanted.Name}\" changes from {was.Size} to {wanted.Size}.",
                     cause: "Volumes can't shrink.",
                     remedy: $"Leave it at {was.Size}, or declare another deployment with the smaller size and "
                         + "takeOver: see docs/how-to/change-topology.md.");
             }
 
-            if (claim.StorageClass != was.StorageClass && OtherClass(inputs, claim, facts) is { } other)
+            if (wanted.StorageClass != was.StorageClass && OtherClass(inputs, wanted, facts) is { } other)
             {
                 yield return StorageErrors.ImmutableSetting.At(
                     inputs.Where,
-                    $"The storage class of \"{claim.Name}\" changes from {FormatClass(was.StorageClass)} to "
-                    + $"{FormatClass(claim.StorageClass)}.",
+                    $"The storage class of \"{wanted.Name}\" changes from {FormatClass(was.StorageClass)} to "
+                    + $"{FormatClass(wanted.StorageClass)}.",
                     cause: $"{other.Name} is of class \"{other.StorageClass}\", and a PVC keeps its class.",
                     remedy: $"Declare \"{other.StorageClass}\", or another deployment with the other class and "
                         + "takeOver: see docs/how-to/change-topology.md.");
@@ -79,23 +79,23 @@ internal sealed record ExpansionPlan(
     }
 
     /// <summary>An existing PVC that has another class than the declared one.</summary>
-    private static VolumeClaim? OtherClass(VolumesSpec inputs, DeclaredClaim claim, VolumeFacts facts)
+    private static ObservedPvc? OtherClass(VolumesSpec inputs, DeclaredPvc wanted, VolumeFacts facts)
     {
-        var declared = claim.StorageClass ?? facts.Classes?.FirstOrDefault(item => item.IsDefault)?.Name;
-        return inputs.NamesOf(claim).Select(facts.Find).FirstOrDefault(
+        var declared = wanted.StorageClass ?? facts.Classes?.FirstOrDefault(item => item.IsDefault)?.Name;
+        return inputs.NamesOf(wanted).Select(facts.Find).FirstOrDefault(
             pvc => pvc is not null && pvc.StorageClass != declared);
     }
 
     private static Diagnostic CannotGrow(
         VolumesSpec inputs, string storageClass,
-        ImmutableArray<(VolumeClaim Claim, string Size)> grows)
+        ImmutableArray<(ObservedPvc Pvc, string Size)> grows)
     {
         var cause = storageClass.Length == 0
             ? "Volumes without a storage class can't grow."
             : $"Storage class \"{storageClass}\" doesn't have allowVolumeExpansion: true.";
         return StorageErrors.ImmutableSetting.At(
-            inputs.Where, $"{Names(grows.Select(pair => pair.Claim))} can't grow to {grows[0].Size}.", cause,
-            remedy: $"Leave the size at {grows[0].Claim.Requested}, or set allowVolumeExpansion if the driver of the "
+            inputs.Where, $"{Names(grows.Select(pair => pair.Pvc))} can't grow to {grows[0].Size}.", cause,
+            remedy: $"Leave the size at {grows[0].Pvc.Requested}, or set allowVolumeExpansion if the driver of the "
                 + "class supports it.");
     }
 
@@ -103,6 +103,6 @@ internal sealed record ExpansionPlan(
         storageClass is null ? "the default one" : $"\"{storageClass}\"";
 
     /// <summary>The names of PVCs, as a list for messages.</summary>
-    public static string Names(IEnumerable<VolumeClaim> claims) =>
-        string.Join(", ", claims.Select(claim => claim.Name));
+    public static string Names(IEnumerable<ObservedPvc> pvcs) =>
+        string.Join(", ", pvcs.Select(pvc => pvc.Name));
 }

@@ -13,33 +13,33 @@ namespace RedisInfra.Provider.Storage;
 /// </summary>
 internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog log)
 {
-    public async Task<bool> ExistsAsync(ServerClaim inputs, CancellationToken cancellationToken)
+    public async Task<bool> ExistsAsync(ServerPvc inputs, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         return await objects.GetAsync(inputs.Place, cancellationToken) is not null;
     }
 
     /// <summary>Reports a PVC that has existed before, and is gone.</summary>
-    public async Task PreviewAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    public async Task PreviewAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
     {
         await environment.TryAsync(
             Timeouts.Preview,
             async deadline =>
             {
                 if (!await ExistsAsync(inputs, deadline))
-                    await WarnOfEmptyClaimAsync(urn, inputs);
+                    await WarnOfEmptyPvcAsync(urn, inputs);
             },
             why => log.UncheckedAsync(urn, new Unchecked("its PVC", why)), cancellationToken);
     }
 
-    public Task EnsureAsync(Urn urn, ServerClaim inputs, bool isNew, CancellationToken cancellationToken) => ActAsync(
+    public Task EnsureAsync(Urn urn, ServerPvc inputs, bool isNew, CancellationToken cancellationToken) => ActAsync(
         inputs, "created", async () =>
         {
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             if (await objects.GetAsync(inputs.Place, cancellationToken) is not { } found)
             {
                 if (!isNew)
-                    await WarnOfEmptyClaimAsync(urn, inputs);
+                    await WarnOfEmptyPvcAsync(urn, inputs);
                 await objects.ApplyAsync(inputs.Declared(), cancellationToken);
             }
             else if (!inputs.Owns(found))
@@ -57,16 +57,16 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
             }
         });
 
-    public Task RemoveAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    public Task RemoveAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
     {
-        if (!inputs.Kubernetes.KeepsClaims)
+        if (!inputs.Kubernetes.KeepsPvcs)
             return ActAsync(inputs, "deleted", () => DeleteAsync(urn, inputs, cancellationToken));
         return log.InfoAsync(
             urn, $"keeps {inputs.Where} with its data, because it is declared to outlive its server. "
             + DestructiveAdvice.DeleteKeptData());
     }
 
-    private async Task DeleteAsync(Urn urn, ServerClaim inputs, CancellationToken cancellationToken)
+    private async Task DeleteAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         if (inputs.Kubernetes.Deployment is not null
@@ -80,7 +80,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
         await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
     }
 
-    private Task WarnOfEmptyClaimAsync(Urn urn, ServerClaim inputs) => log.WarnAsync(
+    private Task WarnOfEmptyPvcAsync(Urn urn, ServerPvc inputs) => log.WarnAsync(
         urn, EffectKind.DataLoss,
         $"PVC {inputs.Id} was deleted, and is created again. The new PVC is empty, unless the old volume was "
         + "kept and reserved for it: see docs/how-to/deleted-pvc.md");
@@ -116,9 +116,9 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
         return false;
     }
 
-    private static Task ActAsync(ServerClaim inputs, string verb, Func<Task> act) =>
+    private static Task ActAsync(ServerPvc inputs, string verb, Func<Task> act) =>
         act.ExplainedAsync(why => Failed(inputs, verb, why));
 
-    private static Diagnostic Failed(ServerClaim inputs, string verb, string why) =>
+    private static Diagnostic Failed(ServerPvc inputs, string verb, string why) =>
         KubernetesErrors.RequestFailed.At(inputs.Where, $"The PVC couldn't be {verb}: {why}.");
 }

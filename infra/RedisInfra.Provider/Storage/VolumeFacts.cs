@@ -7,13 +7,13 @@ namespace RedisInfra.Provider.Storage;
 internal sealed record VolumeFacts
 {
     /// <summary>The existing PVCs of the declared pods.</summary>
-    public ImmutableArray<VolumeClaim> Claims { get; init; } = [];
+    public ImmutableArray<ObservedPvc> Pvcs { get; init; } = [];
 
     /// <summary>The storage classes; null if they weren't read, for example without the RBAC permission.</summary>
     public IReadOnlyList<StorageClassFact>? Classes { get; init; }
 
-    public VolumeClaim? Find(string name) => Claims.FirstOrDefault(claim => claim.Name == name);
+    public ObservedPvc? Find(string name) => Pvcs.FirstOrDefault(pvc => pvc.Name == name);
 
-    public StorageClassFact? ClassOf(VolumeClaim claim) =>
-        Classes?.FirstOrDefault(item => item.Name == claim.StorageClass);
+    public StorageClassFact? ClassOf(ObservedPvc pvc) =>
+        Classes?.FirstOrDefault(item => item.Name == pvc.StorageClass);
 }

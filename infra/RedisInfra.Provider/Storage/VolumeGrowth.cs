@@ -20,25 +20,25 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
 
     public static async Task<ExpansionPlan> PlanAsync(
-        IVolumeClaims claims, VolumesSpec inputs, VolumesSpec? old,
+        IPvcClient client, VolumesSpec inputs, VolumesSpec? old,
         CancellationToken cancellationToken)
     {
-        var existing = await claims.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
+        var existing = await client.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
         return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
-            Claims = [.. existing],
-            Classes = existing.Count > 0 ? await claims.ClassesAsync(cancellationToken) : null,
+            Pvcs = [.. existing],
+            Classes = existing.Count > 0 ? await client.ClassesAsync(cancellationToken) : null,
         });
     }
 
     /// <summary>Reports what will be done.</summary>
     public async Task ReportAsync(Urn urn, Inputs<VolumesSpec> inputs, ExpansionPlan plan)
     {
-        foreach (var group in plan.PvcsToGrow.GroupBy(pair => (pair.Claim.Requested, pair.Size)))
+        foreach (var group in plan.PvcsToGrow.GroupBy(pair => (pair.Pvc.Requested, pair.Size)))
         {
             await log.InfoAsync(
                 urn, EffectKind.Data,
-                $"{ExpansionPlan.Names(group.Select(pair => pair.Claim))}: grow from {group.Key.Requested} to "
+                $"{ExpansionPlan.Names(group.Select(pair => pair.Pvc))}: grow from {group.Key.Requested} to "
                 + $"{group.Key.Size} while their pods run");
         }
 
@@ -68,43 +68,43 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     public async Task RunAsync(
-        Change<Inputs<VolumesSpec>> change, IVolumeClaims claims, ExpansionPlan plan,
+        Change<Inputs<VolumesSpec>> change, IPvcClient client, ExpansionPlan plan,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs.Spec;
-        foreach (var (claim, size) in plan.PvcsToGrow)
+        foreach (var (pvc, size) in plan.PvcsToGrow)
         {
             await ActAsync(
-                inputs, $"PVC {claim.Name} couldn't grow to {size}",
-                () => claims.GrowAsync(claim.Name, size, cancellationToken));
+                inputs, $"PVC {pvc.Name} couldn't grow to {size}",
+                () => client.GrowAsync(pvc.Name, size, cancellationToken));
         }
 
-        await WaitAsync(urn, claims, inputs, plan, change.TimeoutOr(s_timeout), cancellationToken);
+        await WaitAsync(urn, client, inputs, plan, change.TimeoutOr(s_timeout), cancellationToken);
         if (plan.PvcsToGrow.Length > 0)
-            await log.InfoAsync(urn, $"grew {ExpansionPlan.Names(plan.PvcsToGrow.Select(pair => pair.Claim))}");
+            await log.InfoAsync(urn, $"grew {ExpansionPlan.Names(plan.PvcsToGrow.Select(pair => pair.Pvc))}");
         if (plan.ReplacesStatefulSet)
         {
             await ActAsync(
                 inputs, $"StatefulSet {SetOf(change.Inputs)} couldn't be replaced while its pods keep running",
-                () => claims.DeleteKeepingPodsAsync(inputs.Workload, cancellationToken));
+                () => client.DeleteKeepingPodsAsync(inputs.Workload, cancellationToken));
         }
     }
 
     /// <summary>Waits until all volumes have their size.</summary>
     private async Task WaitAsync(
-        Urn urn, IVolumeClaims claims, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
+        Urn urn, IPvcClient client, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var sizes = plan.PvcsToAwait.ToDictionary(pair => pair.Claim.Name, pair => pair.Size);
+        var sizes = plan.PvcsToAwait.ToDictionary(pair => pair.Pvc.Name, pair => pair.Size);
         var wait = new Wait("the volumes to grow", timeout, s_pause, environment.Time);
         while (sizes.Count > 0)
         {
-            var existing = await claims.FindAsync(sizes.Keys, cancellationToken);
-            var left = existing.Where(claim => !claim.HasAtLeast(sizes[claim.Name])).ToList();
+            var existing = await client.FindAsync(sizes.Keys, cancellationToken);
+            var left = existing.Where(pvc => !pvc.HasAtLeast(sizes[pvc.Name])).ToList();
             if (left.Count == 0)
                 return;
-            if (wait.Elapsed > s_nodeTimeout && left.All(claim => claim.IsResizePending))
+            if (wait.Elapsed > s_nodeTimeout && left.All(pvc => pvc.IsResizePending))
             {
                 // Some drivers grow a file system only when it is mounted again.
                 await log.WarnAsync(
@@ -124,9 +124,9 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
 
     private static string SetOf(Inputs<VolumesSpec> inputs) => $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
 
-    private static string Format(List<VolumeClaim> pvcs) => string.Join(", ", pvcs.Select(Format));
+    private static string Format(List<ObservedPvc> pvcs) => string.Join(", ", pvcs.Select(Format));
 
-    private static string Format(VolumeClaim pvc) =>
+    private static string Format(ObservedPvc pvc) =>
         pvc.Conditions == "" ? $"{pvc.Name} has {pvc.Capacity}" : $"{pvc.Name} has {pvc.Capacity} ({pvc.Conditions})";
 
     private static async Task ActAsync(VolumesSpec inputs, string what, Func<Task> act)

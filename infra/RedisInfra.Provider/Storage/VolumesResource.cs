@@ -21,28 +21,28 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<VolumesSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        if (ServerClaim.From(inputs) is { } claim)
-            yield return await _keeper.ExistsAsync(claim, cancellationToken) ? Drift.None : Drift.Work;
+        if (ServerPvc.From(inputs) is { } pvc)
+            yield return await _keeper.ExistsAsync(pvc, cancellationToken) ? Drift.None : Drift.Work;
     }
 
     protected override async Task PreviewAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
-        if (!change.IsNew && ServerClaim.From(change.Inputs) is { } claim)
-            await _keeper.PreviewAsync(change.Urn, claim, cancellationToken);
+        if (!change.IsNew && ServerPvc.From(change.Inputs) is { } pvc)
+            await _keeper.PreviewAsync(change.Urn, pvc, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<Inputs<VolumesSpec>> change, CancellationToken cancellationToken)
     {
         await GrowAsync(change, cancellationToken);
-        if (ServerClaim.From(change.Inputs) is { } claim)
-            await _keeper.EnsureAsync(change.Urn, claim, change.IsNew, cancellationToken);
+        if (ServerPvc.From(change.Inputs) is { } pvc)
+            await _keeper.EnsureAsync(change.Urn, pvc, change.IsNew, cancellationToken);
     }
 
     /// <summary>The PVCs of a StatefulSet are kept or deleted by its drain.</summary>
     protected override async Task RemoveAsync(Urn urn, Inputs<VolumesSpec> inputs, CancellationToken cancellationToken)
     {
-        if (ServerClaim.From(inputs) is { } claim)
-            await _keeper.RemoveAsync(urn, claim, cancellationToken);
+        if (ServerPvc.From(inputs) is { } pvc)
+            await _keeper.RemoveAsync(urn, pvc, cancellationToken);
     }
 
     protected override async Task<PropertyBag> CheckAsync(
@@ -81,9 +81,9 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     private async Task<List<string>> RefusalsAsync(
         Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
-        await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
-        var plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
-        var missingPermissions = plan.IsEmpty ? [] : await claims.MissingPermissionsAsync(
+        await using var client = await openVolumes(inputs.Kubernetes, cancellationToken);
+        var plan = await VolumeGrowth.PlanAsync(client, inputs.Spec, old, cancellationToken);
+        var missingPermissions = plan.IsEmpty ? [] : await client.MissingPermissionsAsync(
             plan.ReplacesStatefulSet, cancellationToken);
         List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. missingPermissions];
         if (refusals.Count == 0)
@@ -96,11 +96,11 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         var urn = change.Urn;
         var inputs = change.Inputs;
         var old = change.OldInputs?.Spec;
-        await using var claims = await openVolumes(inputs.Kubernetes, cancellationToken);
+        await using var client = await openVolumes(inputs.Kubernetes, cancellationToken);
         ExpansionPlan plan;
         try
         {
-            plan = await VolumeGrowth.PlanAsync(claims, inputs.Spec, old, cancellationToken);
+            plan = await VolumeGrowth.PlanAsync(client, inputs.Spec, old, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden && (old is null || !inputs.Spec.Differs(old)))
         {
@@ -110,6 +110,6 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         }
         if (!plan.Refusals.IsEmpty)
             throw new DiagnosticException(plan.Refusals);
-        await _growth.RunAsync(change, claims, plan, cancellationToken);
+        await _growth.RunAsync(change, client, plan, cancellationToken);
     }
 }

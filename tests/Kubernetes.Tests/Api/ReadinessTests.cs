@@ -157,13 +157,13 @@ public sealed class ReadinessTests(LabNamespace ns, ITestOutputHelper output)
               "resources":{"requests":{"storage":"1Gi"}}}}]
             """);
         var failed = await FailAsync(set, s_quick with { Grace = TimeSpan.FromSeconds(8) });
-        AssertReason(failed, ReasonKind.Claim, "storageclass.storage.k8s.io \"missing\" not found");
+        AssertReason(failed, ReasonKind.Pvc, "storageclass.storage.k8s.io \"missing\" not found");
 
         var claim = Manifests.Parse("""
             {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"alone"},"spec":{
              "storageClassName":"missing","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}
             """);
-        AssertReason(await FailAsync(claim), ReasonKind.Claim, "storageclass.storage.k8s.io \"missing\" not found");
+        AssertReason(await FailAsync(claim), ReasonKind.Pvc, "storageclass.storage.k8s.io \"missing\" not found");
     }
 
     [LabFact]

@@ -16,7 +16,7 @@ public sealed class PodDeletionTests(LabNamespace ns) : IClassFixture<LabNamespa
             spec: { nodeSelector: { disk: none }, containers: [ { name: redis, image: {{Lab.OldRedisImage}} } ] }
             """);
         var uid = await FindUidAsync();
-        var settings = new KubernetesSettings(ns.Name, Lab.Context, Lab.Kubeconfig, null, KeepsClaims: false);
+        var settings = new KubernetesSettings(ns.Name, Lab.Context, Lab.Kubeconfig, null, KeepsPvcs: false);
         await using var objects = await KubernetesObjects.OpenAsync(settings, default);
 
         await objects.DeletePodAsync("server", Guid.NewGuid().ToString(), default);

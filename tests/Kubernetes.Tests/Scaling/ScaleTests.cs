@@ -20,19 +20,19 @@ public sealed class ScaleTests : ProjectFixture
         await workload.HasAllKeysAsync(Poll.Healing);
 
         await AddShardAsync();
-        var claims = await ClaimsAsync();
+        var claims = await ListPvcsAsync();
         await KillWhileShardLeavesAsync();
         (await Project.RunAsync("cancel", "--yes")).Succeeded();
         await FinishRemovalAsync();
-        Assert.Equal(claims, await ClaimsAsync());
+        Assert.Equal(claims, await ListPvcsAsync());
 
         // The shard returns to the PVCs that were kept. After a kill, redisinfra needs no "cancel".
         Project.IsPlain = false;
         await AddShardAsync();
-        Assert.Equal(claims, await ClaimsAsync());
+        Assert.Equal(claims, await ListPvcsAsync());
         await KillWhileShardLeavesAsync();
         await FinishRemovalAsync();
-        Assert.Equal(claims, await ClaimsAsync());
+        Assert.Equal(claims, await ListPvcsAsync());
 
         await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindLostAsync());
@@ -79,7 +79,7 @@ public sealed class ScaleTests : ProjectFixture
         await Cluster.IsEvenAsync(shards: 3, members: 6);
     }
 
-    private async Task<string[]> ClaimsAsync()
+    private async Task<string[]> ListPvcsAsync()
     {
         var claims = await Project.ListAsync("PersistentVolumeClaim");
         return [.. claims.Select(claim => $"{claim["metadata"]!["name"]} {claim["metadata"]!["uid"]}")];

@@ -63,7 +63,7 @@ public sealed class LostDiskTests
 
     private static async Task KeepsClaimsAsync(CliProject project, string prefix, int count)
     {
-        var before = await ClaimsAsync(project);
+        var before = await ListPvcsAsync(project);
         Assert.Equal(count, before.Count(claim => claim.StartsWith(prefix, StringComparison.Ordinal)));
         var state = JsonNode.Parse(await File.ReadAllTextAsync(project.StateFile))!;
         var urn = state["checkpoint"]!["latest"]!["resources"]!.AsArray().Select(one => (string)one!["urn"]!)
@@ -71,11 +71,11 @@ public sealed class LostDiskTests
 
         (await project.RunAsync("up", "--yes", "--skip-preview", "--replace", urn)).Succeeded().Says("1 replaced");
 
-        Assert.Equal(before, await ClaimsAsync(project));
+        Assert.Equal(before, await ListPvcsAsync(project));
     }
 
     /// <summary>Claims that aren't being deleted, each with its uid.</summary>
-    private static async Task<IReadOnlyList<string>> ClaimsAsync(CliProject project)
+    private static async Task<IReadOnlyList<string>> ListPvcsAsync(CliProject project)
     {
         var list = JsonNode.Parse(await project.KubectlAsync("get", "pvc", "-o", "json"))!;
         return

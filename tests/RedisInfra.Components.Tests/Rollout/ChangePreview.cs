@@ -112,10 +112,10 @@ internal static class ChangePreview
     {
         var declared = At(old, "spec", "claims") as IEnumerable<object> ?? [];
         var storageClass = declared.Select(claim => At(claim, "storageClass")).FirstOrDefault() as string;
-        var claims = new Mock<IVolumeClaims>();
+        var claims = new Mock<IPvcClient>();
         claims.Setup(all => all.FindAsync(It.IsAny<IReadOnlyCollection<string>>(), It.IsAny<CancellationToken>()))
             .ReturnsAsync((IReadOnlyCollection<string> names, CancellationToken _) =>
-                [.. names.Select(name => new VolumeClaim(name, storageClass ?? "usual", true, "8Gi", "8Gi"))]);
+                [.. names.Select(name => new ObservedPvc(name, storageClass ?? "usual", true, "8Gi", "8Gi"))]);
         claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<string>>([]));
         claims.SetReturnsDefault(
             Task.FromResult<IReadOnlyList<StorageClassFact>?>([new("usual", true, IsDefault: true)]));

@@ -85,9 +85,9 @@ public sealed class DataCheckTests
     }
 
     [Theory]
-    [InlineData(VolumeFaultKind.ClaimTerminating, "kubectl patch pv pv-cache-data")]
-    [InlineData(VolumeFaultKind.ClaimMissing, "PVC cache-data no longer exists")]
-    [InlineData(VolumeFaultKind.ClaimReplaced, "PVC cache-data was deleted and created again")]
+    [InlineData(VolumeFaultKind.PvcTerminating, "kubectl patch pv pv-cache-data")]
+    [InlineData(VolumeFaultKind.PvcMissing, "PVC cache-data no longer exists")]
+    [InlineData(VolumeFaultKind.PvcReplaced, "PVC cache-data was deleted and created again")]
     [InlineData(VolumeFaultKind.VolumeTerminating, "PersistentVolume pv-cache-data of PVC cache-data is being deleted")]
     [InlineData(VolumeFaultKind.VolumeMissing, "the PersistentVolume of PVC cache-data no longer exists")]
     public async Task Check_VolumeWasDeleted_IsRefusedDespiteReplicasAndConsent(VolumeFaultKind kind, string text)
@@ -107,7 +107,7 @@ public sealed class DataCheckTests
     {
         _cluster.Standing["Pod prod/cache-0"]["spec"]!["containers"]![0]!["name"] = "zookeeper";
         _cluster.Mount("cache-0", "log-cache-0", volume: "log");
-        _cluster.Break("log-cache-0", VolumeFaultKind.ClaimTerminating);
+        _cluster.Break("log-cache-0", VolumeFaultKind.PvcTerminating);
 
         Assert.StartsWith("RI4625 ", Assert.Single(await RefusalsAsync(Inputs())));
     }
@@ -117,7 +117,7 @@ public sealed class DataCheckTests
     public async Task Check_PodWaitsForItsMissingPvc_IsAccepted()
     {
         _cluster.Mount("cache-0", "cache-data");
-        _cluster.Break("cache-data", VolumeFaultKind.ClaimMissing);
+        _cluster.Break("cache-data", VolumeFaultKind.PvcMissing);
         _cluster.Standing["Pod prod/cache-0"]["spec"]!.AsObject().Remove("nodeName");
 
         Assert.Empty(await RefusalsAsync(Inputs()));
@@ -141,7 +141,7 @@ public sealed class DataCheckTests
     {
         _cluster.Mount("cache-0", "cache-data");
         var inputs = await CheckAsync(Inputs());
-        _cluster.Tried = () => _cluster.Break("cache-data", VolumeFaultKind.ClaimTerminating);
+        _cluster.Tried = () => _cluster.Break("cache-data", VolumeFaultKind.PvcTerminating);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
 

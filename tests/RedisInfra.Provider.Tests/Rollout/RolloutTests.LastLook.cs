@@ -10,8 +10,8 @@ namespace RedisInfra.Provider.Tests.Rollout;
 public sealed partial class RolloutTests
 {
     [Theory]
-    [InlineData(VolumeFaultKind.ClaimTerminating)]
-    [InlineData(VolumeFaultKind.ClaimMissing)]
+    [InlineData(VolumeFaultKind.PvcTerminating)]
+    [InlineData(VolumeFaultKind.PvcMissing)]
     [InlineData(VolumeFaultKind.VolumeTerminating)]
     public async Task Update_VolumeIsDeletedDuringTheRollout_KeepsItsPod(VolumeFaultKind kind)
     {

@@ -6,9 +6,9 @@ using RedisInfra.Provider.Storage;
 namespace RedisInfra.Provider.Tests.Storage;
 
 /// <summary>Claims of one namespace, whose volumes grow when they are asked to.</summary>
-internal sealed class FakeVolumes : IVolumeClaims
+internal sealed class FakeVolumes : IPvcClient
 {
-    public Dictionary<string, VolumeClaim> Claims { get; } = [];
+    public Dictionary<string, ObservedPvc> Claims { get; } = [];
 
     public List<StorageClassFact> Classes { get; } = [new("lab", true, IsDefault: true), new("fixed", false, false)];
 
@@ -30,10 +30,10 @@ internal sealed class FakeVolumes : IVolumeClaims
     public void Add(string size, params string[] names)
     {
         foreach (var name in names)
-            Claims[name] = new VolumeClaim(name, "lab", true, size, size);
+            Claims[name] = new ObservedPvc(name, "lab", true, size, size);
     }
 
-    public Task<IReadOnlyList<VolumeClaim>> FindAsync(
+    public Task<IReadOnlyList<ObservedPvc>> FindAsync(
         IReadOnlyCollection<string> names, CancellationToken cancellationToken)
     {
         if (!IsThere)
@@ -46,8 +46,8 @@ internal sealed class FakeVolumes : IVolumeClaims
                 Claims[claim.Name] = claim with { Capacity = claim.Requested };
         }
 
-        return Task.FromResult<IReadOnlyList<VolumeClaim>>(
-            [.. names.Select(name => Claims.GetValueOrDefault(name)).OfType<VolumeClaim>()]);
+        return Task.FromResult<IReadOnlyList<ObservedPvc>>(
+            [.. names.Select(name => Claims.GetValueOrDefault(name)).OfType<ObservedPvc>()]);
     }
 
     public Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken) =>

@@ -26,7 +26,7 @@ public sealed class VolumeGrowthTests
         CancellationToken.None)
     {
         OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_objects),
-    }, openVolumes: (_, _) => Task.FromResult<IVolumeClaims>(_cluster));
+    }, openVolumes: (_, _) => Task.FromResult<IPvcClient>(_cluster));
 
     [Fact]
     public async Task Update_LargerSize_GrowsTheClaimsThenLetsTheSetGo()
@@ -61,7 +61,7 @@ public sealed class VolumeGrowthTests
     public async Task Update_AfterAKill_GoesOn()
     {
         _cluster.Add("2Gi", "data-orders-0-0");
-        _cluster.Claims["data-orders-0-1"] = new VolumeClaim("data-orders-0-1", "lab", true, "2Gi", "1Gi");
+        _cluster.Claims["data-orders-0-1"] = new ObservedPvc("data-orders-0-1", "lab", true, "2Gi", "1Gi");
         _cluster.LooksUntilGrown = 2;
 
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
@@ -114,7 +114,7 @@ public sealed class VolumeGrowthTests
         var old = desired is null ? "fixed" : null;
         var has = old ?? "lab";
         foreach (var pod in s_pods)
-            _cluster.Claims[$"data-{pod}"] = new VolumeClaim($"data-{pod}", has, true, "1Gi", "1Gi");
+            _cluster.Claims[$"data-{pod}"] = new ObservedPvc($"data-{pod}", has, true, "1Gi", "1Gi");
 
         var refused = Assert.Single(await CheckAsync(Inputs("1Gi", old), Inputs("1Gi", desired)));
 
@@ -129,7 +129,7 @@ public sealed class VolumeGrowthTests
     public async Task Check_ClassThatCantExpand_Refused(string storageClass, string why)
     {
         foreach (var pod in s_pods)
-            _cluster.Claims[$"data-{pod}"] = new VolumeClaim($"data-{pod}", storageClass, true, "1Gi", "1Gi");
+            _cluster.Claims[$"data-{pod}"] = new ObservedPvc($"data-{pod}", storageClass, true, "1Gi", "1Gi");
 
         var refused = Assert.Single(
             await CheckAsync(Inputs("1Gi", storageClass), Inputs("2Gi", storageClass)));
@@ -161,7 +161,7 @@ public sealed class VolumeGrowthTests
         Stands("1Gi");
         _cluster.LooksUntilGrown = int.MaxValue;
         _cluster.Claims["data-orders-0-1"] =
-            new VolumeClaim("data-orders-0-1", "lab", true, "2Gi", "1Gi", Conditions: "Resizing the driver is busy");
+            new ObservedPvc("data-orders-0-1", "lab", true, "2Gi", "1Gi", Conditions: "Resizing the driver is busy");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Update(
             Request(Inputs("1Gi"), Inputs("2Gi"), preview: false, TimeSpan.FromMilliseconds(1)),
@@ -200,7 +200,7 @@ public sealed class VolumeGrowthTests
     public async Task Check_ClaimWithoutAVolume_IsToldAndLeft()
     {
         Stands("1Gi");
-        _cluster.Claims["data-orders-0-1"] = new VolumeClaim("data-orders-0-1", "lab", false, "1Gi", "");
+        _cluster.Claims["data-orders-0-1"] = new ObservedPvc("data-orders-0-1", "lab", false, "1Gi", "");
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.Contains(_engine.Lines, line => line.Message.StartsWith("data-orders-0-1: no volume yet"));
@@ -213,7 +213,7 @@ public sealed class VolumeGrowthTests
     [Fact]
     public async Task Check_ClaimWithoutAVolumeThatAsksForEnough_IsNoMatter()
     {
-        _cluster.Claims["data-orders-0-0"] = new VolumeClaim("data-orders-0-0", "lab", false, "1Gi", "");
+        _cluster.Claims["data-orders-0-0"] = new ObservedPvc("data-orders-0-0", "lab", false, "1Gi", "");
 
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         await CreateAsync(Inputs("1Gi"));

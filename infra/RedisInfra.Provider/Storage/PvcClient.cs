@@ -7,20 +7,20 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>PVCs, through the Kubernetes API.</summary>
-internal sealed class VolumeClaims : IVolumeClaims
+internal sealed class PvcClient : IPvcClient
 {
-    private const string Claim = "PersistentVolumeClaim";
+    private const string PvcKind = "PersistentVolumeClaim";
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
     private readonly KubeClient _client;
 
-    private VolumeClaims(KubeClient client) => _client = client;
+    private PvcClient(KubeClient client) => _client = client;
 
-    public static async Task<IVolumeClaims> OpenAsync(
-        KubernetesSettings settings, CancellationToken cancellationToken) => new VolumeClaims(
+    public static async Task<IPvcClient> OpenAsync(
+        KubernetesSettings settings, CancellationToken cancellationToken) => new PvcClient(
         await KubeClient.ShareAsync(settings.Target, cancellationToken));
 
-    public async Task<IReadOnlyList<VolumeClaim>> FindAsync(
+    public async Task<IReadOnlyList<ObservedPvc>> FindAsync(
         IReadOnlyCollection<string> names, CancellationToken cancellationToken)
     {
         var pvcs = await _client.ListAsync<V1PersistentVolumeClaim>(null, null, cancellationToken);
@@ -49,8 +49,8 @@ internal sealed class VolumeClaims : IVolumeClaims
         return [.. missing.Select(finding => finding.ToString())];
     }
 
-    public Task GrowAsync(string claim, string size, CancellationToken cancellationToken) => _client.PatchAsync(
-        "v1", Claim, null, claim,
+    public Task GrowAsync(string pvc, string size, CancellationToken cancellationToken) => _client.PatchAsync(
+        "v1", PvcKind, null, pvc,
         new JsonObject
         {
             ["spec"] = new JsonObject
@@ -73,11 +73,11 @@ internal sealed class VolumeClaims : IVolumeClaims
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();
 
-    private static VolumeClaim Read(V1PersistentVolumeClaim pvc)
+    private static ObservedPvc Read(V1PersistentVolumeClaim pvc)
     {
         var conditions = (pvc.Status?.Conditions ?? []).Where(condition => condition.Status == "True").ToList();
         var descriptions = conditions.Select(condition => $"{condition.Type} {condition.Message}".TrimEnd());
-        return new VolumeClaim(
+        return new ObservedPvc(
             pvc.Name(), pvc.Spec?.StorageClassName ?? "", IsBound: pvc.Status?.Phase == "Bound",
             Requested: SizeIn(pvc.Spec?.Resources?.Requests), Capacity: SizeIn(pvc.Status?.Capacity),
             IsResizePending: conditions.Any(condition => condition.Type == "FileSystemResizePending"),

@@ -7,18 +7,18 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>The PVC of a single server.</summary>
-/// <param name="Claim">Its name, size and class.</param>
+/// <param name="Pvc">Its name, size and class.</param>
 /// <param name="Kubernetes">The cluster, the namespace, and whether the PVC is kept.</param>
 /// <param name="Labels">Its labels.</param>
-internal sealed record ServerClaim(
-    DeclaredClaim Claim, KubernetesSettings Kubernetes, IReadOnlyDictionary<string, string> Labels)
+internal sealed record ServerPvc(
+    DeclaredPvc Pvc, KubernetesSettings Kubernetes, IReadOnlyDictionary<string, string> Labels)
 {
-    public string Id => $"{Kubernetes.Namespace}/{Claim.Name}";
+    public string Id => $"{Kubernetes.Namespace}/{Pvc.Name}";
 
     /// <summary>The name of the PVC in messages.</summary>
     public string Where => $"PVC \"{Id}\"";
 
-    public KubeObjectRef Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Claim.Name, "");
+    public KubeObjectRef Place => new("v1", "PersistentVolumeClaim", Kubernetes.Namespace, Pvc.Name, "");
 
     public bool Owns(JsonObject found) =>
         Labels.All(label => found.Metadata().Labels.Find(label.Key) == label.Value);
@@ -28,14 +28,14 @@ internal sealed record ServerClaim(
         var spec = new JsonObject
         {
             ["accessModes"] = new JsonArray("ReadWriteOnce"),
-            ["resources"] = new JsonObject { ["requests"] = new JsonObject { ["storage"] = Claim.Size } },
+            ["resources"] = new JsonObject { ["requests"] = new JsonObject { ["storage"] = Pvc.Size } },
         };
-        if (Claim.StorageClass is not null)
-            spec["storageClassName"] = Claim.StorageClass;
+        if (Pvc.StorageClass is not null)
+            spec["storageClassName"] = Pvc.StorageClass;
         return Place.With(JsonSerializer.SerializeToNode(Labels)!, "spec", spec);
     }
 
     /// <summary>Null if a StatefulSet creates the PVCs.</summary>
-    public static ServerClaim? From(Inputs<VolumesSpec> inputs) =>
+    public static ServerPvc? From(Inputs<VolumesSpec> inputs) =>
         inputs.Spec.HasSet ? null : new(inputs.Spec.Claims.Single(), inputs.Kubernetes, inputs.Spec.Labels!);
 }

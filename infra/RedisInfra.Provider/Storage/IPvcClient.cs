@@ -3,14 +3,14 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Storage;
 
 /// <summary>Opens the Kubernetes API for PVCs.</summary>
-internal delegate Task<IVolumeClaims> OpenVolumes(
+internal delegate Task<IPvcClient> OpenVolumes(
     KubernetesSettings settings, CancellationToken cancellationToken);
 
 /// <summary>PVCs of one namespace, and the StatefulSets that they were made for.</summary>
-internal interface IVolumeClaims : IAsyncDisposable
+internal interface IPvcClient : IAsyncDisposable
 {
     /// <summary>The PVCs that exist.</summary>
-    Task<IReadOnlyList<VolumeClaim>> FindAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken);
+    Task<IReadOnlyList<ObservedPvc>> FindAsync(IReadOnlyCollection<string> names, CancellationToken cancellationToken);
 
     /// <summary>The storage classes; null without the RBAC permission to list them.</summary>
     Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken);
@@ -20,7 +20,7 @@ internal interface IVolumeClaims : IAsyncDisposable
 
     /// <summary>Requests a larger size for a PVC.</summary>
     /// <exception cref="Kubernetes.KubeException">It is refused.</exception>
-    Task GrowAsync(string claim, string size, CancellationToken cancellationToken);
+    Task GrowAsync(string pvc, string size, CancellationToken cancellationToken);
 
     /// <summary>Deletes a StatefulSet, if it exists, and orphans its pods. Returns when it is gone.</summary>
     Task DeleteKeepingPodsAsync(string statefulSet, CancellationToken cancellationToken);

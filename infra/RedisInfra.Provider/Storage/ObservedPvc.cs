@@ -7,7 +7,7 @@ namespace RedisInfra.Provider.Storage;
 /// <param name="Capacity">The size of its volume; "" before it has a volume.</param>
 /// <param name="IsResizePending">Whether the volume has grown, and the node has yet to grow the file system.</param>
 /// <param name="Conditions">Its conditions about growing, for messages; "" for none.</param>
-internal sealed record VolumeClaim(
+internal sealed record ObservedPvc(
     string Name, string StorageClass, bool IsBound, string Requested, string Capacity, bool IsResizePending = false,
     string Conditions = "")
 {

@@ -4,7 +4,7 @@ using RedisInfra.Model.Rollout;
 namespace RedisInfra.Provider.Tests.Storage;
 
 /// <summary>Gives pods of a fake cluster PVCs, and does to these what people do by mistake.</summary>
-internal static class FakeClaims
+internal static class FakePvcs
 {
     /// <summary>Mounts a bound PVC, whose PersistentVolume is called "pv-CLAIM".</summary>
     public static void Mount(this FakeObjects cluster, string podName, string claim, string volume = "data")
@@ -30,13 +30,13 @@ internal static class FakeClaims
         var key = $"PersistentVolumeClaim prod/{claim}";
         switch (kind)
         {
-            case VolumeFaultKind.ClaimTerminating:
+            case VolumeFaultKind.PvcTerminating:
                 cluster.Standing[key]["metadata"]!["deletionTimestamp"] = Later;
                 break;
-            case VolumeFaultKind.ClaimMissing:
+            case VolumeFaultKind.PvcMissing:
                 cluster.Standing.Remove(key);
                 break;
-            case VolumeFaultKind.ClaimReplaced:
+            case VolumeFaultKind.PvcReplaced:
                 cluster.Standing[key]["metadata"]!["creationTimestamp"] = Later;
                 break;
             case VolumeFaultKind.VolumeTerminating:

@@ -9,7 +9,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Storage;
 
-public sealed class ServerClaimTests
+public sealed class ServerPvcTests
 {
     private const string Claim = "PersistentVolumeClaim prod/cache-data";
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Volumes::cache-volumes");
