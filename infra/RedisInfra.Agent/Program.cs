@@ -6,8 +6,8 @@ using RedisInfra.Redis.Info;
 var pod = CurrentPod.Instance;
 switch (args)
 {
-    case [PodLayout.FolderCommand, var mount, var folder, var place]:
-        return NfsFolder.Create(mount, folder, place);
+    case [PodLayout.FolderCommand, var mount, var folder, var location]:
+        return NfsFolder.Create(mount, folder, location);
     case [PodLayout.GateCommand]:
         SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
         return 0;

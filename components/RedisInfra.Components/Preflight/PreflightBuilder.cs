@@ -107,7 +107,7 @@ internal sealed class PreflightBuilder
 
         Output<JsonElement> ToNeed(RequiredSpread spread) => Output
             .Tuple(spread.TopologyKey.ToOutput(), nodeSelector, tolerations)
-            .Apply(values => SpecJson.Write(new PlacesNeed(pods, count, values.Item1)
+            .Apply(values => SpecJson.Write(new SpreadNeed(pods, count, values.Item1)
             {
                 IsEven = spread.IsEven,
                 NodeSelector = values.Item2,

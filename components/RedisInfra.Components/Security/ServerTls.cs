@@ -49,7 +49,7 @@ internal sealed record ServerTls(
             {
                 var (ns, clusterDomain, declaredNames, externalNames) = values;
                 var serviceNames = services.Concat(scope.Aliases)
-                    .Select(service => AliasRoutes.PlaceOf(service, ns))
+                    .Select(service => AliasRoutes.ParseAlias(service, ns))
                     .SelectMany(service => DnsNames(service.Name, service.Namespace, clusterDomain));
                 string[] allNames = [.. serviceNames, "localhost", "127.0.0.1", .. declaredNames, .. externalNames];
                 return allNames.Distinct().ToImmutableArray();

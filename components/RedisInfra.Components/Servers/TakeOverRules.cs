@@ -70,7 +70,7 @@ internal static class TakeOverRules
 
     private static bool IsAlias(string alias)
     {
-        var (ns, service) = AliasRoutes.PlaceOf(alias, "default");
+        var (ns, service) = AliasRoutes.ParseAlias(alias, "default");
         return Naming.IsLabel(ns) && Naming.IsServiceName(service);
     }
 }

@@ -40,7 +40,7 @@ public sealed class InstallationReader
         // A Service also selects pods that don't run, so its seeds are optional. The pods of our own deployments are
         // required.
         _candidates.AddRange(
-            _seeds.Places.Select(seed => new Candidate(seed.Place, seed.Shard, IsNeeded: _seeds.IsOwn)));
+            _seeds.Locations.Select(seed => new Candidate(seed.Location, seed.Shard, IsNeeded: _seeds.IsOwn)));
         while (true)
         {
             var batch = UnqueriedCandidates().Take(MaxParallelQueries).ToList();

@@ -6,8 +6,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>The locations at which the search for the servers of an installation begins.</summary>
-/// <param name="Places">Each location with the name of its shard in a ring; the name is "" outside of a ring.</param>
-public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Place)> Places)
+/// <param name="Locations">Each location with the name of its shard in a ring; the name is "" without a ring.</param>
+public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Location)> Locations)
 {
     /// <summary>Whether the seeds are all pods of a deployment of RedisInfra, whose masters store their ring.</summary>
     public bool IsOwn { get; private init; }
@@ -42,14 +42,14 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Pla
     {
         var pods = directory.OfDeployment(name).Where(pod => pool is null || pod.Pool == pool).ToList();
         var hasSeveralPools = pods.DistinctBy(pod => pod.Pool).Count() > 1;
-        return new(hasSeveralPools ? [] : [.. pods.Select(pod => (pod.Shard, pod.Place))]) { IsOwn = true };
+        return new(hasSeveralPools ? [] : [.. pods.Select(pod => (pod.Shard, pod.Location))]) { IsOwn = true };
     }
 
     private static ServerSeeds FromSourceDeployment(TakeoverRequest request, PodDirectory directory, string name)
     {
         var seeds = OfDeployment(directory, name, request.Pool);
         var hasPools = directory.OfDeployment(name).Any(pod => pod.Pool != "");
-        if (hasPools && seeds.Places.Count == 0)
+        if (hasPools && seeds.Locations.Count == 0)
             throw Refusal(request, "it has several pools or none of this name, so takeOver.pool must name one");
         return seeds;
     }

@@ -8,9 +8,9 @@ internal static class NfsFolder
 {
     /// <param name="mount">Where the export is mounted.</param>
     /// <param name="folder">The folder; "" if the server has the whole export.</param>
-    /// <param name="place">The export in messages.</param>
+    /// <param name="location">The export in messages.</param>
     /// <returns>The exit code. Kubernetes shows the output as the reason.</returns>
-    public static int Create(string mount, string folder, string place)
+    public static int Create(string mount, string folder, string location)
     {
         try
         {
@@ -23,30 +23,31 @@ internal static class NfsFolder
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            place = folder == "" ? place : $"{place.TrimEnd('/')}/{folder}";
+            location = folder == "" ? location : $"{location.TrimEnd('/')}/{folder}";
             if (ErrorNumbers.IsVolumeFull(exception))
             {
-                Console.Error.WriteLine(NfsErrors.ExportFull.At(place, $"The export is full ({exception.Message})."));
+                Console.Error.WriteLine(
+                    NfsErrors.ExportFull.At(location, $"The export is full ({exception.Message})."));
 
                 // The server starts anyway, so that the data can be read.
                 return 0;
             }
 
-            Console.Error.WriteLine(NotWritable(place, exception));
+            Console.Error.WriteLine(NotWritable(location, exception));
             return 1;
         }
     }
 
-    private static Diagnostic NotWritable(string place, Exception exception)
+    private static Diagnostic NotWritable(string location, Exception exception)
     {
         if (exception.HResult == ErrorNumbers.ReadOnlyFileSystem)
         {
             return NfsErrors.NotWritable.At(
-                place, "The export is read-only.", remedy: "Export the folder with rw on the NFS server.");
+                location, "The export is read-only.", remedy: "Export the folder with rw on the NFS server.");
         }
 
         return NfsErrors.NotWritable.At(
-            place, $"User {SystemCalls.UserId} can't write to this folder ({exception.Message}).",
+            location, $"User {SystemCalls.UserId} can't write to this folder ({exception.Message}).",
             remedy: "On the NFS server, make this user the owner of the folder, or let the export squash all users to "
                 + "its owner.");
     }

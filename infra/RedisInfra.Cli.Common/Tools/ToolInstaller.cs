@@ -59,10 +59,10 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         }
 
         var mirror = tool.Release is null ? "" : $", or set {tool.Release.MirrorVariable} to a mirror of its releases";
-        var places = string.Concat(tried.Select(line => $"  {line}\n"));
+        var attempts = string.Concat(tried.Select(line => $"  {line}\n"));
         var programs = string.Join(", ", tool.Programs);
         throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
-            tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{places}",
+            tool.Name, $"Version {tool.Needed} is needed, but it wasn't found and couldn't be installed.\n{attempts}",
             remedy: $"Install it and put {programs} on the PATH, or install micromamba{mirror}."));
     }
 

@@ -81,7 +81,9 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         var seeds = ServerSeeds.From(request, access.Directory);
         var source = await InstallationReader.ReadAsync(access, seeds, cancellationToken);
         (string, string)? secret = null;
-        var names = access.Login is null ? access.Directory.SecretsOf(seeds.Places.Select(seed => seed.Place)) : [];
+        var names = access.Login is null
+            ? access.Directory.SecretsOf(seeds.Locations.Select(seed => seed.Location))
+            : [];
         foreach (var name in names.TakeWhile(_ => source.Problems().Any()))
         {
             var candidate = await client!.GetAsync("v1", "Secret", request.Namespace, name, cancellationToken);

@@ -14,8 +14,10 @@ public sealed record KubeResource(string ApiVersion, string Kind, string Plural,
     internal string Path(string? @namespace, string? name = null, string? subresource = null)
     {
         var root = Group.Length == 0 ? $"api/{ApiVersion}" : $"apis/{ApiVersion}";
-        var place = IsNamespaced && @namespace is not null ? $"/namespaces/{Uri.EscapeDataString(@namespace)}" : "";
-        return root + place + "/" + Plural
+        var namespacePath = IsNamespaced && @namespace is not null
+            ? $"/namespaces/{Uri.EscapeDataString(@namespace)}"
+            : "";
+        return root + namespacePath + "/" + Plural
             + (name is null ? "" : "/" + Uri.EscapeDataString(name)) + (subresource is null ? "" : "/" + subresource);
     }
 }

@@ -50,13 +50,13 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     }
 
     /// <summary>The refusal of a backup that the declared key hasn't signed; null for any other backup.</summary>
-    /// <param name="place">The backup's folder in messages.</param>
-    public Diagnostic? SignatureRefusal(string place) => SignatureFault switch
+    /// <param name="location">The backup's folder in messages.</param>
+    public Diagnostic? SignatureRefusal(string location) => SignatureFault switch
     {
         SignatureFault.Missing => BackupErrors.NotSigned.At(
-            place, $"Backup {Id} isn't signed, although an encryption key is declared."),
+            location, $"Backup {Id} isn't signed, although an encryption key is declared."),
         SignatureFault.Wrong => BackupErrors.WrongKey.At(
-            place, $"The signature of backup {Id} doesn't match.",
+            location, $"The signature of backup {Id} doesn't match.",
             cause: "It was signed with another key, or somebody has changed its manifest."),
         _ => null,
     };

@@ -56,7 +56,7 @@ public record PreflightSpec
     public ImmutableArray<PvcNeed> Claims { get; init; } = [];
 
     /// <summary>The nodes or zones that must exist.</summary>
-    public ImmutableArray<PlacesNeed> Places { get; init; } = [];
+    public ImmutableArray<SpreadNeed> Places { get; init; } = [];
 
     /// <summary>The node ports that must be free.</summary>
     public ImmutableArray<NodePortNeed> NodePorts { get; init; } = [];
@@ -89,7 +89,7 @@ public record PreflightSpec
         Images = [.. Images.Where(image => !old.Images.Any(known => known.Name == image.Name))],
         ClusterDomain = ClusterDomain == old.ClusterDomain ? null : ClusterDomain,
         Claims = [.. Claims.Where(pvc => !old.Claims.Any(known => known.StorageClass == pvc.StorageClass))],
-        Places = [.. Places.Where(places => !old.Places.Any(places.IsWithin))],
+        Places = [.. Places.Where(spread => !old.Places.Any(spread.IsWithin))],
         NodePorts = [.. NodePorts.Where(port => !old.NodePorts.Any(known => known.Port == port.Port))],
         Certificates = [.. Certificates.Where(certificate => !old.Certificates.Any(certificate.IsSame))],
         Rules = [.. Rules.Where(rule => !old.Rules.Any(rule.IsWithin))],

@@ -16,17 +16,17 @@ public sealed class AliasPlan
     private readonly List<string> _changes = [];
 
     /// <param name="routes">The Services of the deployment to which the alias can lead.</param>
-    /// <param name="place">The namespace and the name of the Service.</param>
+    /// <param name="serviceName">The namespace and the name of the Service.</param>
     /// <param name="service">The Service; null if it doesn't exist.</param>
     /// <param name="isTls">
     /// Whether the Service's clients use TLS; null if the Service already leads to this deployment.
     /// </param>
-    public AliasPlan(AliasRoutes routes, (string Namespace, string Name) place, ServiceInfo? service, bool? isTls)
+    public AliasPlan(AliasRoutes routes, (string Namespace, string Name) serviceName, ServiceInfo? service, bool? isTls)
     {
         _routes = routes;
         _service = service;
-        _isFar = place.Namespace != routes.Namespace;
-        var name = $"{place.Namespace}/{place.Name}";
+        _isFar = serviceName.Namespace != routes.Namespace;
+        var name = $"{serviceName.Namespace}/{serviceName.Name}";
         var ports = ServicePort.Read(service);
         if (ports.Count == 0)
             ports = (routes.Data ?? routes.Sentinels)!.Ports;

@@ -16,11 +16,12 @@ public sealed record AliasRoutes(
     public bool IsRehearsal { get; set; }
 
     /// <summary>The namespace and the name of each alias.</summary>
-    public IEnumerable<(string Namespace, string Name)> Places => Aliases.Select(alias => PlaceOf(alias, Namespace));
+    public IEnumerable<(string Namespace, string Name)> ServiceNames =>
+        Aliases.Select(alias => ParseAlias(alias, Namespace));
 
     /// <summary>
     /// The namespace and the name of one alias. An alias without a namespace is in the given namespace.
     /// </summary>
-    public static (string Namespace, string Name) PlaceOf(string alias, string @namespace) =>
+    public static (string Namespace, string Name) ParseAlias(string alias, string @namespace) =>
         alias.Split('/') is [var other, var name] ? (other, name) : (@namespace, alias);
 }

@@ -11,7 +11,7 @@ namespace RedisInfra.Model.Takeover;
 public sealed record ClientRules(
     TakeoverRequest Request, Installation Source, PodDirectory Directory, IReadOnlyList<Alias> Aliases)
 {
-    private IEnumerable<ServerLocation> Places => Source.Servers.Select(server => server.Location);
+    private IEnumerable<ServerLocation> ServerLocations => Source.Servers.Select(server => server.Location);
 
     private IEnumerable<ServiceInfo> SwitchedServices => Aliases.Select(alias => alias.Service).OfType<ServiceInfo>();
 
@@ -63,7 +63,8 @@ public sealed record ClientRules(
     private bool LeadsOnlyToProxies(ServiceInfo service)
     {
         var pods = Directory.PodsOf(service).ToList();
-        var leadsToServer = Directory.Behind(service).Any(pod => Places.Any(server => server.Host == pod.Host));
+        var leadsToServer = Directory.Behind(service)
+            .Any(pod => ServerLocations.Any(server => server.Host == pod.Host));
         return pods.Count > 0 && pods.All(IsProxy) && !leadsToServer;
     }
 
@@ -78,11 +79,11 @@ public sealed record ClientRules(
                 + "the program, together with takeOver.";
         }
 
-        if (Directory.Workloads(Places).ToList() is not [_, ..] workloads)
+        if (Directory.Workloads(ServerLocations).ToList() is not [_, ..] workloads)
             return "Stop the old servers when you no longer need their data. Then remove takeOver.";
 
         // This is only shown after the switch, when the copy has been compared with the source.
-        var evidence = Directory.WorkloadsHaveOtherPods(Places)
+        var evidence = Directory.WorkloadsHaveOtherPods(ServerLocations)
             ? Evidence.None
             : Evidence.SeenCopy(Request.Target.Name);
         return "An old server whose container restarts loses its fence, so remove them soon.\n"
@@ -108,7 +109,7 @@ public sealed record ClientRules(
             return "it isn't in the namespace of the source";
 
         var pods = Directory.PodsOf(service).ToList();
-        var servers = Places.Concat(Source.Unreachable.Select(server => server.Location));
+        var servers = ServerLocations.Concat(Source.Unreachable.Select(server => server.Location));
         var leadsToServer = pods.Any(pod => servers.Any(server => server.Host == pod.Name));
         if (pods.Count == 0 || leadsToServer || pods.All(IsProxy))
             return null;

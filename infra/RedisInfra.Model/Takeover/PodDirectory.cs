@@ -114,7 +114,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
     /// The servers and Sentinels of a deployment of RedisInfra. Those behind twemproxy have a pool and a shard, and a
     /// shard with replicas is an instance of its own.
     /// </summary>
-    public IEnumerable<(string Pool, string Shard, ServerLocation Place)> OfDeployment(string name)
+    public IEnumerable<(string Pool, string Shard, ServerLocation Location)> OfDeployment(string name)
     {
         var ourPods = Living.Where(pod => pod.IsManagedByUs).ToList();
         var allLabels = Services.Select(service => service.Labels).Concat(ourPods.Select(pod => pod.Labels));

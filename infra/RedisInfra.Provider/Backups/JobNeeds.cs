@@ -18,12 +18,12 @@ internal static class JobNeeds
         List<Diagnostic> missing = [];
         foreach (var need in needs)
         {
-            var place = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name, "");
-            var found = await objects.GetAsync(place, cancellationToken);
+            var objectRef = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name, "");
+            var found = await objects.GetAsync(objectRef, cancellationToken);
             if (found is null)
-                missing.Add(Missing(place, $"{job.Name} needs this object, which doesn't exist."));
+                missing.Add(Missing(objectRef, $"{job.Name} needs this object, which doesn't exist."));
             else if (need.Key is { } key && !HasEntry(found, key))
-                missing.Add(Missing(place, $"{job.Name} needs the entry \"{key}\", which is missing or empty."));
+                missing.Add(Missing(objectRef, $"{job.Name} needs the entry \"{key}\", which is missing or empty."));
         }
 
         return [.. missing.Distinct()];
@@ -32,6 +32,6 @@ internal static class JobNeeds
     private static bool HasEntry(JsonObject secret, string key) =>
         secret.SecretTexts().Any(entry => entry.Key == key && entry.Value != "");
 
-    private static Diagnostic Missing(KubeObjectRef place, string text) =>
-        KubernetesErrors.SettingDoesNotFit.At(place.DisplayName, text, remedy: "Create it, or correct its name.");
+    private static Diagnostic Missing(KubeObjectRef objectRef, string text) =>
+        KubernetesErrors.SettingDoesNotFit.At(objectRef.DisplayName, text, remedy: "Create it, or correct its name.");
 }

@@ -22,9 +22,10 @@ internal static class StableIpsObjects
         /// <summary>Selects all Services, also those of pods that aren't declared any more.</summary>
         public string Selector => $"{Label}={inputs.Spec.Name}";
 
-        public KubeObjectRef List => inputs.Place("Secret", inputs.Spec.Name);
+        public KubeObjectRef List => inputs.ObjectRef("Secret", inputs.Spec.Name);
 
-        public KubeObjectRef Place(string kind, string name) => new("v1", kind, inputs.Kubernetes.Namespace, name, "");
+        public KubeObjectRef ObjectRef(string kind, string name) =>
+            new("v1", kind, inputs.Kubernetes.Namespace, name, "");
 
         public bool Owns(JsonObject found) => (string?)found["metadata"]?["labels"]?[Label] == inputs.Spec.Name;
 
@@ -62,7 +63,7 @@ internal static class StableIpsObjects
             };
             if (ip is not null)
                 spec["clusterIP"] = ip;
-            return inputs.Place("Service", ServiceNameOf(pod)).With(LabelsOf(inputs.Spec), "spec", spec);
+            return inputs.ObjectRef("Service", ServiceNameOf(pod)).With(LabelsOf(inputs.Spec), "spec", spec);
         }
     }
 

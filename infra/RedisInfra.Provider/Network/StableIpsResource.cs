@@ -47,7 +47,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             objects => ActAsync(inputs, "deleted", async () =>
             {
                 foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
-                    await objects.DeleteAsync(inputs.Place("Service", service.Name()), cancellationToken);
+                    await objects.DeleteAsync(inputs.ObjectRef("Service", service.Name()), cancellationToken);
                 await objects.DeleteAsync(inputs.List, cancellationToken);
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
@@ -66,7 +66,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var address = inputs.Place("Service", StableIpsObjects.ServiceNameOf(pod));
+        var address = inputs.ObjectRef("Service", StableIpsObjects.ServiceNameOf(pod));
         var ip = IpOf(await GetOwnAsync(objects, inputs, address, cancellationToken)) ?? listedIp;
         try
         {

@@ -89,11 +89,11 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
             return;
         foreach (var found in await objects.ListAsync(apiVersion, kind, selector, cancellationToken))
         {
-            var place = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name(), "");
-            await objects.DeleteAsync(place, cancellationToken);
+            var objectRef = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name(), "");
+            await objects.DeleteAsync(objectRef, cancellationToken);
             // cert-manager doesn't delete a Certificate's Secret, which contains a private key.
             if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)
-                await objects.DeleteAsync(new("v1", "Secret", place.Namespace, secret, ""), cancellationToken);
+                await objects.DeleteAsync(new("v1", "Secret", objectRef.Namespace, secret, ""), cancellationToken);
         }
     }
 }

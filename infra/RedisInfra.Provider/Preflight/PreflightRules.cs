@@ -23,7 +23,7 @@ internal static class PreflightRules
         .. CheckImages(subject, needs),
         .. CheckClusterDomain(subject, needs, facts),
         .. CheckVersion(subject, facts),
-        .. needs.Places.Select(places => PlaceRules.Check(subject, places, facts)).OfType<Diagnostic>(),
+        .. needs.Places.Select(spread => SpreadRules.Check(subject, spread, facts)).OfType<Diagnostic>(),
         .. CheckStorageClasses(subject, needs, facts),
         .. CheckNodePorts(subject, @namespace, needs, facts),
         .. CheckCertificates(subject, needs, facts),
@@ -106,10 +106,10 @@ internal static class PreflightRules
                     permission => string.Join(", ", permission.Select(item => item.Verb)),
                     permission => permission.Key, StringComparer.Ordinal)
                 .Select(group => $"{group.Key} {string.Join(", ", group)}");
-            var place = scope.Key ? "in the whole cluster" : $"in namespace \"{@namespace}\"";
+            var where = scope.Key ? "in the whole cluster" : $"in namespace \"{@namespace}\"";
             var role = scope.Key ? "ClusterRole" : "Role";
             yield return KubernetesErrors.MissingPermission.At(
-                subject, $"The user of context \"{facts.Context}\" may not {string.Join("; ", needed)} {place}.",
+                subject, $"The user of context \"{facts.Context}\" may not {string.Join("; ", needed)} {where}.",
                 remedy: $"Ask the cluster's administrator for a {role} with these permissions.");
         }
     }

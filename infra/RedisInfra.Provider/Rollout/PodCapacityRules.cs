@@ -97,7 +97,7 @@ internal static class PodCapacityRules
     public static Risk? Nodes(string subject, DeclaredPod declared, IEnumerable<V1Node> nodes)
     {
         var newSpec = declared.TypedSpec;
-        var needs = new PlacesNeed("", 1, "")
+        var needs = new SpreadNeed("", 1, "")
         {
             NodeSelector = newSpec.NodeSelector.OrEmpty().ToImmutableDictionary(),
             Tolerations = [.. Tolerations(newSpec)],

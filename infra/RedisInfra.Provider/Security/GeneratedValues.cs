@@ -91,22 +91,22 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
         KubernetesSettings settings, string verb, Func<IKubernetesObjects, Dictionary<string, string>, Task> use,
         CancellationToken cancellationToken)
     {
-        var place = SecretRef(settings);
+        var secretRef = SecretRef(settings);
         return KubernetesFailures.ExplainedAsync(
             async () =>
             {
                 await using var objects = await environment.OpenObjects(settings, cancellationToken);
-                var found = await objects.GetAsync(place, cancellationToken);
+                var found = await objects.GetAsync(secretRef, cancellationToken);
                 if (found is not null && !DeploymentLabels.IsOf(found, settings))
                 {
                     throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
-                        place.DisplayName,
+                        secretRef.DisplayName,
                         "The Secret already exists, and doesn't have the labels of this deployment."));
                 }
 
                 await use(objects, new(found?.SecretTexts() ?? []));
             },
-            why => KubernetesErrors.RequestFailed.At(place.DisplayName, $"The Secret couldn't be {verb}: {why}."));
+            why => KubernetesErrors.RequestFailed.At(secretRef.DisplayName, $"The Secret couldn't be {verb}: {why}."));
     }
 
     private static KubeObjectRef SecretRef(KubernetesSettings settings) => settings.AddressOf("Secret", Role);

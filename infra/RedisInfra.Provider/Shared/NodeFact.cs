@@ -20,13 +20,13 @@ internal sealed record NodeFact(
         return new(node.Name(), IsSchedulable: node.Spec?.Unschedulable != true, labels, [.. taints]);
     }
 
-    public bool Accepts(PlacesNeed pods)
+    public bool Accepts(SpreadNeed pods)
     {
         var toleratesAllTaints = Taints.All(taint => pods.Tolerations.Any(taint.IsToleratedBy));
         return IsSchedulable && IsSelectedBy(pods) && toleratesAllTaints;
     }
 
-    public bool IsSelectedBy(PlacesNeed pods) =>
+    public bool IsSelectedBy(SpreadNeed pods) =>
         pods.NodeSelector.All(label => Labels.GetValueOrDefault(label.Key) == label.Value);
 }
 

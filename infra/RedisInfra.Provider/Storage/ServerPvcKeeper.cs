@@ -16,7 +16,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     public async Task<bool> ExistsAsync(ServerPvc inputs, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        return await objects.GetAsync(inputs.Place, cancellationToken) is not null;
+        return await objects.GetAsync(inputs.ObjectRef, cancellationToken) is not null;
     }
 
     /// <summary>Reports a PVC that has existed before, and is gone.</summary>
@@ -36,7 +36,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
         inputs, "created", async () =>
         {
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            if (await objects.GetAsync(inputs.Place, cancellationToken) is not { } found)
+            if (await objects.GetAsync(inputs.ObjectRef, cancellationToken) is not { } found)
             {
                 if (!isNew)
                     await WarnOfEmptyPvcAsync(urn, inputs);
@@ -76,7 +76,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
             return;
         }
 
-        await objects.DeleteAsync(inputs.Place, cancellationToken);
+        await objects.DeleteAsync(inputs.ObjectRef, cancellationToken);
         await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
     }
 
@@ -97,8 +97,8 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
         {
             try
             {
-                var place = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
-                if (await objects.GetAsync(place, cancellationToken) is { } found
+                var objectRef = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
+                if (await objects.GetAsync(objectRef, cancellationToken) is { } found
                     && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
                 {
                     return true;

@@ -22,13 +22,14 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
 
     /// <param name="isTls">Whether the clients of foreign Services use TLS, if that is known.</param>
     public Task<Alias[]> ReadAsync(bool? isTls, CancellationToken cancellationToken) =>
-        Concurrently.SelectAsync(routes.Places, async place =>
+        Concurrently.SelectAsync(routes.ServiceNames, async serviceName =>
         {
-            var service = await client.GetAsync("v1", "Service", place.Namespace, place.Name, cancellationToken);
+            var service = await client.GetAsync(
+                "v1", "Service", serviceName.Namespace, serviceName.Name, cancellationToken);
             var isForeign = service is not null && !IsOurs(service);
             var existing = service is null ? null : SourceNamespace.ReadService(service);
-            var plan = new AliasPlan(routes, place, existing, isForeign ? isTls : null);
-            return new Alias(place.Namespace, place.Name, existing, isForeign, plan);
+            var plan = new AliasPlan(routes, serviceName, existing, isForeign ? isTls : null);
+            return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan);
         });
 
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>
@@ -83,15 +84,15 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
 
     /// <summary>Deletes the Services that are still ours. A takeover may have given one to another owner.</summary>
     public async Task DeleteAsync(
-        IEnumerable<(string Namespace, string Name)> places, CancellationToken cancellationToken)
+        IEnumerable<(string Namespace, string Name)> serviceNames, CancellationToken cancellationToken)
     {
-        foreach (var (place, name) in places)
+        foreach (var (@namespace, name) in serviceNames)
         {
-            var service = await client.GetAsync("v1", "Service", place, name, cancellationToken);
+            var service = await client.GetAsync("v1", "Service", @namespace, name, cancellationToken);
             if (service is not null && IsOurs(service))
             {
                 await client.DeleteAsync(
-                    "v1", "Service", place, name, new() { Uid = service.Uid() }, cancellationToken);
+                    "v1", "Service", @namespace, name, new() { Uid = service.Uid() }, cancellationToken);
             }
         }
     }

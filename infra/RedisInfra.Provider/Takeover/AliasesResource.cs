@@ -26,8 +26,8 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
 
     protected override async Task PreviewAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
     {
-        foreach (var (place, name) in Removed(change))
-            await log.WarnAsync(change.Urn, $"the Service {place}/{name} is deleted: its clients lose their servers");
+        foreach (var (ns, name) in Removed(change))
+            await log.WarnAsync(change.Urn, $"the Service {ns}/{name} is deleted: its clients lose their servers");
     }
 
     protected override async Task RunAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
@@ -48,7 +48,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
             async _ =>
             {
                 await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
-                await ServicesOf(client, inputs).DeleteAsync(inputs.Spec.Places, cancellationToken);
+                await ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("its aliases", why)), cancellationToken);
 
@@ -56,7 +56,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         new(client, inputs.Kubernetes, inputs.Spec);
 
     private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>
-        change.OldInputs?.Spec.Places.Except(change.Inputs.Spec.Places) ?? [];
+        change.OldInputs?.Spec.ServiceNames.Except(change.Inputs.Spec.ServiceNames) ?? [];
 
     private static IEnumerable<Diagnostic> Foreign(Inputs<AliasRoutes> inputs, IEnumerable<Alias> aliases)
     {

@@ -41,7 +41,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     private bool IsTls => Request.Tls || Request.TlsSecret is not null;
 
-    private KubeObjectRef Place => Own.AddressOf("Secret", "takeover");
+    private KubeObjectRef SecretRef => Own.AddressOf("Secret", "takeover");
 
     public Task<ServerAccess> SourceAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
@@ -68,7 +68,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 
     public Task<TakeoverRecord?> ReadAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var secret = await client.GetAsync("v1", Place.Kind, Place.Namespace, Place.Name, cancellationToken);
+        var secret = await client.GetAsync(
+            "v1", SecretRef.Kind, SecretRef.Namespace, SecretRef.Name, cancellationToken);
         _known = secret;
         return secret.SecretText(Entry) is { } text
             ? JsonSerializer.Deserialize(text, TakeoverJson.Default.TakeoverRecord) : null;
@@ -79,12 +80,13 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         if (record is null)
         {
             var known = new DeleteOptions { ResourceVersion = _known?.ResourceVersion() };
-            return await client.DeleteAsync("v1", Place.Kind, Place.Namespace, Place.Name, known, cancellationToken);
+            return await client.DeleteAsync(
+                "v1", SecretRef.Kind, SecretRef.Namespace, SecretRef.Name, known, cancellationToken);
         }
 
         var json = JsonSerializer.Serialize(record, TakeoverJson.Default.TakeoverRecord);
         var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, json));
-        var secret = DeploymentLabels.On(Place.With(DeploymentLabels.Common(Own), "data", data), Own);
+        var secret = DeploymentLabels.On(SecretRef.With(DeploymentLabels.Common(Own), "data", data), Own);
         // If no Secret was read, send a resourceVersion that no object has: the request can then only create the
         // Secret.
         secret["metadata"]!["resourceVersion"] = _known?.ResourceVersion() ?? "1";
@@ -211,7 +213,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         PodDirectory directory, string name, CancellationToken cancellationToken)
     {
         var access = new ServerAccess { Directory = directory, Pods = Tunnels(directory) };
-        if (directory.OfDeployment(name).Select(pod => directory.Pod(pod.Place)).FirstOrDefault() is not { } first)
+        if (directory.OfDeployment(name).Select(pod => directory.Pod(pod.Location)).FirstOrDefault() is not { } first)
             return access;
         var files = await PodAgent.FilesAsync(client, directory.Namespace, first.AccessSecrets, cancellationToken);
         return access with

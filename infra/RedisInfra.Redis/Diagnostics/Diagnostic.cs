@@ -24,9 +24,9 @@ public sealed record Diagnostic(
     /// </summary>
     public override string ToString()
     {
-        var place = Argument is null ? Where : $"{Where}: {Argument}";
+        var location = Argument is null ? Where : $"{Where}: {Argument}";
         var sentences = new[] { Cause, Remedy }.Where(part => part.Length > 0).Aggregate(Text, Append);
-        return $"{Code} {place}: {sentences}";
+        return $"{Code} {location}: {sentences}";
     }
 
     /// <summary>Whether the finding was created by <paramref name="descriptor"/>.</summary>

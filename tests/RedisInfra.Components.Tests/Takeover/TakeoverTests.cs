@@ -54,7 +54,7 @@ public sealed class TakeoverTests
             var json = JsonSerializer.SerializeToNode(run.Mocks.InputsOf(step)["spec"])!;
             var spec = SpecJson.Read<TakeoverSpec>(json);
             Assert.Equal(("the Service default/old", source.MaxPause), (spec.Request.Source, spec.Request.MaxPause));
-            Assert.Equal([("default", "old")], spec.Routes.Places);
+            Assert.Equal([("default", "old")], spec.Routes.ServiceNames);
             Assert.Equal(6379, Assert.Single(spec.Routes.Data!.Ports).Number);
             Assert.DoesNotContain("sesame", json.ToJsonString(), StringComparison.Ordinal);
         }

@@ -156,7 +156,7 @@ public sealed class PreflightRulesTests
             Nodes = Of(
                 Node("a", ("pool", "data")), Node("b", ("pool", "data")) with { Taints = [dedicated] }, Node("c")),
         };
-        var needs = new PlacesNeed("members", 2, Host);
+        var needs = new SpreadNeed("members", 2, Host);
         var selects = needs with { NodeSelector = ImmutableDictionary<string, string>.Empty.Add("pool", "data") };
 
         Assert.Equal("", CodesOf(needs));
@@ -166,7 +166,7 @@ public sealed class PreflightRulesTests
         Assert.Equal("RI4602", CodesOf(selects with { Tolerations = [new("dedicated", "kafka", null)] }));
         Assert.Equal("RI4602", CodesOf(needs with { Key = "zone" }));
 
-        string CodesOf(PlacesNeed places) => Codes(new() { Places = [places] }, facts);
+        string CodesOf(SpreadNeed places) => Codes(new() { Places = [places] }, facts);
     }
 
     /// <summary>A place that the scheduler counts and nobody may have lets no other have two pods.</summary>

@@ -6,26 +6,26 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Preflight;
 
 /// <summary>
-/// Checks that there are enough topology domains ("places": nodes or zones, for example) for Spread = Required.
+/// Checks that there are enough topology domains (nodes or zones, for example) for Spread = Required.
 /// </summary>
-internal static class PlaceRules
+internal static class SpreadRules
 {
-    /// <summary>Null if there are enough places, or if the nodes aren't known.</summary>
-    public static Diagnostic? Check(string subject, PlacesNeed needs, PreflightFacts facts)
+    /// <summary>Null if there are enough domains, or if the nodes aren't known.</summary>
+    public static Diagnostic? Check(string subject, SpreadNeed needs, PreflightFacts facts)
     {
         if (!facts.Nodes.TryGet(out var nodes))
             return null;
         var usable = nodes.Where(node => node.Accepts(needs)).ToList();
-        var places = PlacesOf(usable, needs.Key);
-        var closed = needs.IsEven ? ClosedPlaces(nodes, places, needs) : [];
+        var domains = DomainsOf(usable, needs.Key);
+        var closed = needs.IsEven ? ClosedDomains(nodes, domains, needs) : [];
         // A topology domain that accepts no pods stays at 0 pods, so an even spread allows at most 1 pod in each other
         // domain.
-        var canShareAPlace = needs.IsEven && closed.Count == 0;
-        if (places.Count >= (canShareAPlace ? 1 : needs.Count))
+        var canShareADomain = needs.IsEven && closed.Count == 0;
+        if (domains.Count >= (canShareADomain ? 1 : needs.Count))
             return null;
 
         var unlabelled = usable.Count(node => !node.Labels.ContainsKey(needs.Key));
-        List<string> causes = [$"The nodes that accept them have {PreflightRules.Listed(places, "value", "values")}."];
+        List<string> causes = [$"The nodes that accept them have {PreflightRules.Listed(domains, "value", "values")}."];
         if (nodes.Count > usable.Count)
             causes.Add($"{nodes.Count - usable.Count} of {nodes.Count} nodes don't accept these pods.");
         if (unlabelled > 0)
@@ -46,10 +46,10 @@ internal static class PlaceRules
     /// The topology domains whose nodes match the node selector but don't accept the pods. When the scheduler counts
     /// domains, it respects selectors but not taints (nodeTaintsPolicy is Ignore by default).
     /// </summary>
-    private static List<string> ClosedPlaces(IReadOnlyList<NodeFact> nodes, List<string> open, PlacesNeed needs) =>
-        [.. PlacesOf(nodes.Where(node => node.IsSelectedBy(needs)), needs.Key).Except(open)];
+    private static List<string> ClosedDomains(IReadOnlyList<NodeFact> nodes, List<string> open, SpreadNeed needs) =>
+        [.. DomainsOf(nodes.Where(node => node.IsSelectedBy(needs)), needs.Key).Except(open)];
 
-    private static List<string> PlacesOf(IEnumerable<NodeFact> nodes, string key) =>
+    private static List<string> DomainsOf(IEnumerable<NodeFact> nodes, string key) =>
     [
         .. nodes.Select(node => node.Labels.GetValueOrDefault(key)).OfType<string>().Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
