@@ -57,7 +57,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         return new("backup", "List, take, test and download backups.") { _stack, _json, list, run, verify, download };
     }
 
-    private static BackupRecord Choose(IReadOnlyList<BackupRecord> records, string? name)
+    private static DeployedBackups Choose(IReadOnlyList<DeployedBackups> records, string? name)
     {
         if (records.Where(record => name is null || record.Name == name).ToList() is [var only])
             return only;

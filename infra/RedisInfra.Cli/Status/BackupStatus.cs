@@ -14,7 +14,7 @@ namespace RedisInfra.Cli.Status;
 internal sealed record BackupStatus(string Name, string Target, DateTimeOffset? LastBackup, DateTimeOffset? LastTest)
 {
     public static async Task<(BackupStatus Status, Diagnostic[] Findings)> ReadAsync(
-        BackupRecord record, CancellationToken cancellationToken)
+        DeployedBackups record, CancellationToken cancellationToken)
     {
         try
         {

@@ -8,7 +8,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>Asks Kubernetes for a single server's pod, and the server for its state.</summary>
 internal static class ServerStatusReader
 {
-    public static async Task<ServerStatus> ReadAsync(ServerRecord record, CancellationToken cancellationToken)
+    public static async Task<ServerStatus> ReadAsync(DeployedServer record, CancellationToken cancellationToken)
     {
         var location = record.Pods;
         await using var client = await location.ConnectAsync(cancellationToken);
@@ -25,7 +25,7 @@ internal static class ServerStatusReader
     }
 
     /// <summary>The status from the answers.</summary>
-    public static ServerStatus BuildStatus(ServerRecord record, int podsReady, ServerAnswers answers)
+    public static ServerStatus BuildStatus(DeployedServer record, int podsReady, ServerAnswers answers)
     {
         var state = StateOf(podsReady, answers);
         return new ServerStatus(

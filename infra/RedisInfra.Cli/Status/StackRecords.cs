@@ -11,7 +11,7 @@ namespace RedisInfra.Cli.Status;
 
 /// <summary>All deployments in a stack's state.</summary>
 internal sealed record StackRecords(
-    ImmutableArray<DeployedTopology<ClusterSpec>> Clusters, ImmutableArray<ServerRecord> Servers,
+    ImmutableArray<DeployedTopology<ClusterSpec>> Clusters, ImmutableArray<DeployedServer> Servers,
     ImmutableArray<DeployedTopology<PoolSpec>> Pools, ImmutableArray<DeployedTopology<DeclaredSet>> Sentinels,
     ImmutableArray<DeployedTopology<EnsembleSpec>> Ensembles)
 {
@@ -28,9 +28,9 @@ internal sealed record StackRecords(
     public ImmutableArray<string> Unfinished { get; init; } = [];
 
     /// <summary>The pods of all deployments with Redis.</summary>
-    public ImmutableArray<PodGroup> Groups { get; init; } = [];
+    public ImmutableArray<DeployedPods> Groups { get; init; } = [];
 
-    public ImmutableArray<BackupRecord> Backups { get; init; } = [];
+    public ImmutableArray<DeployedBackups> Backups { get; init; } = [];
 
     /// <summary>Where each deployment is, by its name.</summary>
     public IEnumerable<(string Name, PodLocation Location)> Locations { get; init; } = [];
@@ -46,17 +46,17 @@ internal sealed record StackRecords(
     /// <summary>Finds the deployments among a state's resources.</summary>
     public static StackRecords From(IReadOnlyCollection<StateResource> resources)
     {
-        var servers = resources.Where(resource => resource.Type == ServerRecord.ComponentType)
-            .Select(component => ServerRecord.From(component, resources))
-            .OfType<ServerRecord>();
+        var servers = resources.Where(resource => resource.Type == DeployedServer.ComponentType)
+            .Select(component => DeployedServer.From(component, resources))
+            .OfType<DeployedServer>();
         var unfinished = resources.Where(resource => IsUnfinished(resource, resources));
         return new(
             Topologies<ClusterSpec>(resources), [.. servers], Topologies<PoolSpec>(resources),
             Topologies<DeclaredSet>(resources), Topologies<EnsembleSpec>(resources))
         {
-            Groups = [.. resources.Select(PodGroup.From).OfType<PodGroup>()],
+            Groups = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
             Locations = LocationsIn(resources).GroupBy(WithoutDetails).Select(PreferWithIdentity),
-            Backups = [.. resources.Select(BackupRecord.From).OfType<BackupRecord>()],
+            Backups = [.. resources.Select(DeployedBackups.From).OfType<DeployedBackups>()],
             Unfinished = [.. unfinished.Select(component => component.Name)],
         };
 
@@ -94,8 +94,8 @@ internal sealed record StackRecords(
 
     private static bool IsUnfinished(StateResource component, IReadOnlyCollection<StateResource> resources)
     {
-        if (component.Type == ServerRecord.ComponentType)
-            return ServerRecord.From(component, resources) is null;
+        if (component.Type == DeployedServer.ComponentType)
+            return DeployedServer.From(component, resources) is null;
         return s_componentsWithTopology.Contains(component.Type)
             && !resources.Any(child => child.Parent == component.Urn && child.Type == TopologyType);
     }

@@ -87,7 +87,7 @@ public class PoolStatusTests
     {
         var output = new StringWriter();
         var server = ServerStatusReader.BuildStatus(
-            new ServerRecord("cache", new PodLocation("shop", null, null), "a=1"), 1, Says(null));
+            new DeployedServer("cache", new PodLocation("shop", null, null), "a=1"), 1, Says(null));
         var pool = PoolStatusReader.BuildStatus(s_record, 2, 2, [Says(null), Says(null)]);
 
         StatusView.Show(Terminal.Plain(output), new StackStatus([], [server], [pool], [], []));

@@ -13,7 +13,7 @@ public class StackRecordsTests
     {
         var records = StackRecords.From(
         [
-            new(Component, ServerRecord.ComponentType, "", []),
+            new(Component, DeployedServer.ComponentType, "", []),
             Child("redisinfra:index:Credentials", "access", """
                 {
                   "files": { "admin": "sesame" },
@@ -39,7 +39,7 @@ public class StackRecordsTests
 
     [Fact]
     public void Of_ServerThatIsHalfMade_IsLeftOut() =>
-        Assert.Empty(StackRecords.From([new(Component, ServerRecord.ComponentType, "", [])]).Servers);
+        Assert.Empty(StackRecords.From([new(Component, DeployedServer.ComponentType, "", [])]).Servers);
 
     [Fact]
     public void Of_TopologyOfAPool_HasItsRingWithCompleteHosts()

@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>A single server in a stack's state.</summary>
 /// <param name="Pods">The cluster and the namespace of its pod.</param>
 /// <param name="Selector">The label selector of its pod.</param>
-internal sealed record ServerRecord(string Name, PodLocation Pods, string Selector)
+internal sealed record DeployedServer(string Name, PodLocation Pods, string Selector)
 {
     public const string ComponentType = "redisinfra:index:RedisStandalone";
     private const int TlsPort = PodLayout.ServerPort + 1;
@@ -26,7 +26,7 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
     public override string ToString() => Name;
 
     /// <summary>Reads the record from the component's children; null while its workload doesn't exist.</summary>
-    public static ServerRecord? From(StateResource component, IEnumerable<StateResource> resources)
+    public static DeployedServer? From(StateResource component, IEnumerable<StateResource> resources)
     {
         var children = resources.Where(resource => resource.Parent == component.Urn).ToList();
         var workload = children.FirstOrDefault(child => s_workloads.Contains(child.Type))?.Inputs;
@@ -34,7 +34,7 @@ internal sealed record ServerRecord(string Name, PodLocation Pods, string Select
         var secret = children.FirstOrDefault(child => child.Type == "redisinfra:index:Credentials")?.Inputs;
         if (workload is null || PodLocation.Read(secret?["kubernetes"]) is not { } location)
             return null;
-        return new ServerRecord(
+        return new DeployedServer(
             component.Name, location,
             string.Join(',', labels.OrderBy(label => label.Key, StringComparer.Ordinal)
                 .Select(label => $"{label.Key}={label.Value}")))

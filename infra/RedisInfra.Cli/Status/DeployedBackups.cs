@@ -11,7 +11,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>The backups of a deployment, or of one of its pools, in a stack's state.</summary>
 /// <param name="CronJob">The name of the CronJob that takes them.</param>
 /// <param name="Pods">Its cluster and namespace.</param>
-internal sealed record BackupRecord(string CronJob, PodLocation Pods)
+internal sealed record DeployedBackups(string CronJob, PodLocation Pods)
 {
     private const string ResourceType = "redisinfra:index:BackupCheck";
 
@@ -19,7 +19,7 @@ internal sealed record BackupRecord(string CronJob, PodLocation Pods)
     public string Name => CronJob[..CronJob.LastIndexOf('-')];
 
     /// <summary>Null for other resources.</summary>
-    public static BackupRecord? From(StateResource resource)
+    public static DeployedBackups? From(StateResource resource)
     {
         if (resource.Type != ResourceType || PodLocation.Read(resource.Inputs["kubernetes"]) is not { } location)
             return null;
