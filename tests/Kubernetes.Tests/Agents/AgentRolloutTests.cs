@@ -7,7 +7,7 @@ public sealed class AgentRolloutTests
     private const string BrokenAgent = $"agent: {{ image: \"{Lab.OldRedisImage}\" }}";
 
     [LabFact]
-    public async Task Up_AgentCantStart_StopsAtTheTrialOrTheFirstReplica_AndRollsBack()
+    public async Task Up_AgentCantStart_StopsAtTheTestPodOrTheFirstReplica_AndRollsBack()
     {
         await using var project = await CliProject.CreateAsync();
         var cluster = new LiveCluster(project);

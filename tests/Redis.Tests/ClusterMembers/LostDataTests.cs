@@ -246,7 +246,7 @@ public sealed class LostDataTests
     }
 
     [Fact]
-    public async Task Member_OnTrial_IsReadyWithoutOthers()
+    public async Task Member_InATestPod_IsReadyWithoutOthers()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         await using var pod = new LocalPod { Kind = ServerKind.TestPod };

@@ -14,11 +14,11 @@ public sealed class RestartTests
     [InlineData(OldAgent, OldRuntime, false)]
     [InlineData("cache-agent-new", OldRuntime, true)]
     [InlineData(OldAgent, "runtime:11", true)]
-    public void NeedsTrial_AgentOrItsImageNeverRanHere_IsTrue(string agent, string runtime, bool expected) =>
+    public void NeedsTestPod_AgentOrItsImageNeverRanHere_IsTrue(string agent, string runtime, bool expected) =>
         Assert.Equal(expected, RestartTo(agent, runtime, Pod(OldAgent, OldRuntime, isReady: true)).NeedsTestPod);
 
     [Fact]
-    public void NeedsTrial_NewAgentHasOnlyCrashedSoFar_IsTrue()
+    public void NeedsTestPod_NewAgentHasOnlyCrashedSoFar_IsTrue()
     {
         var crashed = Pod("cache-agent-new", OldRuntime, isReady: false);
 

@@ -10,7 +10,7 @@ using RedisInfra.Model.Cluster.Rebalancing;
 namespace Redis.Tests.ClusterMembers;
 
 /// <summary>Members of a Redis Cluster that stop, or can't write their files. Redis alone would elect nobody.</summary>
-public sealed class HandoverTests : IAsyncLifetime
+public sealed class SwitchoverTests : IAsyncLifetime
 {
     /// <summary>Whoever waits for a handover does so for 40 s.</summary>
     private static readonly TimeSpan s_notForLong = TimeSpan.FromSeconds(18);

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>Who gets the rights that a refusal lists, and no more, can deploy.</summary>
-public sealed partial class AskedRightsTests : IAsyncLifetime
+public sealed partial class AskedPermissionsTests : IAsyncLifetime
 {
     private const string Redis = """image: "lab/redis:7.0-debian12", """ + Small;
     private const string Small = "resources: { cpu: 20m, memory: 64Mi }";

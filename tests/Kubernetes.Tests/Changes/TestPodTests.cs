@@ -7,7 +7,7 @@ namespace Kubernetes.Tests.Changes;
 /// Mistakes that only a starting pod reveals are found in a trial pod, before the only server stops.
 /// <see cref="RollbackTests"/> does the same for a mistake in redis.conf.
 /// </summary>
-public sealed class TrialPodTests : ProjectFixture
+public sealed class TestPodTests : ProjectFixture
 {
     private const string FailingInitContainer = $$"""
         pod:
@@ -24,7 +24,7 @@ public sealed class TrialPodTests : ProjectFixture
         Declare(OldImage);
         (await Project.UpAsync()).Succeeded();
         await Project.RedisAsync("q-0", "SET key value");
-        await AnotherPullPolicyStartsATrialPodAsync();
+        await AnotherPullPolicyStartsATestPodAsync();
         var starts = await Project.PodStartsAsync();
 
         // This image has no Redis, and its name tells no version.
@@ -45,7 +45,7 @@ public sealed class TrialPodTests : ProjectFixture
 
     /// <summary>The nodes may have an image that its registry no longer has. The lab can always pull its images.
     /// </summary>
-    private async Task AnotherPullPolicyStartsATrialPodAsync()
+    private async Task AnotherPullPolicyStartsATestPodAsync()
     {
         Declare($"{OldImage}\npod: {{ pullPolicy: Always }}");
         (await Project.UpAsync()).Succeeded();

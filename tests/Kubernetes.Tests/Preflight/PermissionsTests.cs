@@ -7,7 +7,7 @@ using RedisInfra.Provider.Shared;
 namespace Kubernetes.Tests.Preflight;
 
 /// <summary>The preflight as a user who may do little.</summary>
-public sealed class RightsTests(LabNamespace place) : IClassFixture<LabNamespace>
+public sealed class PermissionsTests(LabNamespace place) : IClassFixture<LabNamespace>
 {
     private const string Subject = "RedisCluster \"cache\"";
 
