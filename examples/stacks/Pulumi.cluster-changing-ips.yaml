@@ -1,5 +1,5 @@
 # A Redis Cluster whose pods may all get new addresses at once. They find one another by their names, with
-# no rights at the API server, no image of its own, no order and no first pod.
+# no permissions at the API server, no image of its own, no order and no first pod.
 #   cp examples/stacks/Pulumi.cluster-changing-ips.yaml .
 #   ./redisinfra up --stack cluster-changing-ips
 config:

@@ -71,7 +71,7 @@ internal static class RedisAlerts
         "1m", Critical,
         $"Redis in pod {Pod} can't write its data to its volume",
         "Redis refuses writes, and a crash would lose data. The volume may be full or missing, or there may be too "
-            + $"little memory for a fork. Look at kubectl -n {ns} logs {Pod} -c redis, and at the claim.");
+            + $"little memory for a fork. Look at kubectl -n {ns} logs {Pod} -c redis, and at the PVC.");
 
     private static IEnumerable<AlertRule> Cluster(string name, string ns, string series) =>
     [

@@ -72,7 +72,7 @@ internal sealed class Probes(Pod pod, Supervisor supervisor)
         }
         catch (TimeoutException)
         {
-            return "the time for a handover is over";
+            return "the time for a switchover is over";
         }
     }
 

@@ -132,7 +132,7 @@ public static class KubernetesErrors
             + "fail. Without --refresh and --fail-on, up can still repair the deployment.",
         Cause: "",
         Remedy: "Make sure that the Kubernetes cluster is reachable, that the pods run, and that you have the RBAC "
-            + "permissions in docs/how-to/production.md#rights-of-previews. Then run the command again.",
+            + "permissions in docs/how-to/production.md#permissions-of-previews. Then run the command again.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ObjectsLeftBehind = new(

@@ -73,7 +73,7 @@ public static class ServerErrors
 
     public static readonly DiagnosticDescriptor NoReplicaToPromote = new(
         "RI3305",
-        Text: "A master has to hand over its role, and no replica could be promoted.",
+        Text: "A master needs a switchover, and no replica could be promoted.",
         Cause: "No other server could serve its keys.",
         Remedy: "Keep the master, or start a replica of it that stays, and wait until its link is up. Then run up "
             + "again.");

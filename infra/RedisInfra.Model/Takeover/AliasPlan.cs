@@ -110,7 +110,7 @@ public sealed class AliasPlan
     private string? FindRefusal(IReadOnlyList<ServicePort> ports)
     {
         if (_service?.Owner is { } owner)
-            return $"it belongs to the {owner.Kind} {owner.Name}, whose operator would set it back or delete it";
+            return $"it belongs to the {owner.Kind} {owner.Name}, whose operator would revert it or delete it";
         if (_service is { IsHeadless: true })
             return "it is headless";
         if (_isFar && _service is { IsExposed: true })

@@ -57,7 +57,7 @@ public sealed record ClientRules(
         foreach (var name in statefulSets)
             yield return $"after the switch, the StatefulSet {name} keeps its pods, but starts none";
         if (SwitchedServices.Any(service => service.IsSynced))
-            yield return "Argo CD or Flux manages a Service. Stop its sync first, or it sets the Service back";
+            yield return "Argo CD or Flux manages a Service. Stop its sync first, or it reverts the Service";
     }
 
     private bool LeadsOnlyToProxies(ServiceInfo service)

@@ -77,8 +77,8 @@ internal sealed record PreflightFacts
         {
             if (Namespace.Missing is { } ns)
                 yield return ("the namespace", ns);
-            if (MissingPermissions.Missing is { } rights)
-                yield return ("the RBAC permissions", rights);
+            if (MissingPermissions.Missing is { } permissions)
+                yield return ("the RBAC permissions", permissions);
             if (Nodes.Missing is { } nodes)
                 yield return ("the number of nodes", nodes);
             if (StorageClasses.Missing is { } classes)

@@ -45,7 +45,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         if (plan.ReplacesStatefulSet)
         {
             await log.InfoAsync(
-                urn, $"StatefulSet {SetOf(inputs)} is replaced while its pods keep running: its claim template can't "
+                urn, $"StatefulSet {SetOf(inputs)} is replaced while its pods keep running: its PVC template can't "
                 + "change");
         }
 

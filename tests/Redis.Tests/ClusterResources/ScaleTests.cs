@@ -115,7 +115,7 @@ public sealed class ScaleTests : IAsyncLifetime
         await UpAsync(Inputs(3, 2), Inputs(3, 1));
 
         Assert.Contains("cache-0-2, cache-1-2, cache-2-2 join; balanced", grow);
-        Assert.True(shrink.Contains("cache-1-2 hands shard 1 over to", StringComparison.Ordinal), shrink);
+        Assert.True(shrink.Contains("cache-1-2 switches shard 1 over to", StringComparison.Ordinal), shrink);
         Assert.Contains("no slot moves", shrink);
         await AssertEvenAsync(3, members: 6);
     }

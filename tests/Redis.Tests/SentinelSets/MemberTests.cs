@@ -43,7 +43,7 @@ public sealed class MemberTests : SetTest
 
         await master.StopAsync(Set.Deadline);
 
-        Assert.Contains("has handed over", Assert.Single(await Set.MastersAsync()).Log);
+        Assert.Contains("has switched over", Assert.Single(await Set.MastersAsync()).Log);
     }
 
     /// <summary>Otherwise writes would be paused until the replica confirms by itself, for up to a second.</summary>
@@ -180,7 +180,7 @@ public sealed class MemberTests : SetTest
 
         await master.StopAsync(Set.Deadline);
 
-        Assert.Contains("has handed over", Assert.Single(await Set.MastersAsync()).Log);
+        Assert.Contains("has switched over", Assert.Single(await Set.MastersAsync()).Log);
     }
 
     [Fact]

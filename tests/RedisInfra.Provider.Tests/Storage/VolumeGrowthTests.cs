@@ -37,7 +37,7 @@ public sealed class VolumeGrowthTests
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.Equal(
             ["data-orders-0-0, data-orders-0-1: grow from 1Gi to 2Gi while their pods run [effect: data]",
-                "StatefulSet prod/orders-0 is replaced while its pods keep running: its claim template can't change"],
+                "StatefulSet prod/orders-0 is replaced while its pods keep running: its PVC template can't change"],
             _engine.Lines.Select(line => line.Message));
         Assert.Empty(_cluster.Done);
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));

@@ -31,8 +31,8 @@ public static class DrainFormatter
     public static string Step(RemovalStep step) => step switch
     {
         RemovalStep.Switchover switchover when switchover.Candidates.IsEmpty =>
-            $"{switchover.From.Name} hands its shard over",
-        RemovalStep.Switchover switchover => $"{switchover.From.Name} hands shard {switchover.From.Shard} over to "
+            $"{switchover.From.Name} switches its shard over",
+        RemovalStep.Switchover switchover => $"{switchover.From.Name} switches shard {switchover.From.Shard} over to "
             + string.Join(" or ", switchover.Candidates.Select(member => member.Name)),
         RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
         RemovalStep.MoveSlots move => $"slots move off {string.Join(", ", move.Owners.Select(owner => owner.Name))}",

@@ -42,7 +42,7 @@ public static class MemberPlanner
     {
         var self = input.Self;
         if (self.IsSwitchingOver)
-            return input.After(5, "it hands over", new(MemberStep.AbortSwitchover, "the replica doesn't take over"));
+            return input.After(5, "it switches over", new(MemberStep.AbortSwitchover, "the replica isn't promoted"));
         if (self is { IsLeaving: true, IsPromotable: true })
             return new(MemberStep.Decline, "its pod stops");
 
@@ -134,7 +134,7 @@ public static class MemberPlanner
             var hasMissedTerm = latest.IsAfter(self.Term);
             long? completeSince = hasMissedTerm ? null : self.Term.CompleteSince ?? self.Term.Number;
             var term = input.NextTerm with { CompleteSince = completeSince };
-            return RecordTerm(term, $"{latest.Master} has handed over");
+            return RecordTerm(term, $"{latest.Master} has switched over");
         }
 
         if (set.Master is { } master)
