@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Security;
+using RedisInfra.Model.Zookeeper;
 using RedisInfra.Model.Zookeeper.Members;
 using RedisInfra.Redis.Waiting;
 
@@ -127,7 +128,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
     /// <summary>Sends one of ZooKeeper's four-letter commands.</summary>
     private async Task<string?> QueryServerAsync(string host, string command, CancellationToken cancellationToken) =>
-        await Pod.Network.ExchangeAsync(new DnsEndPoint(host, JoinPlanner.ClientPort), command, cancellationToken);
+        await Pod.Network.ExchangeAsync(new DnsEndPoint(host, ZookeeperServer.ClientPort), command, cancellationToken);
 
     private async Task<SavedState?> QueryAgentAsync(string host, CancellationToken cancellationToken)
     {

@@ -7,7 +7,6 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
-using RedisInfra.Model.Zookeeper.Members;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -200,7 +199,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             throw new IOException(ServerContainers.Missing);
         if (pod.Container == ServerContainers.Zookeeper)
         {
-            await using var tunnel = await _pods.TunnelAsync(pod.Name, JoinPlanner.ClientPort, cancellationToken);
+            await using var tunnel = await _pods.TunnelAsync(pod.Name, ZookeeperServer.ClientPort, cancellationToken);
             var answer = await FourLetterWord.AskAsync(tunnel, "srvr", cancellationToken);
             return known with { IsMaster = FourLetterWord.RoleOf(answer) == ZookeeperRole.Leader };
         }

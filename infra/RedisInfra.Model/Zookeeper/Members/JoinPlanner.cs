@@ -8,11 +8,6 @@ namespace RedisInfra.Model.Zookeeper.Members;
 /// </summary>
 public static class JoinPlanner
 {
-    /// <summary>The ports of a server: for clients, for followers, and for elections.</summary>
-    public const int ClientPort = ZookeeperServer.ClientPort;
-    public const int PeerPort = ZookeeperServer.PeerPort;
-    public const int ElectionPort = ZookeeperServer.ElectionPort;
-
     private const string Guide = "docs/reference/zookeeper.md#servers-with-old-files";
     private const string ServerPrefix = "server.";
 
@@ -146,7 +141,8 @@ public static class JoinPlanner
         list.Split('\n').Select(ZookeeperServer.Read).OfType<ZookeeperServer>();
 
     private static string LineOf(JoinInput input, string role) =>
-        $"{ServerPrefix}{input.OwnState.Id}={input.Host}:{PeerPort}:{ElectionPort}:{role};0.0.0.0:{ClientPort}\n";
+        $"{ServerPrefix}{input.OwnState.Id}={input.Host}:{ZookeeperServer.PeerPort}:{ZookeeperServer.ElectionPort}"
+        + $":{role};0.0.0.0:{ZookeeperServer.ClientPort}\n";
 
     /// <summary>
     /// The epoch of the leader; null if no leader has answered. Followers aren't used, because they show the previous
