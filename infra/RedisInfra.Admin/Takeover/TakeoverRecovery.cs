@@ -2,7 +2,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Takeover;
 
@@ -124,10 +123,12 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         }
         catch (Exception failure)
         {
-            throw new DiagnosticException(TakeoverErrors.SwitchInterrupted.At(
-                request.Target.Name, $"The switch has stopped: {failure.Describe()}.",
+            var why = FailureReason.From(failure);
+            var interrupted = TakeoverErrors.SwitchInterrupted.At(
+                request.Target.Name, $"The switch has stopped: {why.Text}.",
                 cause: "All keys are copied, and the old servers take no writes.",
-                remedy: "Run up again now, because clients may be unable to write until then."));
+                remedy: "Run up again now, because clients may be unable to write until then.");
+            throw new DiagnosticException([interrupted, .. why.Findings]);
         }
 
         if (unreachable.Count > 0)
@@ -308,7 +309,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         {
             await Warn(TakeoverErrors.OldServerMayReturn.At(
                 request.Target.Name,
-                $"The StatefulSet {statefulSet} couldn't be kept from starting pods: {failure.Describe()}."));
+                $"The StatefulSet {statefulSet} couldn't be kept from starting pods: {failure.Message.TrimEnd('.')}."));
         }
     }
 

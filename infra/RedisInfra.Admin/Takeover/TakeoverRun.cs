@@ -96,11 +96,11 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             {
                 var mayRetry = failure is ChangedServersException or RedisConnectionException
                     || (failure is RedisErrorException error && s_temporaryErrors.Contains(error.Code));
+                var why = FailureReason.From(failure);
                 var stopped = TakeoverErrors.CopyStopped.At(
-                    request.Target.Name,
-                    $"The copy of the keys of {request.Source} has stopped: {failure.Describe()}.");
+                    request.Target.Name, $"The copy of the keys of {request.Source} has stopped: {why.Text}.");
                 if (!mayRetry || attempt == MaxAttempts)
-                    throw new DiagnosticException(stopped);
+                    throw new DiagnosticException([stopped, .. why.Findings]);
                 await Warn(stopped with { Remedy = "The copy starts again.", Severity = Severity.Warning });
             }
         }

@@ -28,7 +28,8 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, cancellationToken);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => UncheckedAsync(urn, "some arguments aren't known yet");
+    protected override Task PreviewUnknownAsync(Urn urn) =>
+        UncheckedAsync(urn, new FailureReason("some arguments aren't known yet"));
 
     protected override Task PreviewAsync(Change<RestoreInputs> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
@@ -176,7 +177,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                 },
                 why =>
                 {
-                    answers.Unreachable.Add((pod.Name, why));
+                    answers.Unreachable.Add((pod.Name, why.Text));
                     return Task.CompletedTask;
                 },
                 cancellationToken);
@@ -199,7 +200,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
     }
 
-    private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
+    private Task UncheckedAsync(Urn urn, FailureReason why) => log.UncheckedAsync(
         urn,
         new Unchecked("the restore", why) { Remedy = "It is checked again before up creates or restarts a server." });
 

@@ -110,8 +110,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
                 return await ServedAsync(objects, inputs, cancellationToken);
             },
             why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
-                : log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(
-                    inputs.Where, $"RedisInfra couldn't check which kinds the cluster serves: {why}.").ToString()),
+                : log.InfoAsync(urn, why.ToMessage(KubernetesErrors.NotCheckedYet.At(
+                    inputs.Where, $"RedisInfra couldn't check which kinds the cluster serves: {why.Text}."))),
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(

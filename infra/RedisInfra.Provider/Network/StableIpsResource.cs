@@ -52,12 +52,12 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
-    private Task WarnLeftAsync(Urn urn, Inputs<StableIpsSpec> inputs, string why)
+    private Task WarnLeftAsync(Urn urn, Inputs<StableIpsSpec> inputs, FailureReason why)
     {
         var warning = KubernetesErrors.ObjectsLeftBehind.At(
-            inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why}.",
+            inputs.Where, $"The Services and the Secret with the label {inputs.Selector} weren't deleted: {why.Text}.",
             remedy: $"{DestructiveAdvice.DeleteLeftovers(inputs.Kubernetes.Namespace)}.");
-        return log.WarnAsync(urn, warning.ToString());
+        return log.WarnAsync(urn, why.ToMessage(warning));
     }
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>

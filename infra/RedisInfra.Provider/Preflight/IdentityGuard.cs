@@ -27,8 +27,8 @@ internal sealed class IdentityGuard(
     /// <summary>The time limit for reading the identity. It is longer than a login may take.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>The identity of a cluster, or the reason why it can't be read.</summary>
-    private sealed record Observation(ClusterIdentity? Found, Diagnostic? Unread)
+    /// <summary>The identity of a cluster, or the findings that say why it can't be read.</summary>
+    private sealed record Observation(ClusterIdentity? Found, IReadOnlyList<Diagnostic>? Unread)
     {
         public ClusterIdentity Answer => Found ?? throw new UnreachableException(Unread!);
     }
@@ -65,7 +65,7 @@ internal sealed class IdentityGuard(
         Pin(old, settings, expected);
         var response = await diff();
         if (isPreflight && observed.Unread is { } unread)
-            await log.WarnAsync(request.Urn, EffectKind.Unknown, $"{unread with { Severity = Severity.Warning }}");
+            await log.WarnAsync(request.Urn, EffectKind.Unknown, string.Join('\n', unread));
         if (expected != recorded || (isPreflight && observed.Unread is not null))
             response.Changes = true;
         return response;
@@ -188,12 +188,12 @@ internal sealed class IdentityGuard(
     private async Task<Observation> ObserveAsync(
         KubernetesSettings settings, string? expected, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        Diagnostic? unread = null;
+        IReadOnlyList<Diagnostic>? unread = null;
         var found = await environment.AskAsync(
             timeout, deadline => environment.ReadIdentity!(settings.Target, deadline),
             why =>
             {
-                unread = ClusterIdentity.Unread(settings.Namespace, why, expected);
+                unread = [ClusterIdentity.Unread(settings.Namespace, why.Text, expected), .. why.Findings];
                 return Task.CompletedTask;
             },
             cancellationToken);

@@ -3,6 +3,7 @@ using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
 
@@ -34,7 +35,7 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                 await using var objects = await environment.OpenObjects(settings, deadline);
                 if (await UserAsync(objects, inputs, deadline) is { } user)
                 {
-                    await WarnAsync("Objects", $"they may be in use: {user} still exists");
+                    await WarnAsync("Objects", new FailureReason($"they may be in use: {user} still exists"));
                     return;
                 }
 
@@ -55,14 +56,18 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                 }
                 catch (KubeException exception)
                 {
-                    await WarnAsync($"{kind}s", exception.Message);
+                    await WarnAsync($"{kind}s", FailureReason.From(exception));
                 }
             }
         }
 
-        Task WarnAsync(string what, string why) => log.WarnAsync(urn, KubernetesErrors.ObjectsLeftBehind.At(
-            inputs.Subject, $"{what} with the labels {selector} weren't deleted: {why.TrimEnd('.')}.",
-            remedy: $"{DestructiveAdvice.DeleteLeftovers(settings.Namespace)}.").ToString());
+        Task WarnAsync(string what, FailureReason why)
+        {
+            var warning = KubernetesErrors.ObjectsLeftBehind.At(
+                inputs.Subject, $"{what} with the labels {selector} weren't deleted: {why.Text}.",
+                remedy: $"{DestructiveAdvice.DeleteLeftovers(settings.Namespace)}.");
+            return log.WarnAsync(urn, why.ToMessage(warning));
+        }
     }
 
     /// <summary>

@@ -28,9 +28,15 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var needs = isKnown ? allNeeds.Since(recorded!) : allNeeds;
         var facts = new PreflightFacts();
         if (PropertyValues.HasUnknown(access) || settings is null or { Namespace: "" })
-            await SkippedAsync(urn, subject, "the cluster", "its kubeconfig, context or namespace isn't known yet");
+        {
+            var unknown = new FailureReason("its kubeconfig, context or namespace isn't known yet");
+            await SkippedAsync(urn, subject, "the cluster", unknown);
+        }
         else if (!isKnown || needs.AsksCluster)
+        {
             facts = await AskAsync(urn, subject, settings, needs, isKnown, cancellationToken);
+        }
+
         var found = PreflightRules.Evaluate(
             subject, settings?.Namespace ?? "", needs, facts with { Now = environment.Time.GetUtcNow() });
         List<Diagnostic> findings = [.. changed, .. found];
@@ -91,7 +97,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 if (gaps.Count > 0)
                 {
                     await SkippedAsync(urn, subject, string.Join(", ", gaps.Select(gap => gap.What)),
-                        string.Join("; ", gaps.Select(gap => gap.Why).Distinct()));
+                        new FailureReason(string.Join("; ", gaps.Select(gap => gap.Why).Distinct())));
                 }
                 return facts;
             },
@@ -99,9 +105,9 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 : SkippedAsync(urn, subject, "the cluster", why),
             cancellationToken) ?? new PreflightFacts();
 
-    private Task SkippedAsync(Urn urn, string subject, string what, string why)
+    private Task SkippedAsync(Urn urn, string subject, string what, FailureReason why)
     {
-        var text = $"RedisInfra couldn't check {what} in advance: {why.TrimEnd('.')}.";
-        return log.InfoAsync(urn, KubernetesErrors.NotCheckedYet.At(subject, text).ToString());
+        var text = $"RedisInfra couldn't check {what} in advance: {why.Text.TrimEnd('.')}.";
+        return log.InfoAsync(urn, why.ToMessage(KubernetesErrors.NotCheckedYet.At(subject, text)));
     }
 }

@@ -6,7 +6,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Preflight;
@@ -94,10 +93,11 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
+            var why = FailureReason.From(exception);
             var failure = KubernetesErrors.RequestFailed.At(
-                string.Join(", ", left), $"Pods that can't start couldn't be replaced: {exception.Describe()}.",
+                string.Join(", ", left), $"Pods that can't start couldn't be replaced: {why.Text}.",
                 remedy: "If the update waits for one of them, correct the cause and run up again.");
-            await log.WarnAsync(urn, $"{failure with { Severity = Severity.Warning }}");
+            await log.WarnAsync(urn, why.ToMessage(failure with { Severity = Severity.Warning }));
         }
 
         TimeSpan Waited(string pod)

@@ -115,7 +115,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         var agent = PodAgent.From(pod);
         var reply = await environment.AskAsync(
             Timeouts.Read, deadline => pods.CallAsync(agent, new AgentCall.Describe(), deadline),
-            reason => Task.FromResult(why = reason), cancellationToken);
+            reason => Task.FromResult(why = reason.Text), cancellationToken);
         var server = reply is null ? new ServerData.Unreachable(why) : reply.ToServerData();
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)

@@ -79,7 +79,7 @@ internal sealed class RolloutPods : IAsyncDisposable
                 deadline => WithRoleAsync(pod, state, deadline),
                 why =>
                 {
-                    UnreachablePods.Add((pod.Name, why));
+                    UnreachablePods.Add((pod.Name, why.Text));
                     return Task.CompletedTask;
                 },
                 cancellationToken) ?? pod;

@@ -145,7 +145,7 @@ internal sealed class CredentialRotation(
             },
             why =>
             {
-                reason = why;
+                reason = why.Text;
                 return Task.CompletedTask;
             },
             cancellationToken);

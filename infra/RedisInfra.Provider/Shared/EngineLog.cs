@@ -27,7 +27,7 @@ internal sealed class EngineLog(IEngine engine)
     public async Task UncheckedAsync(Urn urn, params IEnumerable<Unchecked> parts)
     {
         foreach (var part in parts)
-            await WarnAsync(urn, EffectKind.Unknown, part.At(urn).ToString());
+            await WarnAsync(urn, EffectKind.Unknown, part.Why.ToMessage(part.At(urn)));
     }
 
     /// <summary>Shows progress, only live. Nothing waits for it, so that it doesn't slow the work down.</summary>

@@ -1,6 +1,5 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -27,7 +26,7 @@ internal static class KubernetesFailures
     /// </summary>
     public static async Task CleanUpAsync(
         this ProviderEnvironment environment, KubernetesSettings kubernetes, Func<IKubernetesObjects, Task> delete,
-        Func<string, Task> unreachable, CancellationToken cancellationToken)
+        Func<FailureReason, Task> unreachable, CancellationToken cancellationToken)
     {
         IKubernetesObjects objects;
         try
@@ -36,7 +35,7 @@ internal static class KubernetesFailures
         }
         catch (UnreachableException exception)
         {
-            await unreachable(exception.Describe());
+            await unreachable(FailureReason.From(exception));
             return;
         }
 

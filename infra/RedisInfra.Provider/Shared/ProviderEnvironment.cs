@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Provider.Shared;
@@ -32,7 +33,7 @@ internal sealed record ProviderEnvironment(
     /// <param name="onUnreachable">Receives the reason if there is no answer.</param>
     /// <returns>The answer; the default value if there is none.</returns>
     public async Task<T?> AskAsync<T>(
-        TimeSpan timeout, Func<CancellationToken, Task<T>> query, Func<string, Task> onUnreachable,
+        TimeSpan timeout, Func<CancellationToken, Task<T>> query, Func<FailureReason, Task> onUnreachable,
         CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(timeout, Time);
@@ -43,8 +44,10 @@ internal sealed record ProviderEnvironment(
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
-            await onUnreachable(deadline.IsCancellationRequested
-                ? $"it gave no answer within {timeout.TotalSeconds} s" : exception.Describe());
+            var reason = deadline.IsCancellationRequested
+                ? new FailureReason($"it gave no answer within {timeout.TotalSeconds} s")
+                : FailureReason.From(exception);
+            await onUnreachable(reason);
             return default;
         }
     }
@@ -52,7 +55,7 @@ internal sealed record ProviderEnvironment(
     /// <summary>Does something that a preview or a check can do without.</summary>
     /// <param name="onUnreachable">Receives the reason if that wasn't possible.</param>
     public Task TryAsync(
-        TimeSpan timeout, Func<CancellationToken, Task> act, Func<string, Task> onUnreachable,
+        TimeSpan timeout, Func<CancellationToken, Task> act, Func<FailureReason, Task> onUnreachable,
         CancellationToken cancellationToken) =>
         AskAsync(
             timeout,

@@ -9,8 +9,12 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 /// <param name="What">The part, worded so that it completes "RedisInfra couldn't check ...".</param>
 /// <param name="Why">The reason.</param>
-internal sealed record Unchecked(string What, string Why)
+internal sealed record Unchecked(string What, FailureReason Why)
 {
+    public Unchecked(string what, string why) : this(what, new FailureReason(why))
+    {
+    }
+
     /// <summary>What the user can do, as complete sentences; null for the usual remedy.</summary>
     public string? Remedy { get; init; }
 
@@ -28,11 +32,11 @@ internal sealed record Unchecked(string What, string Why)
         return [new($"{what} of {names}", hasOneReason ? first.Why : $"for example {first.Name}: {first.Why}")];
     }
 
-    /// <summary>The finding at a resource.</summary>
+    /// <summary>The finding at a resource, without the findings of its reason.</summary>
     public Diagnostic At(Urn urn)
     {
         var resourceName = urn.ToString().Split("::")[^1];
-        var reason = Why.Trim().ReplaceLineEndings(" ").TrimEnd('.');
+        var reason = Why.Text.Trim().ReplaceLineEndings(" ").TrimEnd('.');
         return KubernetesErrors.Unchecked.At(
             resourceName, $"RedisInfra couldn't check {What}: {reason}.", remedy: Remedy);
     }

@@ -59,12 +59,12 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     /// <summary>Reports that the PVCs couldn't be read.</summary>
-    public Task ReportUncheckedAsync(Urn urn, VolumesSpec inputs, string why)
+    public Task ReportUncheckedAsync(Urn urn, VolumesSpec inputs, FailureReason why)
     {
         var finding = KubernetesErrors.NotCheckedYet.At(
-            inputs.Where, $"RedisInfra couldn't check the existing PVCs: {why.TrimEnd('.')}.",
+            inputs.Where, $"RedisInfra couldn't check the existing PVCs: {why.Text}.",
             remedy: "Nothing has to be done, unless you want to change a size.");
-        return log.InfoAsync(urn, finding.ToString());
+        return log.InfoAsync(urn, why.ToMessage(finding));
     }
 
     public async Task RunAsync(

@@ -105,7 +105,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         catch (KubeException exception) when (exception.IsForbidden && (old is null || !inputs.Spec.Differs(old)))
         {
             // The permission to read PVCs is only needed when the declared volumes change.
-            await _growth.ReportUncheckedAsync(urn, inputs.Spec, exception.Message);
+            await _growth.ReportUncheckedAsync(urn, inputs.Spec, FailureReason.From(exception));
             return;
         }
         if (!plan.Refusals.IsEmpty)

@@ -21,7 +21,8 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     protected override IAsyncEnumerable<Drift> WatchAsync(TakeoverInputs inputs, CancellationToken cancellationToken) =>
         inputs.WatchAsync(environment, log, cancellationToken);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => UncheckedAsync(urn, "some arguments aren't known yet");
+    protected override Task PreviewUnknownAsync(Urn urn) =>
+        UncheckedAsync(urn, new FailureReason("some arguments aren't known yet"));
 
     protected override Task PreviewAsync(Change<TakeoverInputs> change, CancellationToken cancellationToken) =>
         environment.TryAsync(
@@ -77,6 +78,6 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
             throw new DiagnosticException(plan.Refusals);
     }
 
-    private Task UncheckedAsync(Urn urn, string why) => log.UncheckedAsync(
+    private Task UncheckedAsync(Urn urn, FailureReason why) => log.UncheckedAsync(
         urn, new Unchecked("the takeover", why) { Remedy = "It is checked again before up creates a server." });
 }

@@ -4,6 +4,7 @@ using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Zookeeper;
 
@@ -35,7 +36,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         var urn = change.Urn;
         var inputs = change.Inputs;
         var old = change.OldInputs!;
-        Task Unknown(string why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
+        Task Unknown(FailureReason why) => log.UncheckedAsync(urn, new Unchecked("the votes", why));
 
         return environment.TryAsync(
             Timeouts.Plan,
@@ -50,7 +51,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
                 else if (view.Configuration is { } configuration)
                     await ReportStepsAsync(urn, inputs, configuration, view, joins);
                 else
-                    await Unknown("no server reports who votes");
+                    await Unknown(new FailureReason("no server reports who votes"));
             },
             Unknown, cancellationToken);
     }

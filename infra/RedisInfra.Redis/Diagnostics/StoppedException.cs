@@ -10,7 +10,7 @@ public abstract class StoppedException : Exception
     /// <param name="findings">What was done and what is left, followed by related findings.</param>
     /// <param name="inner">What stopped the work. If it has findings of its own, they are added.</param>
     protected StoppedException(IReadOnlyList<Diagnostic> findings, Exception? inner)
-        : base(message: null, inner) => Diagnostics = [.. findings, .. FindingsIn(inner)];
+        : base(message: null, inner) => Diagnostics = [.. findings, .. FailureReason.FindingsIn(inner)];
 
     /// <inheritdoc/>
     public override string Message => string.Join(Environment.NewLine, Diagnostics);
@@ -20,16 +20,9 @@ public abstract class StoppedException : Exception
 
     /// <summary>A sentence that says why work has stopped, and never repeats another finding.</summary>
     public static string Explain(Exception cause) =>
-        FindingsIn(cause).Count > 0 ? "The following errors say why." : Explain(cause.Message);
+        FailureReason.FindingsIn(cause).Count > 0 ? "The following errors say why." : Explain(cause.Message);
 
     /// <summary>A sentence that says why work has stopped.</summary>
     /// <param name="reason">A clause, or the message of a foreign error.</param>
     public static string Explain(string reason) => $"Reason: {reason.TrimEnd('.')}.";
-
-    private static IReadOnlyList<Diagnostic> FindingsIn(Exception? exception) => exception switch
-    {
-        DiagnosticException refusal => refusal.Diagnostics,
-        StoppedException stopped => stopped.Diagnostics,
-        _ => [],
-    };
 }

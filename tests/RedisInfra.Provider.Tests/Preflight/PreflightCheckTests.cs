@@ -80,8 +80,11 @@ public sealed class PreflightCheckTests
 
         var line = Assert.Single(_engine.Lines);
         Assert.Equal((LogSeverity.Info, s_urn), (line.Severity, line.Urn));
-        Assert.Matches("^RI4606 RedisCluster \"cache\": .* API server is unreachable", line.Message);
-        Assert.DoesNotContain("RI4005", line.Message);
+        var findings = line.Message.Split('\n');
+        Assert.Equal(2, findings.Length);
+        Assert.Matches("^RI4606 RedisCluster \"cache\": .*: see RI4005", findings[0]);
+        Assert.DoesNotContain("API server is unreachable", findings[0]);
+        Assert.Matches("^RI4005 context: .*API server is unreachable", findings[1]);
         var failure = Assert.Single(await CheckAsync(Needs(image: "Redis:7")));
         Assert.StartsWith("RI4601", failure.Reason);
     }
