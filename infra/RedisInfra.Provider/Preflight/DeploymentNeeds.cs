@@ -14,7 +14,8 @@ internal sealed record DeploymentNeeds : PreflightSpec
     public KubernetesSettings? Kubernetes { get; }
 
     /// <summary>
-    /// Reads the inputs that are known, so that they can be checked while other inputs are still unknown.
+    /// Reads the inputs that are known, so that they can be checked while other inputs are still unknown. In a
+    /// preview, the whole spec may be unknown: then there are no needs yet.
     /// </summary>
     public static DeploymentNeeds From(PropertyBag bag) =>
         new(bag.ReadKnown<PreflightSpec>(SpecJson.InputName) ?? new(), KubernetesSettings.In(bag));

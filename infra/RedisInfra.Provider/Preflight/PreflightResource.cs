@@ -4,7 +4,6 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
-using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -46,11 +45,6 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         var bag = request.NewInputs.Remove(UnreadyName).Remove(ForcedUpdate.Name);
         if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
-        if (!request.OldInputs.ContainsKey(SpecJson.InputName))
-        {
-            failures.Add(new CheckFailure("", StateErrors.Unreadable.At(DeploymentNeeds.From(bag).Subject).ToString()));
-            return bag;
-        }
 
         // Findings name the component's argument, which users know, and no property of this resource: the engine prints
         // values of nested properties as nil.

@@ -1,6 +1,8 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -63,6 +65,15 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
 
     public async Task<CheckResponse> CheckAsync(CheckRequest request, CancellationToken cancellationToken)
     {
+        // No resource is created without a spec, so such a state was written by another version, or edited by hand.
+        var lacksOldSpec = !request.OldInputs.IsEmpty && !request.OldInputs.ContainsKey(SpecJson.InputName);
+        if (lacksOldSpec)
+        {
+            var resourceName = request.Urn.ToString().Split("::")[^1];
+            var refusal = new CheckFailure("", StateErrors.Unreadable.At(resourceName).ToString());
+            return new CheckResponse { Inputs = request.NewInputs, Failures = [refusal] };
+        }
+
         var failures = new List<CheckFailure>();
         var inputs = Read(request.NewInputs, failures);
         var checkedInputs = await CheckAsync(request, inputs, failures, cancellationToken);

@@ -43,7 +43,7 @@ public sealed class PreflightCheckTests
     {
         var failures = await CheckAsync(Needs(), old: Needs().Remove("spec"));
 
-        Assert.StartsWith("RI5003 RedisCluster \"cache\"", Assert.Single(failures).Reason);
+        Assert.StartsWith("RI5003 cache-preflight: ", Assert.Single(failures).Reason);
     }
 
     [Fact]
