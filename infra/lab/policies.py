@@ -2,8 +2,8 @@
 """policies.py KUBECONFIG HUB-ADDRESS: enforces the NetworkPolicies on one node, for pods with an address of their own.
 
 All rules are in one nftables table that is replaced as a whole. It sees packets after kube-proxy has replaced the
-address of a Service by that of a pod. Connections from the node to its pods don't pass the hook "forward", so they are
-always allowed, as Kubernetes demands. So are connections from the API server in the hub, for `kubectl proxy`.
+address of a Service by a pod's address. Connections from the node to its pods don't pass the hook "forward", so they
+are always allowed, as Kubernetes demands. So are connections from the API server in the hub, for `kubectl proxy`.
 """
 import subprocess
 import sys

@@ -6,7 +6,7 @@ using RedisInfra.Model.Monitoring;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// Objects of kinds that not every Kubernetes cluster supports, such as those of the Prometheus operator. They are
+/// Objects of kinds that not every Kubernetes cluster supports, such as the Prometheus operator's kinds. They are
 /// created if the kind is supported; otherwise the preview says so.
 /// </summary>
 internal sealed class MonitoringObjects(string name, MonitoringObjects.Args args, CustomResourceOptions options)

@@ -1,6 +1,6 @@
 namespace RedisInfra.Admin.Zookeeper;
 
-/// <summary>The result of a request; the numbers are those of KeeperException.Code.</summary>
+/// <summary>The result of a request; the numbers come from KeeperException.Code.</summary>
 public enum ZookeeperError
 {
     /// <summary>Success.</summary>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>The document that <c>pulumi preview --json --show-sames</c> prints.</summary>
-/// <param name="Steps">The steps, without those of a refresh: they only change the state.</param>
+/// <param name="Steps">The steps, without refresh steps: they only change the state.</param>
 /// <param name="Messages">The messages of the program and the providers.</param>
 internal sealed record PreviewDocument(IReadOnlyList<PlannedStep> Steps, IReadOnlyList<PreviewMessage> Messages)
 {

@@ -55,7 +55,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Source.Ring is not null)
             yield return "Set the image of the proxies: docs/reference/twemproxy.md.";
         if (Request.User is { } user)
-            yield return $"The deployment needs the password of the clients, and its takeover that of {user}.";
+            yield return $"The deployment needs the password of the clients, and its takeover the password of {user}.";
         if (Request.Tls)
             yield return "Declare TLS with a certificate that the clients trust, and name the old CA's Secret.";
         if (Survey.ModuleTypes is [_, ..] types)

@@ -28,8 +28,8 @@ public static class BackupErrors
 
     public static readonly DiagnosticDescriptor NoUsableBackup = new(
         "RI7004",
-        Text: "The backup doesn't exist or can't be read, or the latest backup has failed its test or could be that "
-            + "of several deployments.",
+        Text: "The backup doesn't exist or can't be read, or the latest backup has failed its test or could "
+            + "belong to several deployments.",
         Cause: "",
         Remedy: "Check the target and the folder, set the id of a backup, or take a backup.");
 

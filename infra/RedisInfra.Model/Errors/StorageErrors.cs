@@ -43,7 +43,7 @@ public static class StorageErrors
 
     public static readonly DiagnosticDescriptor FolderMissing = new(
         "RI4836",
-        Text: "The data folder of a shard without replicas is missing, while those of the other shards exist.",
+        Text: "The data folder of a shard without replicas is missing, while the other shards' folders exist.",
         Cause: "The other members would continue with the data on their volumes.",
         Remedy: "Put the folder back, or see docs/how-to/existing-data.md.");
 }

@@ -28,7 +28,7 @@ public record PreflightSpec
     /// <summary>The labels that the user adds to all pods.</summary>
     public ImmutableDictionary<string, string> PodLabels { get; init; } = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The namespace of the objects for monitoring; null for that of the component.</summary>
+    /// <summary>The namespace of the objects for monitoring; null for the component's namespace.</summary>
     public string? MonitoringNamespace { get; init; }
 
     /// <summary>Whether the same program creates the namespace, so that it doesn't have to exist yet.</summary>

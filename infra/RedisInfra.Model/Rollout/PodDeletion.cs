@@ -20,7 +20,7 @@ public static class PodDeletion
     /// which needs consent. Even with consent, a pod isn't given up while its server runs but isn't ready.
     /// </param>
     /// <param name="others">Servers of the same cluster, set or ensemble in pods that are ready. They must be asked
-    /// after the pod, so that a master's offset isn't behind that of its replica.</param>
+    /// after the pod, so that a master's offset isn't behind its replica's offset.</param>
     public static bool IsAllowed(Durability declared, PodData pod, IReadOnlyCollection<ServerData> others) =>
         (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {

@@ -32,7 +32,7 @@ public sealed record SourceSurvey
     /// <summary>The names of search indexes.</summary>
     public IReadOnlyList<string> Indexes { get; init; } = [];
 
-    /// <summary>The names of ACL users, without the default user and those of RedisInfra.</summary>
+    /// <summary>The names of ACL users, without the default user and RedisInfra's own users.</summary>
     public IReadOnlyList<string> Users { get; init; } = [];
 
     /// <summary>The users that applications are connected as.</summary>

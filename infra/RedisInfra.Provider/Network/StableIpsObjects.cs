@@ -19,7 +19,7 @@ internal static class StableIpsObjects
         /// <summary>The name of this resource in messages.</summary>
         public string Where => $"IPs in \"{inputs.Kubernetes.Namespace}/{inputs.Spec.Name}\"";
 
-        /// <summary>Selects all Services, also those of pods that aren't declared any more.</summary>
+        /// <summary>Selects all Services, also the Services of pods that aren't declared any more.</summary>
         public string Selector => $"{Label}={inputs.Spec.Name}";
 
         public KubeObjectRef List => inputs.ObjectRef("Secret", inputs.Spec.Name);

@@ -42,7 +42,7 @@ internal sealed class SentinelSession : IAsyncDisposable
     }
 
     /// <summary>
-    /// Observes all declared servers and Sentinels, and those of <paramref name="before"/> when it isn't null.
+    /// Observes all declared servers and Sentinels, and the members of <paramref name="before"/> if it isn't null.
     /// </summary>
     public Task<ObservedSet> ObserveAsync(
         DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(

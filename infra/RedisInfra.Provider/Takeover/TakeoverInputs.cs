@@ -25,7 +25,7 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     /// <summary>The declared passwords of the deployment's default user.</summary>
     public IReadOnlyList<string> OwnPasswords => inputs.Find<string[]>(nameof(DataImport.Args.OwnPasswords)) ?? [];
 
-    /// <summary>The passwords of the deployment's Sentinels. By default, they are those of its servers.</summary>
+    /// <summary>The passwords of the deployment's Sentinels. By default, they are its servers' passwords.</summary>
     public IReadOnlyList<string> OwnSentinelPasswords =>
         inputs.Find<string[]>(nameof(DataImport.Args.OwnSentinelPasswords)) is [_, ..] declared
             ? declared

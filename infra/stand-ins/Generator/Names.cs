@@ -19,7 +19,7 @@ internal static partial class Names
     public static string Parameter(string wire) => s_keywords.Contains(wire) ? "@" + wire : wire;
 
     /// <summary>
-    /// The source text of a type. Types of the SDK need no namespace inside Pulumi.*; those of a package keep theirs.
+    /// The source text of a type. Types of the SDK need no namespace inside Pulumi.*; a package's types keep theirs.
     /// </summary>
     public static string Type(string type)
     {

@@ -60,8 +60,8 @@ internal sealed class TypeWriter(IReadOnlyDictionary<string, ApiType> types)
     }
 
     /// <summary>
-    /// The wire name of an output: that of the input with the same name, because the lists only have wire names of
-    /// inputs.
+    /// The wire name of an output: the wire name of the input with the same name, because the lists only have wire
+    /// names of inputs.
     /// </summary>
     private string WireOf(ApiType type, ApiMember field)
     {

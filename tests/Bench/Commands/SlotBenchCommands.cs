@@ -33,7 +33,7 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
 
     public Command Rebalance()
     {
-        var only = new Option<string[]>("--only") { Description = "Only these rows. Those of up need the lab." };
+        var only = new Option<string[]>("--only") { Description = "Only these rows. The rows of up need the lab." };
         only.AcceptOnlyFromAmong([.. s_works.Select(work => work.Id)]);
         var command = new Command("rebalance", "Moving slots beside redis-cli and valkey-cli, and with a distant up.")
         {

@@ -19,7 +19,7 @@ internal static class RingClients
     private static readonly string[] s_migrateCommands = ["NULL", "", "auth", "select", "restore", "restore-asking"];
 
     /// <summary>
-    /// Closes all clients' connections except those of this run. Their pending commands are discarded.
+    /// Closes all clients' connections except this run's own. Their pending commands are discarded.
     /// </summary>
     public static Task EndOthersAsync(
         INodes nodes, Member member, string ownName, CancellationToken cancellationToken) =>

@@ -14,7 +14,7 @@ internal static class FormationInvariants
     {
         var expected = desired.Members.Select(member => member.Name);
         if (!observed.Views.Select(view => view.Member.Name).SequenceEqual(expected, StringComparer.Ordinal))
-            throw Bug("the views aren't those of the declared members, in order");
+            throw Bug("the views don't match the declared members, in order");
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ public static class FormationPlan
     /// </summary>
     /// <param name="observed">One view for each declared member.</param>
     /// <param name="desired">The declaration.</param>
-    /// <exception cref="InvalidOperationException">The views aren't those of the declared members, or a plan broke an
+    /// <exception cref="InvalidOperationException">The views don't match the declared members, or a plan broke an
     /// invariant (both are bugs).</exception>
     public static FormationResult Plan(ObservedCluster observed, DesiredCluster desired)
     {

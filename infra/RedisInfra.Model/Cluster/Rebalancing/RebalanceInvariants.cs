@@ -13,7 +13,7 @@ internal static class RebalanceInvariants
     {
         var expected = request.Members.Select(member => member.Name);
         if (!observed.Views.Select(view => view.Member.Name).SequenceEqual(expected, StringComparer.Ordinal))
-            throw Bug("the views aren't those of the request's members, in order");
+            throw Bug("the views don't match the request's members, in order");
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ public static class RebalancePlanner
     /// alone.</param>
     /// <param name="counts">The number of keys that every master holds of each open slot.</param>
     /// <param name="request">The wanted distribution.</param>
-    /// <exception cref="InvalidOperationException">The views aren't those of the request's members, or a plan broke an
+    /// <exception cref="InvalidOperationException">The views don't match the request's members, or a plan broke an
     /// invariant (both are bugs).</exception>
     public static RebalanceResult Plan(
         ObservedCluster observed, ClusterLoad load, OpenSlotCounts counts, RebalanceRequest request)

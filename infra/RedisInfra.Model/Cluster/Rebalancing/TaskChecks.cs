@@ -6,7 +6,7 @@ using RedisInfra.Redis.Slots;
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
-/// Checks for atomic slot migrations that a server is already carrying out: those of our own stopped run, or of others.
+/// Checks for atomic slot migrations that a server is already carrying out, for our own stopped run or for others.
 /// </summary>
 internal static class TaskChecks
 {

@@ -25,7 +25,7 @@ public static class RemovalPlan
     {
         var expected = request.Members.Select(member => member.Name);
         if (!observed.Views.Select(view => view.Member.Name).SequenceEqual(expected, StringComparer.Ordinal))
-            throw new InvalidOperationException("bug in RedisInfra: the views aren't those of the request, in order");
+            throw new InvalidOperationException("bug in RedisInfra: the views don't match the request, in order");
         if (request.Leaving.IsEmpty && request.OldShardsByMember.IsEmpty)
             return new RemovalResult.Gone([]);
         var denied = FormationChecks.Denied(observed, request.Staying);

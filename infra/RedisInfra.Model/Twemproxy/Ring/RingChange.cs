@@ -29,7 +29,7 @@ public sealed class RingChange
     /// <summary>The declared ring.</summary>
     public KeyRing NewRing { get; }
 
-    /// <summary>The servers: those of the new ring in order, then those that are only in the old one.</summary>
+    /// <summary>The new ring's servers in order, then the servers that are only in the old ring.</summary>
     public ImmutableArray<Member> Members { get; }
 
     /// <summary>Servers that are in the new ring.</summary>

@@ -17,7 +17,7 @@ public sealed record JoinDecision(bool Starts, string Reason)
     /// <summary>Whether the server's files are renamed first, so that it copies all data from the leader.</summary>
     public bool SetsDataAside { get; init; }
 
-    /// <summary>Whether the server waits because its files are newer than those of the ensemble that serves.</summary>
+    /// <summary>Whether the server waits because its files are newer than the running ensemble's files.</summary>
     public bool IsAhead { get; init; }
 
     /// <summary>

@@ -90,7 +90,7 @@ public static class JoinPlanner
     {
         var saved = input.OwnState;
         if (Unreachable(input) is [_, ..] missing)
-            return Wait($"it compares its files with those of all other servers first. {NoAnswer(missing)}");
+            return Wait($"it compares its files with the files of all other servers first. {NoAnswer(missing)}");
 
         var voters = input.Peers.Append(saved).Where(server => server.HasData && Votes(server)).ToList();
         foreach (var older in voters.OrderBy(server => server.Id))
@@ -122,7 +122,7 @@ public static class JoinPlanner
 
     private static JoinDecision Ahead()
     {
-        var reason = $"its files are newer than those of the running ensemble, and would replace them: see {Guide}";
+        var reason = $"its files are newer than the running ensemble's files, and would replace them: see {Guide}";
         return Wait(reason) with { IsAhead = true };
     }
 

@@ -12,7 +12,7 @@ internal static class Annotations
 
     public static bool ForcesPatch(Bag inputs) => ObjectName.Annotation(inputs, "pulumi.com/patchForce") == "true";
 
-    /// <summary>The timeout of customTimeouts, else that of the annotation; null: the kind's default.</summary>
+    /// <summary>The timeout of customTimeouts, else the annotation's timeout; null: the kind's default.</summary>
     public static TimeSpan? Timeout(Bag inputs, TimeSpan given) =>
         given > TimeSpan.Zero ? given
         : int.TryParse(ObjectName.Annotation(inputs, "pulumi.com/timeoutSeconds"), out var seconds)

@@ -43,7 +43,7 @@ internal static class Drift
     }
 
     /// <summary>
-    /// The old inputs that a program's are compared with. Those of an import have all the server's defaults, so only
+    /// The old inputs that a program's are compared with. Imported inputs have all the server's defaults, so only
     /// the fields that the program declares count.
     /// </summary>
     public static Bag Comparable(Bag old, Bag declared) =>

@@ -176,7 +176,7 @@ public sealed partial class Deployment
         return resources.Where(resource => resource is not null);
     }
 
-    /// <summary>The URNs to wait for: for a component, those of its children and their children.</summary>
+    /// <summary>The URNs to wait for: for a component, the URNs of its children and their children.</summary>
     private static async Task<ImmutableHashSet<string>> UrnsAsync(IEnumerable<Resource> resources)
     {
         var (seen, waiting) = (new HashSet<Resource>(), new Stack<Resource>(resources));

@@ -4,8 +4,8 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 internal static class MoveEstimate
 {
     /// <summary>
-    /// The longer of two times: that of the busiest master, which takes part in one move at a time, and that of all
-    /// moves divided by the number that run in parallel.
+    /// The longer of two times: the time of the busiest master, which takes part in one move at a time, and the time of
+    /// all moves divided by the number that run in parallel.
     /// </summary>
     public static TimeSpan Duration(IReadOnlyCollection<SlotMove> moves, MoveSpeed speed)
     {
