@@ -13,7 +13,7 @@ public sealed class KubernetesPodsTests
     [InlineData("haproxy", "redis")]
     [InlineData("istio-proxy", "sentinel")]
     [InlineData("istio-proxy", "haproxy")]
-    [InlineData("redis", "nutcracker")]
+    [InlineData("haproxy", "nutcracker")]
     [InlineData("istio-proxy", "zookeeper")]
     public void Read_SidecarInFirstPlace_FindsTheServerByName(string sidecar, string server)
     {
