@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using k8s.Models;
 
 namespace RedisInfra.Kubernetes;
 
@@ -18,20 +19,20 @@ public sealed partial class KubeClient
             + Query(("ports", port.ToString(CultureInfo.InvariantCulture)));
         var (socket, status, error) = await ChannelSocket.TryOpenAsync(
             _http, new Uri(_server, path), cancellationToken);
-        if (socket is null)
-        {
-            await ThrowRefusalAsync(path, status, error, cancellationToken);
-            throw new KubeException(status, "NoUpgrade", $"pod {podNamespace}/{pod} port {port}: {error}");
-        }
+        var target = $"pod {podNamespace}/{pod} port {port}";
+        if (socket is not null)
+            return new PortForwardStream(socket, target);
 
-        return new PortForwardStream(socket, $"pod {podNamespace}/{pod} port {port}");
+        await ThrowRefusalAsync(path, cancellationToken);
+        var found = TunnelFailure.IsBehindApiServer(status)
+            ? await FindPodAsync(podNamespace, pod, cancellationToken) : null;
+        throw new KubeException(status, "NoUpgrade", $"{target}: {TunnelFailure.Describe(status, found, error)}");
     }
 
     // A refused WebSocket handshake has no body, so repeat the request without an upgrade: it runs nothing, and is
     // refused with the reason. A "400" for this request only says that an upgrade was expected, which means that the
-    // first refusal was about WebSockets.
-    private async Task ThrowRefusalAsync(
-        string path, HttpStatusCode status, string error, CancellationToken cancellationToken)
+    // first refusal came later, usually on the way to the node.
+    private async Task ThrowRefusalAsync(string path, CancellationToken cancellationToken)
     {
         try
         {
@@ -40,10 +41,26 @@ public sealed partial class KubeClient
         catch (KubeException exception)
             when (exception.Status == HttpStatusCode.BadRequest && IsAboutUpgrade(exception.Message))
         {
-            return;
+            // The caller explains the first refusal.
         }
+        catch (KubeException exception) when (exception.IsMissingPermission)
+        {
+            throw new KubeException(
+                exception.Status, exception.Reason, $"{TunnelFailure.MissingPermission}: {exception.Message}");
+        }
+    }
 
-        throw new KubeException(status, "NoUpgrade", error);
+    /// <summary>Null if the pod can't be read. It only adds detail to an error, which must not be replaced.</summary>
+    private async Task<V1Pod?> FindPodAsync(string @namespace, string pod, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await GetAsync<V1Pod>(@namespace, pod, cancellationToken);
+        }
+        catch (KubeException)
+        {
+            return null;
+        }
     }
 
     private static bool IsAboutUpgrade(string message) =>

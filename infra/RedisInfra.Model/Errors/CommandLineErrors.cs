@@ -85,7 +85,7 @@ public static class CommandLineErrors
         "RI6061",
         Text: "The files or the memory of a server couldn't be checked.",
         Cause: "",
-        Remedy: "Make sure that the pod runs, and that you have the RBAC permissions in docs/how-to/production.md.");
+        Remedy: "Correct the cause that the message names, and run the command again.");
 
     public static readonly DiagnosticDescriptor FirstUpdateUnfinished = new(
         "RI6062",

@@ -131,8 +131,7 @@ public static class KubernetesErrors
         Text: "A part of an existing deployment couldn't be checked. A preview shows an update, and a refresh may "
             + "fail. Without --refresh and --fail-on, up can still repair the deployment.",
         Cause: "",
-        Remedy: "Make sure that the Kubernetes cluster is reachable, that the pods run, and that you have the RBAC "
-            + "permissions in docs/how-to/production.md#permissions-of-previews. Then run the command again.",
+        Remedy: "Correct the cause that the message names, and run the command again.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ObjectsLeftBehind = new(

@@ -75,8 +75,11 @@ public static class ClusterHealth
         var master = view.Self.Master is { } id ? observed.ById(id) : null;
         if (master is null || !master.Self.IsMaster)
         {
+            // The id of an unreachable member isn't known, so that member may be the master.
+            var mayBeUnreachable = master is null && observed.Unreachable.Any();
+            var problem = mayBeUnreachable ? "isn't among the members that answer" : "isn't a declared master";
             findings.Add(new(HealthCode.ReplicaWithoutMaster, name,
-                $"replicates {MasterName(observed, view)}, which isn't a declared master"));
+                $"replicates {MasterName(observed, view)}, which {problem}"));
         }
         else if (master.Member.Shard != view.Member.Shard)
         {

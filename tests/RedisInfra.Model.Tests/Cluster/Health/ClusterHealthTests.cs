@@ -24,6 +24,19 @@ public sealed class ClusterHealthTests
         Assert.Equal("no member that answers owns slots 10001-16383", DescribeUncoveredSlots(observed));
     }
 
+    [Fact]
+    public void Check_MasterIsUnreachable_DoesNotCallItUndeclared()
+    {
+        var cluster = new SimulatedCluster(DesiredCluster.Create("cache", s_members, 15000));
+        cluster["m-0"].Master = cluster["m-2"].Id;
+        var master = new NodeView.Unreachable(s_members[2], UnreachableReason.Unreachable, "timeout");
+        var observed = new ObservedCluster(cluster.Observe().Views.SetItem(2, master));
+
+        var finding = ClusterHealth.Check(observed).Single(found => found.Code == HealthCode.ReplicaWithoutMaster);
+
+        Assert.EndsWith("which isn't among the members that answer", finding.What);
+    }
+
     private static ObservedCluster ObservePartlyCovered()
     {
         var cluster = new SimulatedCluster(DesiredCluster.Create("cache", s_members, 15000));
