@@ -14,8 +14,9 @@ public static class ServerErrors
     public static readonly DiagnosticDescriptor TlsFailed = new(
         "RI3004",
         Text: "The TLS handshake with a server failed.",
-        Cause: "The port must use TLS, and the certificate must be trusted and contain the server's host name.",
-        Remedy: "Set the CA that signed the certificate, or pass --skip-name-check if only the name differs.");
+        Cause: "The port must use TLS, and the certificate must be valid, trusted, and name the server's host.",
+        Remedy: "Renew the certificate if it has expired. Otherwise set the CA that signed it, or pass "
+            + "--skip-name-check if only the name differs.");
 
     public static readonly DiagnosticDescriptor SameServer = new(
         "RI3010",

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
@@ -33,21 +34,15 @@ public sealed record TlsSettings
     public async ValueTask<Stream> WrapAsync(Stream stream, string host, CancellationToken cancellationToken)
     {
         var tls = new SslStream(stream, leaveInnerStreamOpen: false);
-        var errors = SslPolicyErrors.None;
+        var reason = "the server doesn't speak TLS at this port, or refuses ours";
         try
         {
-            await tls.AuthenticateAsClientAsync(Options(host, seen => errors = seen), cancellationToken);
+            await tls.AuthenticateAsClientAsync(Options(host, problem => reason = problem), cancellationToken);
             return tls;
         }
         catch (Exception exception) when (exception is AuthenticationException or IOException or CryptographicException)
         {
             await tls.DisposeAsync();
-            var reason = errors switch
-            {
-                SslPolicyErrors.None => "the server doesn't speak TLS at this port, or refuses ours",
-                SslPolicyErrors.RemoteCertificateNameMismatch => $"its certificate doesn't name {host}",
-                _ => "its certificate isn't signed by a trusted CA or isn't valid",
-            };
             throw new RedisConnectionException(
                 ConnectionFailure.Tls, $"no TLS connection to {host}: {reason}", exception);
         }
@@ -58,17 +53,48 @@ public sealed record TlsSettings
         }
     }
 
-    private SslClientAuthenticationOptions Options(string host, Action<SslPolicyErrors> report)
+    /// <summary>Says which certificate of a chain has expired or isn't valid yet; null if there is none.</summary>
+    /// <param name="chain">The server's certificate, followed by its CAs.</param>
+    /// <param name="now">The current time.</param>
+    internal static string? DescribeValidity(IEnumerable<X509Certificate2> chain, DateTimeOffset now)
+    {
+        foreach (var (index, certificate) in chain.Index())
+        {
+            var subject = index == 0 ? "its certificate" : "the certificate of its CA";
+            if (certificate.NotAfter.ToUniversalTime() < now.UtcDateTime)
+                return $"{subject} expired on {Format(certificate.NotAfter)}";
+            if (certificate.NotBefore.ToUniversalTime() > now.UtcDateTime)
+                return $"{subject} isn't valid until {Format(certificate.NotBefore)}";
+        }
+
+        return null;
+    }
+
+    private static string Format(DateTime time) =>
+        time.ToUniversalTime().ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+
+    private static string DescribeErrors(SslPolicyErrors errors, X509Chain? chain, string host)
+    {
+        if (errors == SslPolicyErrors.RemoteCertificateNameMismatch)
+            return $"its certificate doesn't name {host}";
+
+        var certificates = chain?.ChainElements.Select(element => element.Certificate) ?? [];
+        return DescribeValidity(certificates, TimeProvider.System.GetUtcNow())
+            ?? "its certificate isn't signed by a trusted CA or isn't valid";
+    }
+
+    private SslClientAuthenticationOptions Options(string host, Action<string> report)
     {
         var options = new SslClientAuthenticationOptions
         {
             TargetHost = host,
             EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-            RemoteCertificateValidationCallback = (_, _, _, errors) =>
+            RemoteCertificateValidationCallback = (_, _, chain, errors) =>
             {
                 if (SkipNameCheck)
                     errors &= ~SslPolicyErrors.RemoteCertificateNameMismatch;
-                report(errors);
+                if (errors != SslPolicyErrors.None)
+                    report(DescribeErrors(errors, chain, host));
                 return errors == SslPolicyErrors.None;
             },
         };

@@ -41,8 +41,8 @@ internal static class DiscoveryProblems
             UnreachableReason.TlsFailed => ServerErrors.TlsFailed.At(
                 where,
                 $"TLS failed: {view.Detail.TrimEnd('.')}.",
-                remedy: "Give the CA that signed the certificate with --ca, or use --skip-name-check if only the name "
-                    + "differs."),
+                remedy: "Renew the certificate if it has expired. Otherwise give the CA that signed it with --ca, or "
+                    + "use --skip-name-check if only the name differs."),
             _ => CommandLineErrors.MemberUnreachable.At(
                 where, $"The member {ClusterHealth.Describe(view.Reason)} ({view.Detail})."),
         };
