@@ -17,13 +17,14 @@ internal sealed class ManagedDirectives
 
     private static readonly (string Names, string Why, string Fix)[] s_always =
     [
-        ("bind port", "Services, probes and other pods use the default", LeaveOut),
-        ("tls-port", "Services, probes and other pods connect without TLS", LeaveOut),
+        ("port", "Services, probes and other pods use the default", LeaveOut),
+        ("bind", "Services, probes and other pods use the default", "To limit who can connect, use `Clients`."),
+        ("tls-port", "there is an argument for TLS", "Use `Tls`."),
         ("unixsocket", "only the pod's agent can use one", LeaveOut),
         ("protected-mode", "every client needs the password anyway", LeaveOut),
         ("daemonize supervised", "the container must end when the server ends", LeaveOut),
         ("include", "the file could contain directives that are refused here", "Declare its directives."),
-        ("dir", "the volume is mounted at /data", LeaveOut),
+        ("dir", "the volume is mounted at /data", "To choose the volume, use `Storage`."),
         ("dbfilename appenddirname appendfilename", "the agent finds the data by its default name", LeaveOut),
         ("logfile", "kubectl logs only shows the server's output", LeaveOut),
         ("pidfile", "nothing reads it, and the container's file system is read-only", LeaveOut),
@@ -31,7 +32,9 @@ internal sealed class ManagedDirectives
         ("masterauth masteruser primaryauth primaryuser", "replicas use the component's password", "Use `Password`."),
         ("user", "its password would be in previews and in the state as plain text", "Use `Users`."),
         ("aclfile", "there is an argument for ACL users", "Use `Users`."),
-        ("rename-command", "the agent uses the original names", LeaveOut),
+        ("rename-command", "the agent uses the original names",
+            "To forbid a command, declare `Users` with rules such as \"+@all ~* &* -flushall\", and set `DefaultUser` "
+                + "to false."),
         ("replicaof slaveof", "the component decides which server is the master", LeaveOut),
         ("loadmodule", "there is an argument for it", "Use `Modules`."),
         ("maxmemory", "it is a percentage of the memory limit", "Use `MaxMemoryPercent`."),
