@@ -41,6 +41,11 @@ internal static class BackupAlerts
                 $"{test} hasn't succeeded for two of its intervals",
                 "Nobody knows whether the backups restore. redisinfra backup verify tests the newest one now."),
             new(
+                "RedisBackupSuspended",
+                $"kube_cronjob_spec_suspend{{namespace=\"{ns}\",cronjob=~\"{name}|{test}\"}} == 1", "15m",
+                AlertSeverity.Warning, "The CronJob {{ $labels.cronjob }} is suspended",
+                "It starts no backups or test restores. redisinfra up resumes it."),
+            new(
                 "RedisBackupNotWatched", $"absent(kube_cronjob_created{Series(ns, name)})", "30m",
                 AlertSeverity.Warning, $"Prometheus has no metrics of the CronJob {name}",
                 "No other alert about backups can fire. Either the CronJob was deleted, or kube-state-metrics is "

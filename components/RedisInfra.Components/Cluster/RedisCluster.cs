@@ -110,8 +110,10 @@ public sealed class RedisCluster : RedisComponent
         var monitored = new MonitoredServers(
             scope.Layout.Members.Length, IsCluster: true, HasReplicas: scope.Spec.ReplicasPerShard > 0,
             IsPersistent: !scope.Spec.Persistence.IsNone);
-        var route = RedisExporter.Route(scope, scope.Layout.Members.Select(member => member.Pod), scope.Domain);
-        MonitoringWatch.DeclareForServers(scope, monitored, route, members.StatefulSets);
+        var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
+        var route = RedisExporter.Route(scope, pods, scope.Domain);
+        var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, pods);
+        MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.StatefulSets);
     }
 
     private void SetOutputs(

@@ -27,4 +27,18 @@ internal sealed record MonitoringSpec(
         Alerts = ns => Alerts(ns).AddRange(other.Alerts(ns)),
         Panels = ns => Panels(ns).AddRange(other.Panels(ns)),
     };
+
+    /// <summary>Adds the alert for volumes that fill up; nothing if there are no PVCs.</summary>
+    /// <param name="pvcs">The names of the PVCs, or regular expressions for them.</param>
+    public MonitoringSpec WithVolumes(IReadOnlyList<string> pvcs) =>
+        pvcs.Count == 0 ? this : WithAlert(ns => KubernetesAlerts.Volumes(AlertPrefix, ns, pvcs));
+
+    /// <summary>Adds the alert for a Certificate of cert-manager.</summary>
+    public MonitoringSpec WithCertificate(string name) =>
+        WithAlert(ns => KubernetesAlerts.Certificate(AlertPrefix, ns, name));
+
+    private string AlertPrefix => Product == "Redis" ? "Redis" : "Zookeeper";
+
+    private MonitoringSpec WithAlert(Func<string, AlertRule> alert) =>
+        this with { Alerts = ns => Alerts(ns).Add(alert(ns)) };
 }

@@ -12,11 +12,16 @@ internal static class MonitoringWatch
 {
     /// <summary>Declares the monitoring of Redis servers; nothing if monitoring isn't declared.</summary>
     public static void DeclareForServers(
-        RedisScope scope, MonitoredServers monitored, ExporterRoute route, params Resource[] dependsOn)
+        RedisScope scope, MonitoredServers monitored, ExporterRoute route, IReadOnlyList<string> pvcs,
+        params Resource[] dependsOn)
     {
         if (scope.Args.Monitoring is { } args)
-            Declare(scope, args, MonitoringSpec.Servers(scope.Name, monitored, route), dependsOn);
+            Declare(scope, args, MonitoringSpec.Servers(scope.Name, monitored, route).WithVolumes(pvcs), dependsOn);
     }
+
+    /// <summary>The PVCs that a StatefulSet creates for the data of its pods; none for other storage.</summary>
+    public static IReadOnlyList<string> DataPvcs(RedisStorage storage, IEnumerable<string> pods) =>
+        storage is RedisStorage.Claims ? [.. pods.Select(pod => $"{VolumeBuilder.DataVolume}-{pod}")] : [];
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="args">The declared monitoring.</param>
@@ -31,6 +36,8 @@ internal static class MonitoringWatch
             RedisExporter.Declare(redisScope, watched);
             if (redisScope.BackupMonitoring is { } backups)
                 watched = watched.And(backups);
+            if (redisScope.Args.Tls?.Issuer is not null)
+                watched = watched.WithCertificate(ServerTls.IssuedName(scope));
         }
 
         var services = watched.Sources.Select(source => Service(scope, source, dependsOn)).ToArray();

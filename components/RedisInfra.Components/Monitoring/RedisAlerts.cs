@@ -8,6 +8,7 @@ internal static class RedisAlerts
 {
     private const string Critical = AlertSeverity.Critical;
     private const string Warning = AlertSeverity.Warning;
+    private const int LagLimitBytes = 1024 * 1024;
 
     /// <summary>The name of the pod, which Prometheus inserts.</summary>
     private const string Pod = "{{ $labels.pod }}";
@@ -24,7 +25,7 @@ internal static class RedisAlerts
         if (monitored.IsCluster)
             rules = rules.Concat(Cluster(name, ns, series));
         if (monitored.HasReplicas)
-            rules = rules.Concat(Replication(ns, series));
+            rules = rules.Concat(Replication(ns, series)).Concat(ReplicationLoad(ns, series));
         return [.. rules];
     }
 
@@ -112,4 +113,30 @@ internal static class RedisAlerts
             "If the master fails, no server can take over, and its keys are lost or unreachable until it returns. Look "
                 + $"at the pods of its replicas: kubectl -n {ns} get pods."),
     ];
+
+    private static IEnumerable<AlertRule> ReplicationLoad(string ns, string series)
+    {
+        // A replica that acknowledges each second has no lag in seconds, however many bytes it is behind.
+        var lagBytes = $"(redis_master_repl_offset{series} - on (namespace, pod) group_right () "
+            + $"redis_connected_slave_offset_bytes{series[..^1]},slave_state=\"online\"}})";
+        // A start and a rollout each cost one full synchronization for each replica.
+        var usualSyncs = $"2 * clamp_min(redis_connected_slaves{series}, 1) + 1";
+        return
+        [
+            new(
+                "RedisReplicationLagGrowing", $"{lagBytes} > {LagLimitBytes} and delta({lagBytes}[5m:30s]) > 0", "5m",
+                Warning, $"A replica of the master in pod {Pod} falls further and further behind",
+                "A failover now would lose these writes, and the master will disconnect the replica. Give the replica "
+                    + "more CPU or a faster network, or add shards."),
+            new(
+                "RedisFullSyncsRepeating", $"increase(redis_replica_resyncs_full{series}[30m]) > {usualSyncs}", "0m",
+                Warning, $"The master in pod {Pod} copies all of its data to replicas again and again",
+                "Usually the writes during a copy exceed client-output-buffer-limit for replicas. Look at kubectl "
+                    + $"-n {ns} logs {Pod} -c redis. Increase resources.memory, or that limit below config."),
+            new(
+                "RedisWritesLackReplicas", $"rate(redis_errors_total{series[..^1]},err=\"NOREPLICAS\"}}[2m]) > 0",
+                "3m", Critical, $"The master in pod {Pod} refuses writes, because too few replicas follow it",
+                $"Look at the pods of its replicas (kubectl -n {ns} get pods), and at redisinfra status."),
+        ];
+    }
 }

@@ -57,6 +57,9 @@ internal sealed record ServerTls(
         return args.Issuer is null ? Generate(scope, args, names) : RequestFromIssuer(scope, args, names);
     }
 
+    /// <summary>The name of the Certificate that is requested from an issuer, and of its Secret.</summary>
+    public static string IssuedName(ComponentScope scope) => $"{scope.Name}-certificate";
+
     /// <summary>A certificate of the component's own CA.</summary>
     private static ServerTls Generate(ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
@@ -75,7 +78,7 @@ internal sealed record ServerTls(
     private static ServerTls RequestFromIssuer(
         ComponentScope scope, RedisTlsArgs args, Output<ImmutableArray<string>> names)
     {
-        var name = $"{scope.Name}-certificate";
+        var name = IssuedName(scope);
         var spec = Output.Tuple(CertificateManifest.Create(scope, args, name, names), names)
             .Apply(values => new IssuedCertificateSpec(values.Item1, values.Item2));
         var issued = new IssuedCertificate(

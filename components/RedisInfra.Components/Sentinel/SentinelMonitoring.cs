@@ -15,7 +15,8 @@ internal static class SentinelMonitoring
         var monitored = new MonitoredServers(
             scope.Spec.Members, IsCluster: false, HasReplicas: true, IsPersistent: !scope.Spec.Persistence.IsNone);
         var route = RedisExporter.Route(scope, scope.Layout.MemberPods, scope.Domain);
-        return MonitoringSpec.Servers(scope.Name, monitored, route);
+        var pvcs = MonitoringWatch.DataPvcs(scope.Spec.Storage, scope.Layout.MemberPods);
+        return MonitoringSpec.Servers(scope.Name, monitored, route).WithVolumes(pvcs);
     }
 
     private static MonitoringSpec Sentinels(RedisSentinelScope scope)

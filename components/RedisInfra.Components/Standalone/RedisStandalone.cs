@@ -73,7 +73,8 @@ public sealed class RedisStandalone : RedisComponent
     {
         var monitored = new MonitoredServers(
             Members: 1, IsCluster: false, HasReplicas: false, IsPersistent: !scope.Spec.Persistence.IsNone);
-        MonitoringWatch.DeclareForServers(scope, monitored, RedisExporter.Route(scope, scope.Host), server);
+        string[] pvcs = scope.Spec.Storage is RedisStorage.Claims ? [scope.Spec.PvcName] : [];
+        MonitoringWatch.DeclareForServers(scope, monitored, RedisExporter.Route(scope, scope.Host), pvcs, server);
     }
 
     private static string DescribeDataLoss(RedisStandaloneSpec spec) =>

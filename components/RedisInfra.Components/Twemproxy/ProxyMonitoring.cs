@@ -26,9 +26,11 @@ internal static class ProxyMonitoring
     {
         var pods = rings.SelectMany(ring => ring.Shards).Select(shard => shard.Pod).ToList();
         var isPersistent = rings.Any(ring => !ring.Spec.Persistence.IsNone);
+        var pvcs = rings.SelectMany(
+            ring => MonitoringWatch.DataPvcs(ring.Spec.Storage, ring.Shards.Select(shard => shard.Pod)));
         return MonitoringSpec.Servers(
             scope.Name, new MonitoredServers(pods.Count, IsCluster: false, HasReplicas: false, isPersistent),
-            RedisExporter.Route(scope, pods, scope.Domain));
+            RedisExporter.Route(scope, pods, scope.Domain)).WithVolumes([.. pvcs]);
     }
 
     private static MonitoringSpec Proxies(TwemproxyScope scope)

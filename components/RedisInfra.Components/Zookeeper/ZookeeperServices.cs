@@ -82,10 +82,13 @@ internal static class ZookeeperServices
     {
         var source = new MetricsSource(
             "", scope.LabelsOf(MetricsSource.MetricsComponent), scope.Selector, ZookeeperDefaults.MetricsPort);
-        return new MonitoringSpec(
+        var watched = new MonitoringSpec(
             "ZooKeeper", scope.LabelsOf, [source],
             ns => ZookeeperAlerts.Create(scope.Name, ns, source.Series(scope.Name, ns), scope.Spec.Servers),
             ns => ZookeeperPanels.Create(source.Series(scope.Name, ns)));
+        if (scope.Spec.Storage is RedisStorage.Claims || scope.Spec.LogStorage is RedisStorage.Claims)
+            watched = watched.WithVolumes([$"(data|log)-{scope.Name}-[0-9]+"]);
+        return scope.Args.Tls?.Issuer is null ? watched : watched.WithCertificate(ServerTls.IssuedName(scope));
     }
 
     private static IEnumerable<ServicePortArgs> ClientPorts(ZookeeperScope scope) =>
