@@ -8,8 +8,26 @@ namespace RedisInfra.Cli.Engine;
 /// <summary>A process that has locked a stack in a folder or a bucket.</summary>
 internal sealed partial record LockHolder(string User, string Host, int Id, string Since)
 {
-    /// <summary>Whether the process has certainly ended. That can only be known on its own machine.</summary>
-    public bool IsDead => Host == Dns.GetHostName() && !IsPulumi(Id);
+    /// <summary>Whether the process has certainly ended. That can only be known where it was started.</summary>
+    public bool IsDead(StartedProcesses started)
+    {
+        if (!DateTimeOffset.TryParse(Since, CultureInfo.InvariantCulture, DateTimeStyles.None, out var lockedAt))
+            return false;
+
+        var wasStartedHere = Host == Dns.GetHostName() && started.Contains(Id, lockedAt);
+        return wasStartedHere && !IsPulumi(Id);
+    }
+
+    /// <summary>
+    /// Whether an error of the Pulumi CLI names locks, and all of them belong to dead processes. A lock whose line
+    /// can't be read may belong to a process that is alive.
+    /// </summary>
+    public static bool AreAllDead(string errors, StartedProcesses started)
+    {
+        var holders = In(errors);
+        var areAllKnown = errors.Contains($"locked by {holders.Count} lock(s)", StringComparison.Ordinal);
+        return holders.Count > 0 && areAllKnown && holders.All(holder => holder.IsDead(started));
+    }
 
     /// <summary>The holders that an error of the Pulumi CLI names.</summary>
     public static IReadOnlyList<LockHolder> In(string errors) =>

@@ -80,11 +80,16 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         // If the start fails, only the task "ended" completes, with the exception.
         await await Task.WhenAny(started.Task, ended);
         using var process = await started.Task;
+        StartedProcesses.Here.Add(process.Id);
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Forward);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
         var output = Read(start.RedirectStandardOutput ? process.StandardOutput : null);
         var errors = Read(start.RedirectStandardError ? process.StandardError : null);
         await ended;
+        // A process that a signal has ended may have left its lock. Its exit code is 128 plus the signal.
+        var wasKilled = process.ExitCode is > 128 and < 255;
+        if (!wasKilled)
+            StartedProcesses.Here.Remove(process.Id);
         return new(process.ExitCode == 0, await output, await errors);
 
         void Forward(PosixSignalContext signal)

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 using YamlDotNet.RepresentationModel;
 
 namespace RedisInfra.Cli.Engine;
@@ -66,16 +68,17 @@ internal sealed class StackRun : IDisposable
             () => _stack.Cli.ShowAsync([.. arguments, .. _options], cancellationToken), cancellationToken);
 
     /// <summary>
-    /// Turns the operations that a killed run left pending into work for the next update. Does nothing if another run
-    /// holds the cleanup lock.
+    /// Turns the operations that a killed run left pending into work for the next update.
     /// </summary>
     /// <param name="hasCluster">
     /// Whether a Kubernetes cluster answers, so that a refresh can find out which objects of those operations exist.
     /// </param>
+    /// <exception cref="DiagnosticException">RI5002: the operations may belong to a run that is alive.</exception>
     public async Task RecoverAsync(bool hasCluster, CancellationToken cancellationToken)
     {
-        if (_cleanupLock is null || PendingOperations.Settle(_state) is not { } settled)
+        if (PendingOperations.Settle(_state) is not { } settled)
             return;
+        await RequireAbandonedStateAsync(cancellationToken);
         await ImportAsync(settled.State, cancellationToken);
         Console.Error.WriteLine($"An earlier run was killed. Continuing with: {string.Join(", ", settled.Names)}.");
         if (!hasCluster || settled.ToRefresh.Count == 0)
@@ -84,6 +87,10 @@ internal sealed class StackRun : IDisposable
         var refresh = await ReadAsync(
             ["refresh", "--yes", "--skip-preview", .. settled.ToRefresh.Select(urn => $"--target={urn}")],
             cancellationToken);
+        // A refresh that was locked out has changed nothing, and an import could overwrite the work of the other run.
+        if (refresh.Refusal is { } refusal)
+            throw new DiagnosticException(refusal);
+
         // A refresh that fails, for example in the wrong cluster, may have dropped resources from the state. In that
         // case the state from before the refresh is imported again.
         var state = settled.State;
@@ -98,6 +105,32 @@ internal sealed class StackRun : IDisposable
         _cleanupLock?.Dispose();
         _copies.Delete(recursive: true);
     }
+
+    /// <summary>
+    /// Makes sure that no run works on the state that was read. A run that is alive has pending operations, too. If it
+    /// ended before the import, nothing else would stop the import from replacing its result with the older state.
+    /// </summary>
+    private async Task RequireAbandonedStateAsync(CancellationToken cancellationToken)
+    {
+        // Pulumi has no command that reads the lock. This preview takes the lock first, and refreshes nothing.
+        var root = $"urn:pulumi:{_stack.Name.Split('/')[^1]}::none::pulumi:pulumi:Stack::none";
+        var probe = await ReadAsync(["refresh", "--preview-only", $"--target={root}"], cancellationToken);
+        if (probe.Refusal is { } refusal)
+            throw new DiagnosticException(refusal);
+        if (_cleanupLock is null)
+        {
+            throw OtherRun(
+                "An earlier run was killed, and another run on this machine may be cleaning up after it, or "
+                    + $"{StartedProcesses.Here.Folder} isn't writable.");
+        }
+
+        var current = await _stack.ReadAsync(mayCreate: false, [], cancellationToken);
+        if (!JsonNode.DeepEquals(_state, current))
+            throw OtherRun("Another run has changed the stack since this command has started.");
+    }
+
+    private static DiagnosticException OtherRun(string text) => new(StateErrors.StackLocked.At(
+        "the stack", text, remedy: "Run the command again when the other run has ended."));
 
     private async Task ImportAsync(JsonNode state, CancellationToken cancellationToken)
     {
@@ -118,15 +151,16 @@ internal sealed class StackRun : IDisposable
         Func<Task<PulumiResult>> run, CancellationToken cancellationToken)
     {
         var result = await run();
-        var holders = LockHolder.In(result.Errors);
         if (result.Succeeded || _cleanupLock is null)
             return result;
-        var isLockStale = holders.Count > 0 && holders.All(holder => holder.IsDead);
-        if (!isLockStale)
+        if (!LockHolder.AreAllDead(result.Errors, StartedProcesses.Here))
             return result;
 
+        var holders = LockHolder.In(result.Errors);
         var cancel = await _stack.Cli.ReadAsync(["cancel", "--yes", .. _stack.Option], cancellationToken);
         cancel.Required("cancel");
+        foreach (var holder in holders)
+            StartedProcesses.Here.Remove(holder.Id);
         Console.Error.WriteLine($"Removed the lock of {holders[0]}, which no longer exists.");
         return await run();
     }
@@ -140,8 +174,10 @@ internal sealed class StackRun : IDisposable
     {
         try
         {
+            // All runs that can know a process to be dead share this folder, whatever their temporary folders are.
+            var folder = Directory.CreateDirectory(StartedProcesses.Here.Folder);
             return new FileStream(
-                Path.Combine(Path.GetTempPath(), $"redisinfra-turn-{stack.Key}"), FileMode.OpenOrCreate,
+                Path.Combine(folder.FullName, $"cleanup-{stack.Key}"), FileMode.OpenOrCreate,
                 FileAccess.Write, FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
         }
         catch (Exception taken) when (taken is IOException or UnauthorizedAccessException)
