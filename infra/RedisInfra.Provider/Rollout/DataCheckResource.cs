@@ -47,6 +47,14 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
+        if (restart is { Reverted.Count: > 0, Inputs.Consent: { } consent })
+        {
+            // A revert is a change of its own, so a code that is left over from the last change must not allow it.
+            var change = Consent.Next(consent.Change, ["revert"]);
+            bag = bag.SetItem(ChangeName, new PropertyValue(change));
+            restart = restart with { Inputs = declared with { Consent = consent with { Change = change } } };
+        }
+
         if (restart is not null)
             await ReportAsync(urn, restart, failures);
         var mayRestartPods = restart is not { Pods.Count: 0 };
@@ -174,6 +182,12 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await log.WarnAsync(
                 urn, risk.Kind == RiskKind.Loss ? EffectKind.DataLoss : EffectKind.Unknown,
                 $"{risk.Finding.Text} {risk.Finding.Cause}".TrimEnd() + $" ({risk.Finding.Code})");
+        }
+
+        if (restart.Reverted.Count > 0)
+        {
+            await log.InfoAsync(urn, EffectKind.Restart,
+                $"a change by hand to the pod template is reverted, which restarts {Amounts.List(restart.Reverted)}");
         }
 
         var slowPod = restart.Servers.Where(server => server is { Restarts: true, Pod.IsEphemeral: false })

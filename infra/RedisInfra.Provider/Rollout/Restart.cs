@@ -16,6 +16,12 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>All servers that share the keys.</summary>
     public IReadOnlyList<RunningServer> Servers { get; init; } = [];
 
+    /// <summary>The names of the pods that restart because a change by hand to their template is reverted.</summary>
+    public IReadOnlyList<string> Reverted { get; init; } = [];
+
+    /// <summary>Whether no server has a pod.</summary>
+    public bool HasNoPods { get; init; }
+
     /// <summary>The reasons to refuse the restart that can be found without creating anything.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
 

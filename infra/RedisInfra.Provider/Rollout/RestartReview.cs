@@ -65,18 +65,21 @@ internal sealed class RestartReview(
         var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
         var restarting = allPods.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
-            return new(inputs, old, []);
+            return new(inputs, old, []) { HasNoPods = allPods.Count == 0 };
 
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
         var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
             Servers = servers,
+            Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],
             Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
         };
 
         JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
+
+        bool IsReverted(V1Pod pod) => environment.RevertedPods.Restarts(pod.Uid()) is true;
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
@@ -196,7 +199,13 @@ internal sealed class RestartReview(
 
         var applied = Annotation(workload, TemplateAnnotation.Key);
         var set = StuckPods.SetOf(pod) is null ? null : workload.As<V1StatefulSet>();
-        return declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
+        var isDeclaredAsBefore = declaredDigests.All(declared => declared == applied);
+        if (!isDeclaredAsBefore || !TemplateEdits.IsEdited(inputs.Pod, workload))
+            return declaredDigests.Any(declared => RestartRule.Restarts(pod, declared, applied, set));
+
+        var restarts = RestartRule.RestartsOnRevert(pod, inputs.Pod, workload, set);
+        environment.RevertedPods.Record(pod.Uid(), restarts);
+        return restarts;
     }
 
     private static bool Owns(string workload, V1Pod pod) =>

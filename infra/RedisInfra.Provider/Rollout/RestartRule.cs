@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Provider.Rollout;
@@ -21,5 +23,22 @@ internal static class RestartRule
 
         // An interrupted update has applied the template, but hasn't restarted every pod.
         return set is not null && StuckPods.IsOutdated(pod, set);
+    }
+
+    /// <summary>Whether a pod restarts when the template of its workload, which was edited by hand, is reverted.
+    /// </summary>
+    /// <param name="pod">A pod that exists.</param>
+    /// <param name="declared">The declared pod template.</param>
+    /// <param name="workload">The pod's workload.</param>
+    /// <param name="set">The same workload if it is a StatefulSet; otherwise null.</param>
+    public static bool RestartsOnRevert(V1Pod pod, DeclaredPod declared, JsonObject workload, V1StatefulSet? set)
+    {
+        // With any other strategy, Kubernetes may replace the pod with an edited one at any moment.
+        var hasOlderTemplate = set is { Spec.UpdateStrategy.Type: "OnDelete" } && StuckPods.IsOutdated(pod, set);
+        if (!hasOlderTemplate)
+            return true;
+
+        // The older template is either the declared one, or the result of an earlier edit.
+        return TemplateEdits.HasEditedValue(declared, workload, KubeModels.ToJson(pod));
     }
 }

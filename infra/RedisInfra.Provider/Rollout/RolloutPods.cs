@@ -48,9 +48,27 @@ internal sealed class RolloutPods : IAsyncDisposable
         environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
         await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
-    /// <summary>The pods that have another template than their StatefulSet, in the order of their workloads.</summary>
-    public Task<ImmutableArray<RolloutPod>> OutdatedAsync(CancellationToken cancellationToken) =>
-        FindAsync(StuckPods.IsOutdated, cancellationToken);
+    /// <summary>
+    /// The pods that have another template than their StatefulSet, in the order of their workloads. A pod that hasn't
+    /// taken on an edit by hand is left out, because the DataCheck hasn't checked its restart.
+    /// </summary>
+    public Task<ImmutableArray<RolloutPod>> OutdatedAsync(CancellationToken cancellationToken) => FindAsync(
+        (pod, set) => StuckPods.IsOutdated(pod, set) && RestartsOnRevert(pod) is not false, cancellationToken);
+
+    /// <summary>The pods that are outdated, or will be when an edit by hand is reverted.</summary>
+    public Task<ImmutableArray<RolloutPod>> DriftedAsync(CancellationToken cancellationToken) =>
+        FindAsync((pod, set) => RestartsOnRevert(pod) ?? StuckPods.IsOutdated(pod, set), cancellationToken);
+
+    /// <summary>The names of the pods that have outlived their declared StatefulSet.</summary>
+    public async Task<IReadOnlyList<string>> OrphansAsync(CancellationToken cancellationToken)
+    {
+        var missing = await MissingSetsAsync(cancellationToken);
+        if (missing.Count == 0)
+            return [];
+        var pods = await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
+        var names = pods.Where(pod => !pod.IsTerminating()).Select(pod => pod.Name());
+        return [.. names.Where(name => missing.Any(set => name.StartsWith($"{set}-", StringComparison.Ordinal)))];
+    }
 
     /// <summary>For a preview: the pods that are outdated once the declared templates are applied.</summary>
     public Task<ImmutableArray<RolloutPod>> PredictRestartsAsync(CancellationToken cancellationToken)
@@ -58,8 +76,8 @@ internal sealed class RolloutPods : IAsyncDisposable
         var digests = _inputs.Digests;
         return FindAsync(Restarts, cancellationToken);
 
-        bool Restarts(V1Pod pod, V1StatefulSet set) =>
-            RestartRule.Restarts(pod, digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set);
+        bool Restarts(V1Pod pod, V1StatefulSet set) => RestartsOnRevert(pod)
+            ?? RestartRule.Restarts(pod, digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set);
     }
 
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>
@@ -209,6 +227,8 @@ internal sealed class RolloutPods : IAsyncDisposable
         var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
+
+    private bool? RestartsOnRevert(V1Pod pod) => _environment.RevertedPods.Restarts(pod.Uid());
 
     private KubeObjectRef AddressOf(string pod) => new("v1", "Pod", _inputs.Kubernetes.Namespace, pod, "");
 

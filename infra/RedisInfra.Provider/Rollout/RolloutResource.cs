@@ -17,7 +17,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
-        var outdated = await pods.OutdatedAsync(cancellationToken);
+        var outdated = await pods.DriftedAsync(cancellationToken);
         var missing = await pods.MissingSetsAsync(cancellationToken);
         yield return outdated.Length > 0 || missing.Count > 0 ? Drift.Work : Drift.None;
     }
@@ -29,6 +29,13 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             async deadline =>
             {
                 await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
+                if (await pods.OrphansAsync(deadline) is [_, ..] orphans)
+                {
+                    await log.InfoAsync(change.Urn, EffectKind.Restart,
+                        $"a deleted StatefulSet is created again, and adopts {Amounts.List(orphans)}; "
+                        + "each pod restarts unless it has the declared template");
+                }
+
                 var outdated = await pods.PredictRestartsAsync(deadline);
                 if (outdated.Length == 0)
                     return;

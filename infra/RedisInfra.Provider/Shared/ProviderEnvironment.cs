@@ -26,6 +26,9 @@ internal sealed record ProviderEnvironment(
     /// <summary>The fingerprints of what previews saw.</summary>
     public PlanMemory Plans { get; init; } = new(Time);
 
+    /// <summary>The pods of workloads whose template was edited by hand.</summary>
+    public RevertedPods RevertedPods { get; } = new();
+
     /// <summary>The folder to which previews write their plans; null for none.</summary>
     public string? PlanFolder { get; init; }
 

@@ -182,6 +182,77 @@ public sealed class DataCheckTests
         Assert.Equal(new PropertyValue(true), outputs["allowsLoss"]);
     }
 
+    [Theory]
+    [InlineData("RollingUpdate", "edited", "redis:8.8", true)]
+    [InlineData("RollingUpdate", "declared", "redis:8.8", true)]
+    [InlineData("OnDelete", "edited", "redis:9.0", true)]
+    [InlineData("OnDelete", "earlier-edit", "redis:8.9", true)]
+    [InlineData("OnDelete", "declared", "redis:8.8", false)]
+    public async Task Check_TemplateWasEditedByHand_ChecksThePodsThatTheRevertRestarts(
+        string strategy, string revision, string image, bool isRefused)
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        ChangeImage(strategy, isByHand: true);
+        var pod = _cluster.Standing["Pod prod/cache-0"];
+        pod["metadata"]!["labels"]!["controller-revision-hash"] = revision;
+        pod["spec"]!["containers"]![0]!["image"] = image;
+
+        var refusals = await RefusalsAsync(Inputs());
+
+        Assert.Equal(isRefused, refusals.Any(refusal => refusal.StartsWith("RI4801 ", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task Check_WebhookHasChangedTheTemplate_RestartsNothing()
+    {
+        ChangeImage("RollingUpdate", isByHand: false);
+        var state = await CheckAsync(Inputs());
+
+        Assert.False(await DiffersAsync(state, await CheckAsync(state)));
+        Assert.Empty(_engine.Lines);
+    }
+
+    [Fact]
+    public async Task Check_RevertWithTheCodeOfTheLastChange_IsRefused()
+    {
+        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
+        ChangeImage("RollingUpdate", isByHand: true);
+
+        var refusals = await RefusalsAsync(Inputs().WithSpec("allowDataLoss", new(code)));
+
+        Assert.StartsWith("RI4801 ", Assert.Single(refusals));
+    }
+
+    /// <summary>Only a change by hand takes the field away from our manager. The pod has the new revision.</summary>
+    private void ChangeImage(string strategy, bool isByHand)
+    {
+        var container = new JsonObject { ["f:name"] = new JsonObject() };
+        if (!isByHand)
+            container["f:image"] = new JsonObject();
+        var set = JsonNode.Parse("""
+            { "apiVersion": "apps/v1", "kind": "StatefulSet",
+              "metadata": { "name": "cache", "namespace": "prod", "generation": 2,
+                "annotations": { "redisinfra.io/template": "new" },
+                "managedFields": [{ "fieldsV1": {
+                  "f:metadata": { "f:annotations": { "f:redisinfra.io/template": {} } },
+                  "f:spec": { "f:template": { "f:spec": { "f:containers": {} } } } } }] },
+              "spec": { "template": { "spec": { "containers": [{ "name": "redis", "image": "redis:9.0" }] } } },
+              "status": { "observedGeneration": 2, "updateRevision": "edited" } }
+            """)!.AsObject();
+        var metadata = set["metadata"]!;
+        var fields = metadata["managedFields"]![0]!["fieldsV1"]!;
+        fields["f:spec"]!["f:template"]!["f:spec"]!["f:containers"]!["""k:{"name":"redis"}"""] = container;
+        metadata["labels"] = _cluster.Standing["StatefulSet prod/cache"]["metadata"]!["labels"]!.DeepClone();
+        set["spec"]!["updateStrategy"] = new JsonObject { ["type"] = strategy };
+        _cluster.Standing["StatefulSet prod/cache"] = set;
+
+        var pod = _cluster.Standing["Pod prod/cache-0"]["metadata"]!;
+        pod["uid"] = "uid-of-cache-0";
+        pod["labels"]!["controller-revision-hash"] = "edited";
+        pod["ownerReferences"] = JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "cache" }]""");
+    }
+
     private Task<UpdateResponse> UpdateAsync(ImmutableDictionary<string, PropertyValue> inputs) =>
         _provider.Update(new UpdateRequest(s_urn, "cache", inputs, inputs, TimeSpan.Zero, [], false, inputs), default);
 

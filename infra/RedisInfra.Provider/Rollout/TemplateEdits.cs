@@ -1,0 +1,111 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>
+/// Finds the changes by hand to a workload's pod template that an update reverts. Pure.
+/// </summary>
+/// <remarks>
+/// Values alone can't tell that, because a mutating webhook changes them again at every apply. But whoever changes or
+/// removes a field takes it away from our field manager, and a webhook doesn't. So a declared field was edited if our
+/// manager no longer owns it, and it has another value.
+/// See https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management.
+/// </remarks>
+internal static partial class TemplateEdits
+{
+    /// <summary>Whether an update reverts something in the pod template of the workload.</summary>
+    public static bool IsEdited(DeclaredPod declared, JsonObject workload) =>
+        HasEditedValue(declared, workload, workload["spec"]?["template"]);
+
+    /// <summary>Whether a pod or a template lacks the declared value of a field that our manager has lost.</summary>
+    public static bool HasEditedValue(DeclaredPod declared, JsonObject workload, JsonNode? actual)
+    {
+        var ourFields = DeclaredPod.Items(workload["metadata"]?["managedFields"])
+            .Select(entry => entry["fieldsV1"])
+            .Where(fields => fields?["f:metadata"]?["f:annotations"]?[$"f:{TemplateAnnotation.Key}"] is not null)
+            .Select(fields => fields?["f:spec"]?["f:template"])
+            .ToList();
+        var template = new JsonObject
+        {
+            ["metadata"] = new JsonObject
+            {
+                ["labels"] = declared.Labels.DeepClone(),
+                ["annotations"] = declared.Annotations.DeepClone(),
+            },
+            ["spec"] = declared.Spec.DeepClone(),
+        };
+        return ourFields.Count > 0 && ourFields.All(owned => Differs(template, actual, owned));
+    }
+
+    /// <param name="declared">The declared value of a field.</param>
+    /// <param name="actual">The value in the cluster; null if the field is missing.</param>
+    /// <param name="owned">What our manager owns of the field, in the format FieldsV1; null for nothing.</param>
+    private static bool Differs(JsonNode? declared, JsonNode? actual, JsonNode? owned) => declared switch
+    {
+        null => false,
+        JsonObject map => map.Any(
+            entry => FieldDiffers(entry.Key, entry.Value, actual?[entry.Key], owned?[$"f:{entry.Key}"])),
+        JsonArray list => ListDiffers(list, actual as JsonArray ?? [], owned as JsonObject),
+        _ => owned is null && !IsSameValue($"{declared}", actual?.ToString()),
+    };
+
+    /// <summary>Selectors and references are atomic: a manager owns them as a whole, or not at all.</summary>
+    private static bool FieldDiffers(string name, JsonNode? declared, JsonNode? actual, JsonNode? owned)
+    {
+        var isSelector = name.EndsWith("Selector", StringComparison.Ordinal)
+            || name == "requiredDuringSchedulingIgnoredDuringExecution";
+        var isAtomic = isSelector || name.EndsWith("Ref", StringComparison.Ordinal);
+        if (isAtomic && owned is not null)
+            return false;
+        if (name == "nodeSelector" && declared is JsonObject { Count: > 0 })
+            return !JsonNode.DeepEquals(declared, actual);
+        return Differs(declared, actual, owned);
+    }
+
+    private static bool ListDiffers(JsonArray declared, JsonArray actual, JsonObject? owned)
+    {
+        // A list without entries for its items is atomic, and ours.
+        if (declared.Count == 0 || owned is { Count: 0 })
+            return false;
+        if (owned is not null)
+            return declared.OfType<JsonObject>().Any(item => ItemDiffers(item, actual, owned));
+        return declared.Count != actual.Count
+            || declared.Zip(actual).Any(pair => Differs(pair.First, pair.Second, owned: null));
+    }
+
+    /// <summary>The entry of an item is named after the item's key, as in <c>k:{"name":"redis"}</c>.</summary>
+    private static bool ItemDiffers(JsonObject declared, JsonArray actual, JsonObject owned)
+    {
+        foreach (var (name, fields) in owned.Where(entry => entry.Key.StartsWith("k:", StringComparison.Ordinal)))
+        {
+            var key = JsonNode.Parse(name[2..])!.AsObject();
+            if (HasKey(declared, key))
+                return Differs(declared, DeclaredPod.Items(actual).FirstOrDefault(item => HasKey(item, key)), fields);
+        }
+
+        return actual.All(item => Differs(declared, item, owned: null));
+    }
+
+    /// <summary>A declared item may leave out a part of its key that has a default, such as a protocol.</summary>
+    private static bool HasKey(JsonObject item, JsonObject key) =>
+        key.All(part => item[part.Key] is null || $"{item[part.Key]}" == $"{part.Value}");
+
+    /// <summary>The API server leaves out empty values, and writes a quantity such as 1024Mi as 1Gi.</summary>
+    private static bool IsSameValue(string declared, string? actual)
+    {
+        if (actual is null)
+            return declared is "" or "0" or "false";
+        if (Quantity().IsMatch(declared) && Quantity().IsMatch(actual))
+            return AmountOf(declared) == AmountOf(actual);
+        return declared == actual;
+    }
+
+    private static decimal AmountOf(string quantity) => JsonValue.Create(quantity).As<ResourceQuantity>().ToDecimal();
+
+    [GeneratedRegex(@"^[0-9]{1,14}(\.[0-9]{1,3})?([mkMGT]|[KMGT]i)?$")]
+    private static partial Regex Quantity();
+}
