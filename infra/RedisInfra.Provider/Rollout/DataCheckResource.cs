@@ -36,13 +36,19 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         // A preview of a new deployment works without a cluster. The update repeats the review, and fails without an
         // answer.
         var hasFolderWork = false;
+        var mayHaveVolumes = declared.Spec.IsOnNfs; // Folders on NFS outlive their PVCs.
         var restart = await environment.AskAsync(
             old is null ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
                 await using var review = await RestartReview.OpenAsync(environment, declared, deadline);
                 if (review.Folders is { } folders)
-                    hasFolderWork = await CheckFoldersAsync(urn, folders, failures, deadline);
+                {
+                    var observation = await folders.ObserveAsync(deadline);
+                    mayHaveVolumes |= observation.Current is not null || observation.Uninspected.Count > 0;
+                    hasFolderWork = await CheckFoldersAsync(urn, folders, observation, failures, deadline);
+                }
+
                 return await review.ObserveAsync(old, deadline);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
@@ -57,6 +63,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
         if (restart is not null)
             await ReportAsync(urn, restart, failures);
+        var hasLostEverything = old is not null && restart is { HasNoPods: true } && !mayHaveVolumes;
+        if (hasLostEverything)
+            await log.WarnAsync(urn, EffectKind.Data, $"{declared.Subject} has no pods and no PVCs, and starts empty");
         var mayRestartPods = restart is not { Pods.Count: 0 };
         return mayRestartPods || hasFolderWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
@@ -121,9 +130,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
 
     /// <returns>Whether the update has to read folders, or to write another assignment.</returns>
     private async Task<bool> CheckFoldersAsync(
-        Urn urn, FolderReview folders, List<CheckFailure> failures, CancellationToken cancellationToken)
+        Urn urn, FolderReview folders, FolderObservation observation, List<CheckFailure> failures,
+        CancellationToken cancellationToken)
     {
-        var observation = await folders.ObserveAsync(cancellationToken);
         if (observation.Uninspected.Count > 0)
         {
             await ReportUninspectedAsync(urn, folders, observation);

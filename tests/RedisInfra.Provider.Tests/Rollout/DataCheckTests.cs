@@ -203,6 +203,16 @@ public sealed class DataCheckTests
     }
 
     [Fact]
+    public async Task Check_PodsAndVolumesAreGone_SaysThatItStartsEmpty()
+    {
+        _cluster.Standing.Clear();
+
+        await CheckAsync(Inputs());
+
+        Assert.EndsWith("starts empty [effect: data]", Assert.Single(_engine.Lines).Message);
+    }
+
+    [Fact]
     public async Task Check_WebhookHasChangedTheTemplate_RestartsNothing()
     {
         ChangeImage("RollingUpdate", isByHand: false);
