@@ -60,6 +60,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
     protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
+        environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Id); // An earlier preview is outdated.
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)

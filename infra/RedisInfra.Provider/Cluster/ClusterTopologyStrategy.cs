@@ -139,7 +139,9 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
-        await RefuseOutdatedPlanAsync(urn, session, inputs, cancellationToken);
+        // The preview of a new cluster stores no fingerprint, so any fingerprint is from a cluster that is gone.
+        if (!change.IsNew)
+            await RefuseOutdatedPlanAsync(urn, session, inputs, cancellationToken);
         await StoppedMove.FinishAsync(session.Connections, desired, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.

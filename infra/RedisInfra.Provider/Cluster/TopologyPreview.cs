@@ -24,6 +24,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     /// </param>
     public Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
+        environment.Plans.Take(PlanKey(urn), inputs.Id); // An earlier preview is outdated.
         var unknown = old is not null ? "unknown until deployed"
             : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Spec.Desired)}";
         return environment.TryAsync(
@@ -79,9 +80,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         Urn urn, TopologySession session, ClusterInputs inputs, IReadOnlyCollection<Member> before,
         ImmutableArray<Member> leaving, ObservedCluster observed, CancellationToken cancellationToken)
     {
-        environment.Plans.Keep(
-            PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), inputs.Id,
-            ClusterFingerprint.OfShards(observed));
+        environment.Plans.Keep(PlanKey(urn), inputs.Id, ClusterFingerprint.OfShards(observed));
         var owners = leaving.Select(member => member.Shard).ToHashSet();
         if (owners.Any(shard => shard >= inputs.Spec.Desired.Shards.Length))
         {
@@ -124,6 +123,8 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             steps.Add("members know others by old addresses and are introduced again");
         return string.Join("; ", steps);
     }
+
+    private static string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn);
 
     private static bool Contains(IEnumerable<Member> members, Member member) =>
         members.Any(other => other.Name == member.Name);

@@ -24,6 +24,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
+        environment.Plans.Take(PlanKey(change.Urn), inputs.Id); // An earlier preview is outdated.
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return Task.CompletedTask;
         SentinelSetPlan Plan(ObservedSet observed)

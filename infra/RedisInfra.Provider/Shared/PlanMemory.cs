@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text;
 using Pulumi;
 
@@ -14,6 +15,12 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     private static readonly TimeSpan s_lifetime = TimeSpan.FromHours(1);
     private readonly string _folder = folder
         ?? Path.Combine(Path.GetTempPath(), $"redisinfra-plans-{Environment.UserName}");
+
+    /// <summary>
+    /// The id of the command that runs. A fingerprint only binds the command that has stored it. Plain Pulumi has no
+    /// id, so there each preview replaces or deletes the fingerprint of the previous one.
+    /// </summary>
+    public string Run { get; init; } = "";
 
     /// <summary>The key of a strategy's plans in one stack: "… urn:pulumi:dev::project".</summary>
     public static string KindOf(string strategy, Urn urn) =>
@@ -75,5 +82,5 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     }
 
     private string PathOf(string kind, string id) =>
-        Path.Combine(_folder, Convert.ToHexStringLower(Encoding.UTF8.GetBytes($"{kind} {id}")));
+        Path.Combine(_folder, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Run} {kind} {id}"))));
 }

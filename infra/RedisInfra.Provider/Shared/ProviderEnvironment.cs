@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -84,6 +85,7 @@ internal sealed record ProviderEnvironment(
     public static ProviderEnvironment System(CancellationToken engineGone) =>
         new(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
         {
+            Plans = new(TimeProvider.System) { Run = Environment.GetEnvironmentVariable(RunId.Variable) ?? "" },
             PlanFolder = Environment.GetEnvironmentVariable(PlanFolderVariable) is { Length: > 0 } folder
                 ? folder : null,
             ReadIdentity = async (target, cancellationToken) =>

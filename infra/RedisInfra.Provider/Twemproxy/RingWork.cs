@@ -42,11 +42,14 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(
             cancellationToken, environment.EngineGone, deadline.Token);
+        var previewed = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name);
+        // A new Topology has no preview, so any fingerprint is from a pool that is gone.
+        var isOfAnotherPool = change.IsNew && !isDrain;
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact,
             Replicas = ReplicaCounts(inputs, change.OldInputs),
-            ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name),
+            ExpectedFingerprint = isOfAnotherPool ? null : previewed,
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
         }, linked.Token);
