@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -16,6 +17,8 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     private readonly string _folder = folder
         ?? Path.Combine(Path.GetTempPath(), $"redisinfra-plans-{Environment.UserName}");
 
+    private readonly ConcurrentDictionary<string, string> _shown = new();
+
     /// <summary>
     /// The id of the command that runs. A fingerprint only binds the command that has stored it. Plain Pulumi has no
     /// id, so there each preview replaces or deletes the fingerprint of the previous one.
@@ -32,6 +35,7 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     /// <param name="fingerprint">The fingerprint of what was seen.</param>
     public void Keep(string kind, string id, string fingerprint)
     {
+        _shown[PathOf(kind, id)] = fingerprint;
         var now = time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
         try
         {
@@ -53,6 +57,9 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
         }
     }
 
+    /// <summary>Whether the preview in this process has stored a fingerprint.</summary>
+    public bool WasShown(string kind, string id) => _shown.ContainsKey(PathOf(kind, id));
+
     /// <summary>Replaces a stored fingerprint; does nothing when there is none.</summary>
     public void Replace(string kind, string id, string fingerprint)
     {
@@ -66,6 +73,7 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
         try
         {
             var path = PathOf(kind, id);
+            _shown.TryRemove(path, out _);
             if (!File.Exists(path))
                 return null;
             var words = File.ReadAllText(path).Split(' ');

@@ -96,12 +96,23 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
-                // The Drain makes a move that can begin now. Other moves need new shards, so the Topology makes them.
-                if (view?.CanBegin == isDrain)
+                if (view is not null && MakesMove(urn, inputs, view))
                     await ReportStepsAsync(change, session, view, cancellationToken);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
             cancellationToken);
+    }
+
+    /// <summary>
+    /// The Drain makes a move that can begin now. The Topology makes a move that needs new shards, and any move if the
+    /// Drain isn't updated: after an interrupted scale-out, the Drain's state already has the new shards.
+    /// </summary>
+    private bool MakesMove(Urn urn, RingInputs inputs, RingView view)
+    {
+        if (isDrain)
+            return view.CanBegin;
+        var drainKey = PlanMemory.KindOf(nameof(RingDrainStrategy), urn);
+        return !view.CanBegin || !environment.Plans.WasShown(drainKey, inputs.Spec.Name);
     }
 
     private async Task ReportStepsAsync(

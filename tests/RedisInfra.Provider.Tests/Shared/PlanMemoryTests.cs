@@ -18,5 +18,15 @@ public sealed class PlanMemoryTests : IDisposable
         Assert.Equal("shown", MemoryOf("up").Take("drain", "prod/cache"));
     }
 
+    [Fact]
+    public void WasShown_PreviewOfAnotherProcess_IsFalse()
+    {
+        var memory = MemoryOf("up");
+        memory.Keep("drain", "prod/cache", "shown");
+
+        Assert.True(memory.WasShown("drain", "prod/cache"));
+        Assert.False(MemoryOf("up").WasShown("drain", "prod/cache"));
+    }
+
     private PlanMemory MemoryOf(string run) => new(TimeProvider.System, _folder) { Run = run };
 }
