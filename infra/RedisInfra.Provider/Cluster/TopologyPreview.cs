@@ -18,6 +18,10 @@ namespace RedisInfra.Provider.Cluster;
 /// </summary>
 internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog log)
 {
+    /// <summary>The Topology comes last, and the changes before it may be the cure, such as more maxclients.</summary>
+    private const string RefusedForNow =
+        "refused for now: up makes its other changes first, checks again, and fails if this still applies";
+
     /// <summary>Observes the cluster and reports the plan.</summary>
     /// <param name="old">
     /// The inputs of the last update; null for a new cluster. Members that are no longer declared are drained first.
@@ -90,7 +94,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var plan = await ScaleForecast.PlanAsync(
             session.Connections, inputs.Spec.Desired, leaving, observed, cancellationToken);
         var joining = Joining(observed, inputs.Spec.Desired, before);
-        var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', PlanText.Lines(plan));
+        var lines = PlanText.Lines(plan);
+        if (plan is RebalanceResult.Refused)
+            lines = lines.SetItem(0, RefusedForNow);
+        var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', lines);
         await new PlanFiles(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
         if (plan is RebalanceResult.Refused)
             await log.WarnAsync(urn, EffectKind.Data, text);
