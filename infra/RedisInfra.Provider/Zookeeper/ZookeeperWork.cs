@@ -72,7 +72,12 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
                 yield return Drift.Unknown(Unchecked.Create(
                     "the state", notServing.Select(server => (server.Pod, "no answer, or no leader"))));
             }
-            else if (view is not { Configuration: { } configuration, Split: null })
+            else if (view.Split is { } split)
+            {
+                // An election looks like this for a moment. If it lasts, it is reported as drift, and the update fails.
+                yield return Drift.Stuck(split) with { HasWork = null };
+            }
+            else if (view.Configuration is not { } configuration)
             {
                 // If the ensemble stays unsettled, the update runs and reports the problem.
                 yield return Drift.Unsettled;
