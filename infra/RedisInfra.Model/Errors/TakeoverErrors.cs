@@ -72,7 +72,8 @@ public static class TakeoverErrors
 
     public static readonly DiagnosticDescriptor BothSidesWritable = new(
         "RI8016",
-        Text: "The switch was interrupted, and an old master has lost its fence since.",
+        Text: "The switch was interrupted, and an old master has lost its fence since. Or the Service of an alias "
+            + "leads to other servers again.",
         Cause: "Both sides may have new writes.",
         Remedy: "Decide which side to keep: see docs/how-to/take-over.md#if-both-sides-have-writes.");
 

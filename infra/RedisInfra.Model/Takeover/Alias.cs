@@ -7,6 +7,9 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Plan">The changes that make the Service lead to the deployment.</param>
 public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, bool IsForeign, AliasPlan Plan)
 {
+    /// <summary>The resourceVersion of the Service; null if there is none.</summary>
+    public string? Version { get; init; }
+
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";
 }

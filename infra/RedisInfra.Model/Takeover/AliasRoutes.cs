@@ -15,6 +15,9 @@ public sealed record AliasRoutes(
     /// <summary>Whether a takeover is only rehearsed, so that the Services are expected to belong to others.</summary>
     public bool IsRehearsal { get; set; }
 
+    /// <summary>The codes that allow switching a Service away from other servers; null if there are none.</summary>
+    public string? AllowDataLoss { get; init; }
+
     /// <summary>The namespace and the name of each alias.</summary>
     public IEnumerable<(string Namespace, string Name)> ServiceNames =>
         Aliases.Select(alias => ParseAlias(alias, Namespace));

@@ -29,8 +29,33 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             var isForeign = service is not null && !IsOurs(service);
             var existing = service is null ? null : SourceNamespace.ReadService(service);
             var plan = new AliasPlan(routes, serviceName, existing, isForeign ? isTls : null);
-            return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan);
+            return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan)
+            {
+                Version = (string?)service?["metadata"]?["resourceVersion"],
+            };
         });
+
+    /// <summary>Finds out whether one of our Services leads to other servers; null if it doesn't.</summary>
+    /// <param name="alias">The alias.</param>
+    /// <param name="oldRoutes">The routes of the last update, to which the Service may still lead.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
+    public async Task<DivertedAlias?> FindDiversionAsync(
+        Alias alias, AliasRoutes? oldRoutes, CancellationToken cancellationToken)
+    {
+        if (alias.IsForeign || alias.Service is not { } service || alias.Plan.IsDone)
+            return null;
+
+        AliasRoute?[] knownRoutes = [routes.Data, routes.Sentinels, oldRoutes?.Data, oldRoutes?.Sentinels];
+        var ownRoutes = knownRoutes.OfType<AliasRoute>().ToList();
+        List<string> targets;
+        if (service.ExternalName is { } host)
+            targets = ownRoutes.Any(route => IsHostOf(route, host)) ? [] : [host];
+        else if (service.Selector.Count == 0)
+            targets = await EndpointsAsync(alias, cancellationToken);
+        else
+            targets = await ForeignPodsAsync(alias.Namespace, service, ownRoutes, cancellationToken);
+        return targets.Count == 0 ? null : new DivertedAlias($"{alias}", targets, alias.Version ?? "");
+    }
 
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>
     public async Task ApplyAsync(Alias alias, bool isDryRun, CancellationToken cancellationToken)
@@ -96,6 +121,24 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             }
         }
     }
+
+    private bool IsHostOf(AliasRoute route, string host) =>
+        host.StartsWith($"{route.Service}.{routes.Namespace}.svc.", StringComparison.Ordinal);
+
+    /// <summary>Lists pods instead of endpoints, because a pod that isn't ready now may have taken writes.</summary>
+    private async Task<List<string>> ForeignPodsAsync(
+        string @namespace, ServiceInfo service, List<AliasRoute> ownRoutes, CancellationToken cancellationToken)
+    {
+        var selector = string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
+        var pods = await client.ListAsync("v1", "Pod", @namespace, new KubeSelector(selector), cancellationToken);
+        return [.. pods.Items.Where(pod => !IsOwnPod(pod)).Select(pod => pod.Name()).Order(StringComparer.Ordinal)];
+
+        bool IsOwnPod(JsonObject pod) => @namespace == routes.Namespace
+            && (DeploymentLabels.IsOf(pod, kubernetes) || ownRoutes.Any(route => Selects(route, pod)));
+    }
+
+    private static bool Selects(AliasRoute route, JsonObject pod) =>
+        route.Selector.All(label => (string?)pod["metadata"]?["labels"]?[label.Key] == label.Value);
 
     private bool IsOurs(JsonObject service) =>
         JsonNode.DeepEquals(service, DeploymentLabels.On(service, kubernetes));

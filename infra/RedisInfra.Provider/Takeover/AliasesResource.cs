@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -11,7 +12,8 @@ namespace RedisInfra.Provider.Takeover;
 
 /// <summary>
 /// redisinfra:index:Aliases: manages the Services that give a deployment additional names. It leaves a Service of
-/// another owner alone: only a takeover changes such a Service.
+/// another owner alone: only a takeover changes such a Service. One of our Services that leads to other servers is
+/// only switched back with consent, because these servers may have writes.
 /// </summary>
 internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Aliases, AliasRoutes>
@@ -28,6 +30,17 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     {
         foreach (var (ns, name) in Removed(change))
             await log.WarnAsync(change.Urn, $"the Service {ns}/{name} is deleted: its clients lose their servers");
+        await environment.TryAsync(
+            change.IsNew ? Timeouts.Preview : Timeouts.Plan,
+            async deadline =>
+            {
+                await using var client = await environment.OpenClient(change.Inputs.Kubernetes, deadline);
+                var services = ServicesOf(client, change.Inputs);
+                await RequireConsentAsync(change, services, await services.ReadAsync(isTls: null, deadline), deadline);
+            },
+            why => change.IsNew ? Task.CompletedTask
+                : log.UncheckedAsync(change.Urn, new Unchecked("where its aliases lead", why)),
+            cancellationToken);
     }
 
     protected override async Task RunAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
@@ -37,6 +50,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         var aliases = await services.ReadAsync(isTls: null, cancellationToken);
         foreach (var warning in Foreign(change.Inputs, aliases))
             await log.WarnAsync(change.Urn, $"{warning}");
+        await RequireConsentAsync(change, services, aliases, cancellationToken);
         foreach (var alias in aliases.Where(alias => !alias.IsForeign))
             await services.ApplyAsync(alias, isDryRun: false, cancellationToken);
         await services.DeleteAsync(Removed(change), cancellationToken);
@@ -51,6 +65,26 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
                 await ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("its aliases", why)), cancellationToken);
+
+    /// <summary>Reports each Service that leads to other servers as a loss, and throws unless that is allowed.
+    /// </summary>
+    private async Task RequireConsentAsync(
+        Change<Inputs<AliasRoutes>> change, AliasServices services, IEnumerable<Alias> aliases,
+        CancellationToken cancellationToken)
+    {
+        var refusals = new List<Diagnostic>();
+        foreach (var alias in aliases)
+        {
+            if (await services.FindDiversionAsync(alias, change.OldInputs?.Spec, cancellationToken) is not { } diverted)
+                continue;
+            await log.WarnAsync(change.Urn, EffectKind.DataLoss, $"switching back leaves behind {diverted.Loss}");
+            if (diverted.Refusal(change.Inputs.Id, change.Inputs.Spec.AllowDataLoss ?? "") is { } refusal)
+                refusals.Add(refusal);
+        }
+
+        if (refusals.Count > 0)
+            throw new DiagnosticException(refusals);
+    }
 
     private static AliasServices ServicesOf(KubeClient client, Inputs<AliasRoutes> inputs) =>
         new(client, inputs.Kubernetes, inputs.Spec);
