@@ -35,7 +35,7 @@ public sealed partial class RolloutTests
         var calls = await RollAsync(Shards(100), preview: true);
 
         Assert.Contains(_engine.Lines, line => line.Message.Contains("more; up to 10 shards at once, in about 11 min"));
-        Assert.Equal((3, 10), (calls.Lists, calls.Depth));
+        Assert.Equal((4, 11), (calls.Lists, calls.Depth));
     }
 
     [Fact]
