@@ -54,11 +54,11 @@ internal sealed class LocalServer(ServerFiles files)
         {
             return await ObserveAsync();
         }
-        catch (RedisConnectionException)
+        catch (RedisConnectionException failure)
         {
             // A server with too many clients closes new connections, sometimes before its error can be read.
             return files.IsServerRunning
-                ? new ServerObservation.Refusing(ServerPlanner.TooManyClients)
+                ? new ServerObservation.Refusing(failure.ServerError ?? ServerPlanner.TooManyClients)
                 : new ServerObservation.Closed();
         }
     }

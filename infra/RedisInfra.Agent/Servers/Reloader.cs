@@ -91,7 +91,7 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
 
     /// <summary>Whether Redis would refuse the same command again, and isn't only busy.</summary>
     public static bool IsRefusal(RedisErrorException error) =>
-        error.Code == "ERR" && error.Error != ServerPlanner.TooManyClients;
+        error.Code == "ERR" && !ServerPlanner.IsTooManyClients(error.Error);
 
     private static async Task<AgentReply> CheckAsync<T>(IEnumerable<(string Name, T Value)> all, Func<T, Task> check)
     {

@@ -16,6 +16,10 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     /// <summary>The error of a server that has as many clients as maxclients allows.</summary>
     public const string TooManyClients = "ERR max number of clients reached";
 
+    /// <summary>Whether an error means <see cref="TooManyClients"/>. Members of a cluster use other words.</summary>
+    public static bool IsTooManyClients(string error) =>
+        error.StartsWith("ERR max number of clients", StringComparison.Ordinal);
+
     /// <summary>The next step.</summary>
     /// <param name="server">What the agent sees.</param>
     /// <param name="state">What the agent remembers.</param>
@@ -107,7 +111,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
     private static ServerDecision PlanRefusing(string error, ServerState state)
     {
         // A server with too many clients still serves the clients that it has.
-        if (error == TooManyClients && state is { HasLoaded: true, Conversion: Conversion.None })
+        if (IsTooManyClients(error) && state is { HasLoaded: true, Conversion: Conversion.None })
             return new(ServerStep.Serve, "the server has as many clients as maxclients allows");
         if (error.StartsWith("WRONGPASS", StringComparison.Ordinal))
         {

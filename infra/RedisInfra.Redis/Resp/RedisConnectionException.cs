@@ -5,4 +5,7 @@ public sealed class RedisConnectionException(ConnectionFailure failure, string m
     : Exception(message, inner)
 {
     public ConnectionFailure Failure { get; } = failure;
+
+    /// <summary>The error that the server has sent before it closed the connection; null if it has sent none.</summary>
+    public string? ServerError { get; init; }
 }

@@ -10,6 +10,10 @@ namespace RedisInfra.Redis.Resp;
 public sealed class RespConnection : IRedisConnection
 {
     private const int WriteBytes = 64 * 1024;
+
+    /// <summary>The time to read what a server has sent before it closed the connection.</summary>
+    private static readonly TimeSpan s_drainTimeout = TimeSpan.FromSeconds(1);
+
     private readonly RespConnectionOptions _options;
     private readonly Stream _stream;
     private readonly RespReader _reader;
@@ -18,6 +22,9 @@ public sealed class RespConnection : IRedisConnection
     private readonly CancellationTokenSource _closing = new();
     private RedisConnectionException? _failure;
     private Task _reading = Task.CompletedTask;
+
+    /// <summary>The last reply, if it is an error with which the server may explain why it closes.</summary>
+    private volatile string? _closingError;
 
     private RespConnection(RespConnectionOptions options, Stream stream)
     {
@@ -184,8 +191,11 @@ public sealed class RespConnection : IRedisConnection
         }
         catch (Exception exception) when (exception is IOException or ObjectDisposedException)
         {
-            Close(new RedisConnectionException(ConnectionFailure.Closed, $"{Name} closed the connection", exception));
-            throw _failure!;
+            // A server that refuses a client sends its reason and closes, which can make the write fail. Afterwards,
+            // the batch has either that reason as its reply, or the failure.
+            await _reading.WaitAsync(s_drainTimeout, _options.Time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Close(ClosedByServer(exception));
         }
         finally
         {
@@ -195,6 +205,7 @@ public sealed class RespConnection : IRedisConnection
 
     private async Task ReadAllAsync()
     {
+        var isFirstReply = true;
         try
         {
             while (await _reader.ReadAsync(_closing.Token) is { } value)
@@ -210,11 +221,18 @@ public sealed class RespConnection : IRedisConnection
                     if (_waiting.TryPeek(out batch) && batch.IsLast)
                         _waiting.Dequeue();
                 }
-                if (batch is null)
+                // Any other error is the ordinary result of a command, and its caller gets it.
+                var mayExplainClose = isFirstReply || batch is not { IsLast: true };
+                _closingError = value.IsError && mayExplainClose ? value.Text : null;
+                isFirstReply = false;
+                if (batch is not null)
+                    batch.Add(value);
+                else if (value.IsError)
+                    break;
+                else
                     throw new RedisConnectionException(ConnectionFailure.Protocol, $"{Name} sent a reply to nothing");
-                batch.Add(value);
             }
-            Close(new RedisConnectionException(ConnectionFailure.Closed, $"{Name} closed the connection"));
+            Close(ClosedByServer(cause: null));
         }
         catch (RedisConnectionException exception)
         {
@@ -222,8 +240,15 @@ public sealed class RespConnection : IRedisConnection
         }
         catch (Exception exception)
         {
-            Close(new RedisConnectionException(ConnectionFailure.Closed, $"{Name} closed the connection", exception));
+            Close(ClosedByServer(exception));
         }
+    }
+
+    private RedisConnectionException ClosedByServer(Exception? cause)
+    {
+        var error = _closingError;
+        var message = error is null ? $"{Name} closed the connection" : $"{Name} closed the connection: {error}";
+        return new(ConnectionFailure.Closed, message, cause) { ServerError = error };
     }
 
     private void Close(RedisConnectionException failure)

@@ -163,6 +163,28 @@ public sealed class RespConnectionTests : IAsyncLifetime
         Assert.DoesNotContain("not-the-password", refused.ToString());
     }
 
+    /// <summary>The error arrives before the first command is sent, or as its reply.</summary>
+    [Theory]
+    [InlineData(null, null)]
+    [InlineData("admin", "admin-password")]
+    public async Task ExecuteManyAsync_ServerHasTooManyClients_FailsWithItsError(string? user, string? password)
+    {
+        await using var first = await ConnectAsync();
+        await first.ExecuteAsync(RespCommand.Create("CONFIG", "SET", "maxclients", "1"), _deadline.Token);
+
+        for (var attempt = 0; attempt < 50; attempt++)
+        {
+            var failure = await Assert.ThrowsAnyAsync<Exception>(async () =>
+            {
+                await using var refused = await ConnectAsync(user, password);
+                var ping = RespCommand.Create("PING");
+                await refused.ExecuteManyAsync([ping, ping], _deadline.Token);
+            });
+
+            Assert.Contains("ERR max number of clients reached", failure.Message);
+        }
+    }
+
     [Fact]
     public async Task ConnectAsync_NobodyListens_SaysWhere()
     {
