@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Agent;
 
@@ -65,6 +66,12 @@ internal sealed class DiskFiles : IFiles
     {
         using var file = File.Create(path, bufferSize: 1, FileOptions.DeleteOnClose);
         file.Flush(flushToDisk: true);
+    }
+
+    public DiskUse MeasureVolume(string folder)
+    {
+        var volume = new DriveInfo(folder);
+        return new(volume.TotalSize, volume.AvailableFreeSpace);
     }
 
     public void Copy(string source, string destination)

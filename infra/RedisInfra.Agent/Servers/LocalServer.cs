@@ -19,20 +19,24 @@ internal sealed class LocalServer(ServerFiles files)
 
     private UnixDomainSocketEndPoint Socket => new(_pod.PathOf(PodLayout.Socket));
 
+    private Login AgentLogin => new(ServerConfiguration.AgentUser, files.State.Password);
+
     /// <summary>Whether a failure to connect means that nothing listens.</summary>
     public static bool IsClosed(RedisConnectionException failure) => failure.InnerException is SocketException
     {
         SocketErrorCode: SocketError.ConnectionRefused or SocketError.AddressNotAvailable,
     };
 
-    public async Task<ServerObservation> ObserveAsync()
+    /// <param name="includesStats">Whether the same INFO also asks for the section stats.</param>
+    public async Task<ServerObservation> ObserveAsync(bool includesStats = false)
     {
         var wasConnected = _connection is { IsOpen: true };
         var firstAttempt = _unreachableSince ?? _pod.Time.GetTimestamp();
         _unreachableSince = null;
         try
         {
-            return new ServerObservation.Answering(await InfoAsync("persistence"));
+            string[] sections = includesStats ? ["persistence", "stats"] : ["persistence"];
+            return new ServerObservation.Answering(await InfoAsync(sections));
         }
         catch (RedisErrorException refusal)
         {
@@ -52,7 +56,7 @@ internal sealed class LocalServer(ServerFiles files)
         }
         catch (RedisConnectionException) when (wasConnected)
         {
-            return await ObserveAsync();
+            return await ObserveAsync(includesStats);
         }
         catch (RedisConnectionException failure)
         {
@@ -142,6 +146,10 @@ internal sealed class LocalServer(ServerFiles files)
             await RestoreUserAsync();
     }
 
+    /// <summary>Opens another connection, which the server counts and refuses like any new client.</summary>
+    public Task<IRedisConnection> ConnectAsNewClientAsync(CancellationToken cancellationToken) =>
+        _pod.Network.ConnectToRedisAsync(Socket, "the server", AgentLogin, tls: null, cancellationToken);
+
     private ServerObservation ObserveProcess()
     {
         // The gate is checked before the process, because a server that passes the gate meanwhile must not look absent.
@@ -172,15 +180,14 @@ internal sealed class LocalServer(ServerFiles files)
         {
             if (_connection is { IsOpen: true })
                 return _connection;
-            var login = new Login(ServerConfiguration.AgentUser, files.State.Password);
             try
             {
-                _connection = await OpenAsync(login);
+                _connection = await OpenAsync(AgentLogin);
             }
             catch (RedisErrorException refusal) when (refusal.Code == "WRONGPASS")
             {
                 await RestoreUserAsync();
-                _connection = await OpenAsync(login);
+                _connection = await OpenAsync(AgentLogin);
             }
 
             await _connection.ExecuteManyAsync([RespCommand.Create("CLIENT", "NO-EVICT", "on")]);

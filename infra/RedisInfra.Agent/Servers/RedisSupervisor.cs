@@ -14,11 +14,14 @@ internal abstract class RedisSupervisor : Supervisor
         Files = new ServerFiles(pod, kind);
         Server = new LocalServer(Files);
         _reloader = new Reloader(Files, Server);
+        Health = new ServerHealth(Files, Server);
     }
 
     protected ServerFiles Files { get; }
 
     protected LocalServer Server { get; }
+
+    protected ServerHealth Health { get; }
 
     public override async Task<AgentReply> AnswerAsync(AgentCall call)
     {
@@ -45,6 +48,8 @@ internal abstract class RedisSupervisor : Supervisor
             return new(AgentOutcome.Refused, error.Error);
         }
     }
+
+    protected override Task<HealthReport> CheckHealthAsync() => Health.CheckAsync();
 
     /// <summary>Repairs or discards files that are known to be damaged. No server runs then.</summary>
     protected virtual AgentReply Repair(bool discard) =>

@@ -63,9 +63,12 @@ internal class ServerSupervisor : RedisSupervisor
 
     protected override async Task<TimeSpan> StepAsync()
     {
-        var server = await Server.ObserveAsync();
+        var isSampleDue = Health.IsSampleDue;
+        var server = await Server.ObserveAsync(includesStats: isSampleDue);
         if (server is ServerObservation.Answering { Persistence: var info })
         {
+            if (isSampleDue)
+                Health.AddSample(info);
             if (ServerPlanner.HasDisabledAof(Files.State, info))
                 Files.Data.MarkEndOfAof();
             Files.Save(ServerPlanner.Seen(Files.State, info));

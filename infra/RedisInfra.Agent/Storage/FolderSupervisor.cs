@@ -65,7 +65,7 @@ internal sealed class FolderSupervisor : Supervisor
             return OwnedFolder.DescribeAsync(_folders, areAccepted: _state.Server is not null);
         if (_state.Server is { } server)
             return server.AnswerAsync(call);
-        return call is AgentCall.GetStatus
+        return call is AgentCall.GetStatus or AgentCall.CheckHealth
             ? base.AnswerAsync(call)
             : Task.FromResult(new AgentReply(AgentOutcome.NoServer, _state.Obstacle));
     }

@@ -17,6 +17,9 @@ internal sealed class ZookeeperFiles(Pod pod)
     private readonly string _logVolume = pod.PathOf("/log");
     private readonly string _javaArguments = pod.PathOf(PodLayout.JavaArguments);
 
+    /// <summary>The folders of the data volume and of the transaction log's volume.</summary>
+    public IReadOnlyList<string> Volumes => [_dataVolume, _logVolume];
+
     /// <summary>The declared number of servers.</summary>
     public int DeclaredSize =>
         int.Parse(pod.ReadMounted($"{PodLayout.SetFolder}/{PodLayout.Servers}"), CultureInfo.InvariantCulture);

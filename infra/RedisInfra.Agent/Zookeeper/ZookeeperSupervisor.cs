@@ -16,6 +16,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private static readonly TimeSpan s_gateTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ZookeeperFiles _files = new(pod);
+    private readonly VolumeMeter _volumes = new(pod, new ZookeeperFiles(pod).Volumes);
 
     private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
     {
@@ -29,6 +30,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
     public override async Task RunAsync() =>
         await await Task.WhenAny(Pod.ServePeersAsync(AnswerPeerAsync), base.RunAsync());
+
+    protected override Task<HealthReport> CheckHealthAsync() => _volumes.ReportAsync();
 
     protected override Task<TimeSpan> StepAsync() => Pod.Processes.HasScriptAtGate() ? StartAsync() : WatchAsync();
 

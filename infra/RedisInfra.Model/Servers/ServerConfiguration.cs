@@ -23,7 +23,8 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
 
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
     private const string ServerRules =
-        $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list";
+        $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
+        + " +multi +discard +function|load";
 
     /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";

@@ -58,6 +58,8 @@ internal sealed class MemoryFiles(World world) : IFiles
 
     public void WriteEmpty(string path) => Put(path, "");
 
+    public DiskUse MeasureVolume(string folder) => new(TotalBytes: 1, FreeBytes: IsFull ? 0 : 1);
+
     public void Probe(string path)
     {
     }

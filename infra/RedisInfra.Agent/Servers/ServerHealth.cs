@@ -1,0 +1,146 @@
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Answers <see cref="AgentCall.CheckHealth"/> for a Redis server or a Sentinel.</summary>
+internal sealed class ServerHealth(ServerFiles files, LocalServer server)
+{
+    private const string FullSyncs = "sync_full";
+
+    /// <summary>Redis 7.0 doesn't have this counter.</summary>
+    private const string BufferDisconnections = "client_output_buffer_limit_disconnections";
+
+    private const string NoAnswer = "it doesn't answer in time";
+
+    private static readonly TimeSpan s_sampleInterval = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// Redis checks whether it may write when it queues a command. This write has no key, so it needs no slot, and it
+    /// would fail if it were ever executed.
+    /// </summary>
+    private static readonly RespCommand[] s_discardedWrite =
+    [
+        RespCommand.Create("MULTI"), RespCommand.Create("FUNCTION", "LOAD", "no library"),
+        RespCommand.Create("DISCARD"),
+    ];
+
+    private readonly Pod _pod = files.Pod;
+    private readonly VolumeMeter _volume = new(files.Pod, [files.Pod.PathOf(PodLayout.DataFolder)]);
+    private RecentCount _fullSyncs = new(HealthReport.SyncWindow);
+    private RecentCount _bufferDisconnections = new(HealthReport.SyncWindow);
+    private long? _sampledAt;
+
+    /// <summary>Whether the supervisor's next INFO should be passed to <see cref="AddSample"/>.</summary>
+    public bool IsSampleDue => _sampledAt is null || _pod.Time.GetElapsedTime(_sampledAt.Value) >= s_sampleInterval;
+
+    private bool WritesFiles => files.Kind switch
+    {
+        ServerKind.Sentinel or ServerKind.TestPod => false,
+        ServerKind.Cluster => true,
+        _ => files.DeclaredValue("appendonly", "no") == "yes" || files.DeclaredValue("save", "") != "",
+    };
+
+    /// <param name="info">An answer to INFO with the section stats.</param>
+    public void AddSample(InfoText info)
+    {
+        var now = _pod.Time.GetUtcNow();
+        _fullSyncs = _fullSyncs.Add(info.Number(FullSyncs), now);
+        _bufferDisconnections = _bufferDisconnections.Add(info.Number(BufferDisconnections), now);
+        _sampledAt = _pod.Time.GetTimestamp();
+    }
+
+    public async Task<HealthReport> CheckAsync()
+    {
+        using var deadline = new CancellationTokenSource(Supervisor.HealthTimeout, _pod.Time);
+        var measuring = WritesFiles ? _volume.ReportAsync() : Task.FromResult(new HealthReport());
+        var report = await ProbeAsync(ReadAsync(deadline.Token), deadline.Token);
+        var volume = await measuring;
+
+        var info = InfoText.Parse(report.Info);
+        var now = _pod.Time.GetUtcNow();
+        return report with
+        {
+            Disk = volume.Disk,
+            DiskError = volume.DiskError,
+            RecentFullSyncs = _fullSyncs.Count(info.Number(FullSyncs), now),
+            RecentBufferDisconnections = _bufferDisconnections.Count(info.Number(BufferDisconnections), now),
+        };
+    }
+
+    /// <summary>Reads over the agent's own connection, which also works when the server refuses new clients.</summary>
+    private async Task<HealthReport> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (files.Kind == ServerKind.Sentinel)
+            return new();
+
+        // Only the wait is cancelled. Cancelling the commands would close the connection that the supervisor uses.
+        var replies = await Requests.TryAsync<RespValue[]>(async () =>
+            await server.SendManyAsync([RespCommand.Create("INFO"), ServerMarker.Restore.Read])
+                .WaitAsync(cancellationToken));
+        if (replies is not [{ IsError: false } info, var marker])
+            return new();
+        return new()
+        {
+            Info = info.Text,
+            Restore = ServerMarker.TextOf(marker),
+            RestoreError = marker.IsError ? marker.Text : null,
+        };
+    }
+
+    /// <summary>Uses the server as a new client would, and adds the errors to what is being read meanwhile.</summary>
+    private async Task<HealthReport> ProbeAsync(Task<HealthReport> reading, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await using var client = await server.ConnectAsNewClientAsync(cancellationToken);
+            var pong = (await client.ExecuteManyAsync([RespCommand.Create("PING")], cancellationToken))[0];
+            var report = await reading;
+
+            // With MISCONF, a server refuses PING but serves reads. That it loads is in its INFO.
+            if (pong is { IsError: true, ErrorCode: not ("MISCONF" or "LOADING") })
+                return report with { ClientError = pong.Text };
+            if (InfoText.Parse(report.Info).Text("role") != "master")
+                return report;
+            return report with { WriteError = await ProbeWriteAsync(client, cancellationToken) };
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
+        {
+            var report = await reading;
+            return report with { ClientError = ClientErrorOf(exception) };
+        }
+    }
+
+    /// <returns>The error with which the master refuses writes; null if it doesn't.</returns>
+    private async Task<string?> ProbeWriteAsync(IRedisConnection client, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var queued = (await client.ExecuteManyAsync(s_discardedWrite, cancellationToken))[1];
+            var isNoServingMaster = queued.ErrorCode is "LOADING" or "READONLY" or "MASTERDOWN" or "CLUSTERDOWN";
+            if (!queued.IsError || isNoServingMaster)
+                return null;
+            if (files.Kind != ServerKind.Cluster)
+                return queued.Text;
+
+            var nodes = await client.ExecuteAsync(RespCommand.Create("CLUSTER", "NODES"), cancellationToken);
+            return NodeTable.Parse(nodes.Text).Self is { HasSlots: false } ? null : queued.Text;
+        }
+        catch (OperationCanceledException)
+        {
+            // The server has just answered PING, so only writes wait: a switchover or a backup has paused them.
+            return null;
+        }
+    }
+
+    private static string? ClientErrorOf(Exception exception) => exception switch
+    {
+        RedisErrorException refusal => refusal.Error,
+        RedisConnectionException failure when LocalServer.IsClosed(failure) => null,
+        RedisConnectionException { ServerError: { } error } => error,
+        OperationCanceledException => NoAnswer,
+        _ => exception.Message,
+    };
+}
