@@ -12,6 +12,9 @@ internal sealed class LocalServer(ServerFiles files)
 {
     private static readonly TimeSpan s_acknowledgeTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>A question times out after 5 s. If it takes this long, the agent itself was held up.</summary>
+    private static readonly TimeSpan s_agentStall = TimeSpan.FromSeconds(8);
+
     private readonly Pod _pod = files.Pod;
     private readonly SemaphoreSlim _connectLock = new(1, 1);
     private IRedisConnection? _connection;
@@ -31,6 +34,7 @@ internal sealed class LocalServer(ServerFiles files)
     public async Task<ServerObservation> ObserveAsync(bool includesStats = false)
     {
         var wasConnected = _connection is { IsOpen: true };
+        var wasUnreachable = _unreachableSince is not null;
         var firstAttempt = _unreachableSince ?? _pod.Time.GetTimestamp();
         _unreachableSince = null;
         try
@@ -49,6 +53,10 @@ internal sealed class LocalServer(ServerFiles files)
         catch (RedisConnectionException failure)
             when (failure.Failure is ConnectionFailure.TimedOut or ConnectionFailure.Connect)
         {
+            // An agent that got no CPU may not have read an answer that came in time. So one late question never
+            // counts as a hang.
+            if (!wasUnreachable && _pod.Time.GetElapsedTime(firstAttempt) > s_agentStall)
+                firstAttempt = _pod.Time.GetTimestamp();
             _unreachableSince = firstAttempt;
             return new ServerObservation.Unreachable(
                 _pod.Time.GetElapsedTime(firstAttempt), IsSaving: HasOpenFile(".rdb") ?? true,

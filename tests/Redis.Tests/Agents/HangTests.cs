@@ -1,5 +1,6 @@
 using Redis.Tests.Servers;
 using RedisInfra.Components;
+using RedisInfra.Model.Pods;
 
 namespace Redis.Tests.Agents;
 
@@ -24,6 +25,27 @@ public sealed class HangTests() : AgentTest(hangSeconds: 10)
         Assert.Contains("\"kill\",\"reason\":\"the server hasn't answered for 10 s\"", Pod.Log);
         Pod.StartServer();
         await Pod.UntilReadyAsync(true, Deadline);
+        Assert.Equal("1", await AskAsync("GET", "key"));
+    }
+
+    /// <summary>As under a CPU limit, the agent finds its deadline passed before it has read the answer.</summary>
+    [Fact]
+    public async Task Agent_StalledDuringAQuestion_DoesNotKillTheServer()
+    {
+        await StartAsync();
+        await AskAsync("SET", "key", "1");
+        var sleeping = AskAsync("DEBUG", "SLEEP", "13");
+        // This call takes longer than a round of the agent, so the agent's question is under way afterwards.
+        await CallAsync(new AgentCall.CheckHealth());
+
+        Signals.Kill(Pod.Agent!.Id, Stop);
+        await sleeping;
+        Signals.Kill(Pod.Agent.Id, Continue);
+
+        // This call waits for the end of the agent's step.
+        await CallAsync(new AgentCall.FindDrift());
+        await Pod.UntilReadyAsync(true, Deadline);
+        Assert.DoesNotContain("\"kill\"", Pod.Log);
         Assert.Equal("1", await AskAsync("GET", "key"));
     }
 
