@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Proxies;
 
 namespace RedisInfra.Agent;
 
@@ -11,8 +12,12 @@ internal sealed class LinuxProcesses : IProcesses
     /// <summary>Where the official images have the modules that their start script would load.</summary>
     private const string ModuleFolder = "/usr/local/lib/redis/modules";
 
-    /// <summary>The position of the start time among the fields of /proc/ID/stat that follow the name.</summary>
+    /// <summary>Positions among the fields of /proc/ID/stat that follow the name.</summary>
+    private const int ParentField = 1;
     private const int StartTimeField = 19;
+    private const int WaitStatusField = 49;
+
+    private const string OomKillsPrefix = "oom_kill ";
 
     private static Pod Pod => CurrentPod.Instance;
 
@@ -27,8 +32,7 @@ internal sealed class LinuxProcesses : IProcesses
 
     public ServerProcess? Find(int id)
     {
-        var status = Read(id, "stat");
-        var fields = status[(status.LastIndexOf(')') + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var fields = ReadStatFields(id);
         var hasEnded = fields is [] or ["Z", ..];
         return hasEnded ? null : new(id, long.Parse(fields[StartTimeField], CultureInfo.InvariantCulture));
     }
@@ -68,6 +72,19 @@ internal sealed class LinuxProcesses : IProcesses
         }
     }
 
+    /// <summary>A process stays a zombie while the start script, its parent, waits at the gate.</summary>
+    public ProcessEnd? ReadEnd(int id)
+    {
+        var fields = ReadStatFields(id);
+        if (fields is not ["Z", ..] || fields.Length <= WaitStatusField)
+            return null;
+
+        // wait(2) describes the bits of the status.
+        var status = int.Parse(fields[WaitStatusField], CultureInfo.InvariantCulture);
+        var parent = int.Parse(fields[ParentField], CultureInfo.InvariantCulture);
+        return new(Signal: status & 0x7f, ExitCode: (status >> 8) & 0xff, ReadOomKills(parent));
+    }
+
     public void Kill(int id) => SystemCalls.Kill(id);
 
     public bool WaitForExit(ServerProcess? process, TimeSpan timeout) =>
@@ -86,6 +103,22 @@ internal sealed class LinuxProcesses : IProcesses
     /// <summary>A link counts, because its target may only exist in the server's container.</summary>
     private static bool IsLoadable(FileInfo module) =>
         module.LinkTarget is not null || (module.Length > 0 && module.UnixFileMode.HasFlag(UnixFileMode.UserExecute));
+
+    private static string[] ReadStatFields(int id)
+    {
+        var status = Read(id, "stat");
+        return status[(status.LastIndexOf(')') + 1)..].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
+
+    /// <summary>Reads the counter of the cgroup, version 2 or 1, that a process's container mounts.</summary>
+    private static long? ReadOomKills(int id)
+    {
+        var events = Read(id, "root/sys/fs/cgroup/memory.events")
+            + Read(id, "root/sys/fs/cgroup/memory/memory.oom_control");
+        var counter = events.Split('\n')
+            .FirstOrDefault(line => line.StartsWith(OomKillsPrefix, StringComparison.Ordinal));
+        return counter is null ? null : long.Parse(counter[OomKillsPrefix.Length..], CultureInfo.InvariantCulture);
+    }
 
     private static string Read(int id, string file)
     {

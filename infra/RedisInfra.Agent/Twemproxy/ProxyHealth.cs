@@ -5,7 +5,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Agent;
 
 /// <summary>Uses a proxy as a client would, and reads its metrics.</summary>
-internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
+internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes, ProxyKills kills)
 {
     private const int ProbeKeys = 8;
 
@@ -132,7 +132,7 @@ internal sealed class ProxyHealth(Pod pod, ProxyProcesses processes)
     private async Task<HttpReply> ReadMetricsAsync()
     {
         var json = await Requests.TryAsync(pod.Time, s_metricsTimeout, ReadStatisticsAsync);
-        return new(HttpStatusCode.OK, ProxyMetrics.Render(json ?? ""));
+        return new(HttpStatusCode.OK, ProxyMetrics.Render(json ?? "") + ProxyMetrics.RenderKills(kills.History.Total));
     }
 
     private async Task<string?> ReadStatisticsAsync(CancellationToken cancellationToken)

@@ -9,6 +9,7 @@ internal sealed class ProxySupervisor : Supervisor
     private readonly TimeSpan _hangTimeout;
     private readonly ProxyProcesses _processes;
     private readonly ProxyShards _shards;
+    private readonly ProxyKills _kills;
     private readonly ProxyHealth _health;
     private ProxyDecision? _decision;
 
@@ -17,7 +18,8 @@ internal sealed class ProxySupervisor : Supervisor
         _hangTimeout = hangTimeout;
         _processes = new ProxyProcesses(pod);
         _shards = new ProxyShards(pod, _processes);
-        _health = new ProxyHealth(pod, _processes);
+        _kills = new ProxyKills(pod);
+        _health = new ProxyHealth(pod, _processes, _kills);
     }
 
     public override AgentStatus Status => _processes.State.Nutcrackers is []
@@ -36,6 +38,13 @@ internal sealed class ProxySupervisor : Supervisor
         AgentCall.FollowShards follow => ChangeAsync(() => FollowShardsAsync(follow)),
         _ => base.AnswerAsync(call),
     };
+
+    protected override Task<HealthReport> CheckHealthAsync()
+    {
+        var history = _kills.History;
+        var recentKills = history.Recent(Pod.Time.GetUtcNow()).Count;
+        return Task.FromResult(new HealthReport { RecentKills = recentKills, LastKill = history.Last });
+    }
 
     protected override async Task<TimeSpan> StepAsync()
     {
@@ -95,6 +104,7 @@ internal sealed class ProxySupervisor : Supervisor
                 Hangs = _health.UnreachableFor >= _hangTimeout,
                 RefusedFront = _processes.RefusedFront,
             };
+            _kills.Watch(observation, _processes.State.Haproxy);
             var decision = ProxyPlanner.Next(_processes.DesiredConfiguration, observation, Pod.Time.GetUtcNow());
             await ExecuteAsync(decision);
             if (decision.Step is ProxyStep.Wait or ProxyStep.Refuse or ProxyStep.Serve)
@@ -109,6 +119,8 @@ internal sealed class ProxySupervisor : Supervisor
         _decision = decision;
         if (decision.Step == ProxyStep.Ask)
             _processes.Save(new(await _shards.QueryPoolsAsync(), _processes.DesiredConfiguration.Access.HasFront));
+        if (decision.Step is ProxyStep.Stop or ProxyStep.Retire or ProxyStep.StartFront)
+            _kills.StopWatching();
         await _processes.ExecuteAsync(decision);
         if (decision.Step is ProxyStep.Stop or ProxyStep.Start or ProxyStep.StartFront)
             _health.CheckAgain();

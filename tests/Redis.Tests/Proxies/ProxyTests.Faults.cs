@@ -67,6 +67,26 @@ public sealed partial class ProxyTests
     }
 
     [Fact]
+    public async Task Nutcracker_Killed_IsLoggedAndCounted_AlsoByTheNextAgent()
+    {
+        await StartShardsAsync(1);
+        await StartAsync(Args());
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync());
+
+        Assert.Equal(0, Signals.Kill(Children().Single(), 9));
+
+        // A machine without containers may have killed other processes for lack of memory, so the cause is left open.
+        await _pod.UntilLoggedAsync("nutcracker was killed", Token);
+        Assert.Equal(AgentOutcome.Done, await ReloadAsync());
+        await _pod.StartAgentAsync(Token);
+        var health = (await _pod.CallAsync(new AgentCall.CheckHealth(), Token)).Health!;
+        Assert.Equal(1, health.RecentKills);
+        Assert.StartsWith("was killed", health.LastKill);
+        var metrics = await _pod.GetAsync(PodLayout.MetricsPath, Token);
+        Assert.Contains("\nredisinfra_proxy_kills_total 1\n", metrics.Output);
+    }
+
+    [Fact]
     public async Task Reload_ImageWithoutHaProxy_IsRefused_AndTheProxyServes()
     {
         await StartShardsAsync(1);

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Twemproxy.Proxies;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 
@@ -56,6 +57,8 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
         process == _pod.Process ? extension == ".aof" && _pod.HasAofOpen : null;
 
     public IReadOnlyList<string> ListModules(int id) => [];
+
+    public ProcessEnd? ReadEnd(int id) => null;
 
     public void Kill(int id)
     {

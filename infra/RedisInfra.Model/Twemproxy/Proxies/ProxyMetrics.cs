@@ -43,6 +43,14 @@ public static class ProxyMetrics
         }
     }
 
+    /// <summary>The agent's own metric, which also exists while no nutcracker runs.</summary>
+    public static string RenderKills(long total)
+    {
+        const string Name = "redisinfra_proxy_kills_total";
+        return $"# HELP {Name} Processes of the proxy that have ended unexpectedly.\n# TYPE {Name} counter\n"
+            + $"{Name} {total}\n";
+    }
+
     /// <summary>Each pool, followed by its servers.</summary>
     private static List<(string Labels, JsonElement Values)> ListSeries(JsonElement root)
     {

@@ -30,7 +30,7 @@ public static class ProxyPlanner
         // time in which no nutcracker ran.
         var haveAllEnded = state.Nutcrackers.Count > 0 && observed.Nutcrackers.Count == 0;
         if (!observed.IsUp || haveAllEnded)
-            return new(ProxyStep.Stop, "nutcracker has ended: see the log of its container");
+            return new(ProxyStep.Stop, "nutcracker has ended");
         if (state.Served() is [])
         {
             var reasons = state.Pools.Select(pool => $"{pool.Name}: {pool.Closed}");
