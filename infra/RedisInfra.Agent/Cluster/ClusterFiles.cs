@@ -13,6 +13,7 @@ internal sealed class ClusterFiles(ServerFiles server)
     private const string ReplicationIdFile = $"{PodLayout.DataFolder}/redisinfra-replication-id";
     private const string MembersFile = $"{PodLayout.SetFolder}/{PodLayout.Members}";
     private const string BusPortFile = $"{PodLayout.RunFolder}/bus";
+    private const string ServiceIpFile = $"{PodLayout.RunFolder}/service-ip";
 
     private readonly Pod _pod = server.Pod;
 
@@ -28,7 +29,10 @@ internal sealed class ClusterFiles(ServerFiles server)
     /// <summary>
     /// The IP of the member's Service; null if none is mounted. It changes if that Service is created again.
     /// </summary>
-    public string? StableIp => ReadOptional($"{PodLayout.IpsFolder}/{_pod.Name}")?.Trim() is [_, ..] ip ? ip : null;
+    public string? StableIp => ServiceIp.Choose(MountedIp, ReadServiceIp());
+
+    /// <summary>The IP that the member's Service had at the last update; null if none is mounted.</summary>
+    public string? MountedIp => ReadOptional($"{PodLayout.IpsFolder}/{_pod.Name}")?.Trim() is [_, ..] ip ? ip : null;
 
     public Announcement Announcement =>
         new(_pod.Name, _pod.Variable(PodLayout.PodIp), StableIp, ReadOptional(BusPortFile) ?? "")
@@ -53,6 +57,17 @@ internal sealed class ClusterFiles(ServerFiles server)
 
     public void ChooseBusPort(NodeTable known) =>
         _pod.Files.Write(_pod.PathOf(BusPortFile), Announcement.NextBusPort(known));
+
+    /// <summary>
+    /// Keeps a lookup that contradicts the mounted IP, so that the next agent of this pod needs no DNS to know it.
+    /// </summary>
+    public void SaveServiceIp(ServiceIp lookup)
+    {
+        if (lookup.Resolved == lookup.Mounted)
+            _pod.Files.Delete(_pod.PathOf(ServiceIpFile));
+        else
+            _pod.Files.Write(_pod.PathOf(ServiceIpFile), $"{lookup.Mounted} {lookup.Resolved}");
+    }
 
     /// <summary>Keeps <see cref="ReplicationId"/> for the next pod, unless the disk is full.</summary>
     public void SaveReplicationId(string id)
@@ -101,6 +116,9 @@ internal sealed class ClusterFiles(ServerFiles server)
         _pod.Files.WriteEmpty(_pod.PathOf(NodesFile));
         _pod.Log.Write("empty", "this member has left the cluster");
     }
+
+    private ServiceIp? ReadServiceIp() =>
+        ReadOptional(ServiceIpFile)?.Split(' ') is [var mounted, var resolved] ? new(mounted, resolved) : null;
 
     private SavedData.Aof MeasureAof()
     {

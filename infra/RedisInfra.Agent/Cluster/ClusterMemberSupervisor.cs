@@ -67,7 +67,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     protected override string? OtherCopy => _state.OtherCopy;
 
-    public override async Task RunAsync() => await await Task.WhenAny(_responder.ListenAsync(), base.RunAsync());
+    public override async Task RunAsync() => await await Task.WhenAny(
+        _responder.ListenAsync(), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync());
 
     /// <summary>
     /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and
@@ -135,13 +136,20 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         }
     }
 
-    /// <summary>Requests a reload, so that the server announces the new IP of its Service.</summary>
+    /// <summary>
+    /// Requests a reload, so that the server announces the new IP of its Service. The other members may have new IPs
+    /// too, so the search for them begins again.
+    /// </summary>
     private void NoticeNewStableIp()
     {
         var ip = _clusterFiles.StableIp;
         var announcedIp = Files.State.LastSentSettings?.GetValueOrDefault("cluster-announce-ip");
         if (ip != _state.StableIp && ip != announcedIp)
+        {
             Files.Save(Files.State with { AppliedAccessVersion = null });
+            _state = _state with { RejoinedProcess = null };
+        }
+
         _state = _state with { StableIp = ip };
     }
 
@@ -247,7 +255,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         return isSwitchingOver;
     }
 
-    /// <summary>Looks for the other members in the background, once for each server process.</summary>
+    /// <summary>Looks for the other members in the background, once for each server process and IP.</summary>
     private void RejoinOnce()
     {
         var process = Files.State.Process;
