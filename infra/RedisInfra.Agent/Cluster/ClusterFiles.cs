@@ -40,6 +40,8 @@ internal sealed class ClusterFiles(ServerFiles server)
             Before = server.State.LastSentSettings,
         };
 
+    public bool IsDeclared => DeclaredMembers.Any(member => member.Host == _pod.Host);
+
     private IReadOnlyList<ListedMember> DeclaredMembers => MemberLists.ReadMembers(_pod.ReadMounted(MembersFile));
 
     public TimeSpan NodeTimeout => TimeSpan.FromMilliseconds(

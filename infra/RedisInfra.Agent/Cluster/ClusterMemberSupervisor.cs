@@ -56,6 +56,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         get
         {
             var status = base.Status;
+            if (status.IsReady && _state.IsUndeclared is true)
+                return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
             var lacksLink = status.IsReady && !_state.CountsAsLinked;
             return lacksLink ? status with { IsReady = false, Reason = "it has no link to its master" } : status;
         }
@@ -246,6 +248,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         RejoinOnce();
 
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
+        if (await IsUndeclaredAsync())
+            return isSwitchingOver;
         if (info.Text("master_link_status") == "down")
             return await WatchLostLinkAsync(info) || isSwitchingOver;
 
@@ -253,6 +257,19 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _clusterFiles.SaveReplicationId(info.Text("master_replid"));
         _state = _state with { CountsAsLinked = true, LinkLostAt = null };
         return isSwitchingOver;
+    }
+
+    /// <summary>
+    /// Whether somebody has added this pod by hand. A member that is being removed isn't declared either, so the
+    /// question ends as soon as the pod has been declared or in the cluster.
+    /// </summary>
+    private async Task<bool> IsUndeclaredAsync()
+    {
+        if (_state.IsUndeclared is false)
+            return false;
+        var isUndeclared = !_clusterFiles.IsDeclared && !(await Server.ReadNodesAsync()).IsMember;
+        _state = _state with { IsUndeclared = isUndeclared };
+        return isUndeclared;
     }
 
     /// <summary>Looks for the other members in the background, once for each server process and IP.</summary>
@@ -302,6 +319,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         public ServerProcess? RejoinedProcess { get; init; }
 
         public string? StableIp { get; init; }
+
+        /// <summary>The last result of <see cref="IsUndeclaredAsync"/>; null before the first.</summary>
+        public bool? IsUndeclared { get; init; }
 
         /// <summary>
         /// The server's state in the current step; null if the step has failed before it observed the server.

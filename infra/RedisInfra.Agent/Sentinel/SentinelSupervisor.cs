@@ -60,6 +60,10 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     /// </summary>
     private async Task<TimeSpan> StartAsync()
     {
+        // Other Sentinels would count this Sentinel, and need more votes for a failover.
+        if (!Pod.ReadMountedList(PodLayout.Sentinels).Contains(Pod.Host))
+            return Wait("this pod isn't declared, so no Sentinel starts");
+
         var term = SentinelPlanner.ToMonitor(await _peers.QueryAsync(new(Pod.Host)));
         if (term == Term.None)
             return Wait("no master is known yet");

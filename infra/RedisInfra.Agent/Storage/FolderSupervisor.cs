@@ -119,6 +119,8 @@ internal sealed class FolderSupervisor : Supervisor
             return $"no server starts, because {misfit.Reason}. Run redisinfra up: it says how to go on";
         }
 
+        if (IsUndeclared(assignment))
+            return "no server starts, because this pod isn't declared";
         if (!TryToAcquireLeases())
             return "another pod holds the lease of the data folder, so this server waits until that one has stopped";
 
@@ -127,6 +129,18 @@ internal sealed class FolderSupervisor : Supervisor
             return "the data folder has changed while its lease was acquired";
         Accept();
         return null;
+    }
+
+    /// <summary>
+    /// Whether somebody has added this pod to servers without replication. It must not claim a folder that has no
+    /// owner yet, because all pods of a standalone server mount the same folder.
+    /// </summary>
+    private bool IsUndeclared(FolderAssignment assignment)
+    {
+        if (_kind != ServerKind.Server || assignment.Members.Count == 0)
+            return false;
+        var isDeclared = assignment.Members.Contains(Pod.Variable(PodLayout.Member));
+        return !isDeclared && _folders.Any(folder => folder.ReadRecord() is null);
     }
 
     /// <summary>

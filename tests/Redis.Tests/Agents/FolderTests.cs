@@ -103,6 +103,18 @@ public sealed class FolderTests : AgentTest
         Assert.Equal(LeasePlanner.Nobody, LeasePlanner.HolderOf(Lease));
     }
 
+    [Fact]
+    public async Task SecondPod_IsNotDeclaredAndComesFirst_LeavesTheEmptyFolderToTheDeclaredPod()
+    {
+        await using var second = await CreateSecondAsync(s_assignment with { Members = ["cache-0"] }, "cache-1");
+        await second.UntilLoggedAsync("this pod isn't declared", Deadline);
+
+        await StartWithKeyAsync();
+
+        var reply = await second.CallAsync(new AgentCall.CheckHealth(), Deadline);
+        Assert.True(reply is { Outcome: AgentOutcome.Done, Status.IsReady: false, Health.Info: "" });
+    }
+
     [Theory]
     [InlineData(FolderAction.Adopt, "value")]
     [InlineData(FolderAction.Discard, "")]

@@ -173,6 +173,12 @@ public static class MemberPlanner
     private static MemberDecision PlanFollowing(MemberInput input, MemberReport master)
     {
         var self = input.Self;
+
+        // A pod that somebody has added by hand must not replace the master, because the next update removes it.
+        var isNewcomer = !self.HasJoined && self.Upstream != master.Host;
+        if (isNewcomer && !input.Set.DeclaredMembers.Contains(self.Host))
+            return Hold("this pod isn't declared, so it doesn't join the set");
+
         var isFollowing = self.Upstream == master.Host && self.UpstreamPort == input.Port;
         if (isFollowing && self.IsLinkUp && self.ReplicationId == master.ReplicationId)
         {

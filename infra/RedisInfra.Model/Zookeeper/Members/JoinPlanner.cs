@@ -35,6 +35,9 @@ public static class JoinPlanner
         var list = string.Concat(Lines(serving, ServerPrefix).Select(line => $"{line}\n"));
         if (!members.Contains(saved.Id))
         {
+            if (saved.Id > input.DeclaredServerCount)
+                return Wait($"server {saved.Id} isn't declared, so it doesn't join the ensemble");
+
             // A leader only compares zxids, so it could mistake the data of another ensemble for a part of its own
             // data.
             return Start("it joins the running ensemble, and copies its data") with

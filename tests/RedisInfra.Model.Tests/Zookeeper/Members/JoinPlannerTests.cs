@@ -81,6 +81,10 @@ public sealed class JoinPlannerTests
         Assert.Equal(hasFiles, decision.SetsDataAside);
     }
 
+    [Fact]
+    public void Next_ServerIsNotDeclared_DoesNotJoinTheRunningEnsemble() =>
+        Assert.False(JoinPlanner.Next(Running(Empty(6))).Starts);
+
     [Theory]
     [InlineData(0, true)]
     [InlineData(1, true)]
