@@ -4,6 +4,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Cluster;
 using RedisInfra.Provider.Construction;
+using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Network;
 using RedisInfra.Provider.Pods;
@@ -46,6 +47,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         [
             new PreflightResource(environment, log, readFacts),
             new ClusterIdentityCheckResource(environment),
+            new HealthCheckResource(environment),
             new PodFilesResource(environment, log),
             new CredentialsResource(environment, log),
             new GeneratedPasswordResource(copies, log),

@@ -110,6 +110,8 @@ internal sealed class BackupJobs
                 {
                     Schedule = schedule,
                     TimeZone = "Etc/UTC",
+                    // An update only reverts the fields that are declared.
+                    Suspend = false,
                     ConcurrencyPolicy = "Forbid",
                     SuccessfulJobsHistoryLimit = 1,
                     FailedJobsHistoryLimit = 1,

@@ -1,5 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Network;
 using RedisInfra.Model.Pods;
 
@@ -25,6 +26,12 @@ internal static class ClusterIps
             .Concat(BusPorts.Select(port => new TcpPort(port, RedisClusterDefaults.BusPort)));
         var pods = scope.Layout.Members.Select(member => member.Pod);
         var spec = new StableIpsSpec(NameOf(scope), [.. pods], [.. ports], Labels.Create(scope.Name, Role));
+        foreach (var pod in pods)
+        {
+            var service = new DeclaredObject(Kinds.Service, StableIpsSpec.ServiceOf(pod));
+            scope.Inventory.Add(service with { Selector = ServiceBuilder.SelectPod([], pod) });
+        }
+
         var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };
         // Waits for the credentials' Secret, which refuses a deployment with the same name from another Pulumi state.
         return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];

@@ -4,6 +4,7 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;
 
@@ -31,6 +32,10 @@ internal static class ClusterChecks
     public static void DeclareFirst(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
     {
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
+        if (!scope.IsNested)
+            args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
+        if (scope.AllowDataLoss is { } consent)
+            args.AllowDataLoss = consent;
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
 
         var name = scope.ChildName("mark");
@@ -42,7 +47,7 @@ internal static class ClusterChecks
 
         // Mocks of users' tests may return no metadata.
         var spec = marker.Metadata.Apply(
-            created => new ClusterIdentityCheckSpec(scope.Subject) { Mark = name, MarkUid = created?.Uid ?? "" });
+            created => new ClusterIdentityCheckSpec(scope.Subject, name, created?.Uid ?? ""));
         var check = new ClusterIdentityCheck(
             scope.ChildName("first-check"), new(spec) { Kubernetes = scope.Kubernetes },
             scope.Child(preflight, marker));
@@ -50,9 +55,9 @@ internal static class ClusterChecks
     }
 
     /// <summary>
-    /// Declares a check that depends on all other children, and so is deleted before them. The Kubernetes provider
-    /// deletes objects by name in whichever cluster is selected. If that is another cluster, or if the component is
-    /// protected, deleting this check fails first.
+    /// Declares the health check, which depends on all other children, and so is deleted before them. The Kubernetes
+    /// provider deletes objects by name in whichever cluster is selected. If that is another cluster, or if the
+    /// component is protected, deleting this check fails first.
     /// </summary>
     public static void DeclareLast(ComponentScope scope)
     {
@@ -60,9 +65,9 @@ internal static class ClusterChecks
         if (scope.IsNested)
             return;
 
-        var spec = new ClusterIdentityCheckSpec(scope.Subject);
-        _ = new ClusterIdentityCheck(
-            scope.ChildName("last-check"), new(spec) { Kubernetes = scope.Kubernetes },
+        _ = new HealthCheck(
+            scope.ChildName("last-check"), new(scope.Inventory.Declaration) { Kubernetes = scope.Kubernetes },
             scope.ProtectedChild([.. scope.Children]));
+        scope.Inventory.Complete(scope.Namespace);
     }
 }

@@ -20,6 +20,14 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input("kubernetes", required: true)]
         public required Input<KubernetesTargetArgs> Kubernetes { get; init; }
 
+        /// <summary>The component's objects. A nested component has none: its parent lists them.</summary>
+        [Input(Model.Health.Declared.Declaration.InputName)]
+        public InputJson? Declaration { get; set; }
+
+        /// <summary>The consent to revert changes from outside although that loses writes.</summary>
+        [Input("allowDataLoss")]
+        public Input<string>? AllowDataLoss { get; set; }
+
         /// <summary>Set by the provider: the pods that aren't ready.</summary>
         [Input("unready")]
         public InputList<string>? Unready { get; }

@@ -171,6 +171,12 @@ internal sealed class PreflightBuilder
         AddPermission(CoreGroup, ["resourcequotas"], ["list"]);
         AddPermission("apps", ["controllerrevisions", "replicasets"], ["list"]);
 
+        // Needed to find out what else serves the clients, and what was changed by hand.
+        AddPermission("discovery.k8s.io", ["endpointslices"], ["list"]);
+        AddPermission(CoreGroup, ["persistentvolumeclaims"], ["list"]);
+        AddPermission("apps", ["deployments"], ["list"]);
+        AddPermission("policy", ["poddisruptionbudgets"], ["list"]);
+
         // Needed to call the agents. The API server treats the WebSocket of a tunnel as get, and from Kubernetes 1.35
         // on also as create.
         AddPermission(CoreGroup, ["pods/portforward"], ["get", "create"]);

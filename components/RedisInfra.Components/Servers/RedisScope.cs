@@ -13,6 +13,8 @@ internal abstract class RedisScope(ComponentResource parent, string name, Compon
 
     public override IReadOnlyList<string> Aliases => Args.Aliases;
 
+    public override string? AllowDataLoss => (Args as RedisServerArgs)?.AllowDataLoss;
+
     public bool HasBackups => Args.Backups is not null;
 
     /// <summary>The role of each declared restore: see <see cref="RestoreJob.RoleOf"/>.</summary>

@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components;
 
@@ -69,6 +70,12 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// <summary>The children that are declared so far.</summary>
     public List<Resource> Children { get; } = [];
 
+    /// <summary>The Kubernetes objects of <see cref="TopComponent"/>.</summary>
+    public Inventory Inventory => Inventory.For(TopComponent);
+
+    /// <summary>The consent to losses, from all arguments that have one: codes, separated by commas.</summary>
+    public virtual string? AllowDataLoss => null;
+
     /// <summary>The domain of the pods of a headless Service.</summary>
     public Output<string> DomainOf(string service) => NamespaceDomain.Apply(domain => $"{service}.{domain}");
 
@@ -86,7 +93,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
             Parent = Parent,
             // Ordinary changes replace or delete almost every kind of child, so only a few children inherit Protect.
             Protect = false,
-            ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect },
+            ResourceTransformations = { DeclaredObjects.CheckFor(this), AllowReplacement, Collect, Inventory.Add },
         };
         if (_prerequisite is not null)
             options.DependsOn.Add(_prerequisite);
@@ -128,7 +135,12 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         {
             Name = name,
             Labels = labels,
-            Annotations = { ["pulumi.com/patchManager"] = "pulumi-redisinfra" },
+            Annotations =
+            {
+                ["pulumi.com/patchManager"] = DeclaredObject.FieldManager,
+                // An update reverts what was changed with kubectl. The preflight refuses that where it loses writes.
+                ["pulumi.com/patchForce"] = "true",
+            },
         };
         if (ns is not null)
             metadata.Namespace = ns;

@@ -37,7 +37,7 @@ internal sealed class DeclaredObjects
     }
 
     /// <summary>The Kubernetes objects that a resource creates; null if it creates none.</summary>
-    private static Output<ImmutableArray<ObjectId>>? ObjectsOf(Resource resource, ResourceArgs args)
+    public static Output<ImmutableArray<ObjectId>>? ObjectsOf(Resource resource, ResourceArgs args)
     {
         if (args is IDeclaresObjects declaring)
             return declaring.Objects;

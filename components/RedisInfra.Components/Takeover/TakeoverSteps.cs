@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 
@@ -71,6 +72,11 @@ internal sealed class TakeoverSteps
             return lastSteps;
 
         var routes = Routes().Apply(declared => declared with { AllowDataLoss = AllowedLoss() });
+        // A rehearsal switches nothing, and an alias in another namespace is only a DNS name without endpoints.
+        var isRehearsal = _scope.Args.TakeOver is { Rehearse: true };
+        foreach (var alias in _scope.Aliases.Where(alias => !isRehearsal && !alias.Contains('/')))
+            _scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
+
         var args = new SpecArgs<AliasRoutes>(routes) { Kubernetes = _scope.Kubernetes };
         return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(lastSteps))];
     }

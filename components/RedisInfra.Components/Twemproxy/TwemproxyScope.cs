@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
@@ -10,6 +11,18 @@ internal sealed class TwemproxyScope(
     : RedisScope(component, spec.Name, target)
 {
     public override TwemproxyPoolArgs Args => args;
+
+    /// <summary>The word "always" only counts if all pools have it, because they share their Service.</summary>
+    public override string? AllowDataLoss
+    {
+        get
+        {
+            var words = Args.Pools.Select(pool => Consent.Words(pool.AllowDataLoss ?? "")).ToList();
+            var isAlways = words.All(ofPool => ofPool.Contains(Consent.Always));
+            var allowed = words.SelectMany(ofPool => ofPool).Distinct().Where(word => isAlways || word != Consent.Always);
+            return allowed.Any() ? string.Join(',', allowed) : null;
+        }
+    }
 
     public TwemproxySpec Spec { get; } = spec;
 

@@ -9,6 +9,8 @@ internal sealed class ZookeeperScope(
 {
     public override ZookeeperEnsembleArgs Args => args;
 
+    public override string? AllowDataLoss => Args.AllowDataLoss;
+
     public ZookeeperSpec Spec { get; } = spec;
 
     /// <summary>The ports for clients.</summary>

@@ -8,7 +8,8 @@ namespace RedisInfra.Agent;
 /// <summary>Answers <see cref="AgentCall.CheckHealth"/> for a Redis server or a Sentinel.</summary>
 internal sealed class ServerHealth(ServerFiles files, LocalServer server)
 {
-    private const string FullSyncs = "sync_full";
+    /// <summary>Each refused partial sync becomes a full sync. Unlike sync_full, this doesn't count backups.</summary>
+    private const string FullSyncs = "sync_partial_err";
 
     /// <summary>Redis 7.0 doesn't have this counter.</summary>
     private const string BufferDisconnections = "client_output_buffer_limit_disconnections";

@@ -11,12 +11,6 @@ public static class ProviderErrors
         Cause: "Its id doesn't name its members.",
         Remedy: "Declare the deployment and run up, which adopts running servers.");
 
-    public static readonly DiagnosticDescriptor CannotRefresh = new(
-        "RI3024",
-        Text: "A refresh can't reach the servers of a deployment.",
-        Cause: "They may still exist, so the stack's state stays unchanged.",
-        Remedy: "Check their pods, and refresh again.");
-
     public static readonly DiagnosticDescriptor InvalidInput = new(
         "RI3103",
         Text: "An input of a RedisInfra resource is unknown or missing, or has an invalid value.",

@@ -9,4 +9,8 @@ namespace RedisInfra.Model.Network;
 /// <param name="Labels">The labels of the Services and the Secret.</param>
 public sealed record StableIpsSpec(
     string Name, ImmutableArray<string> Pods, ImmutableArray<TcpPort> Ports,
-    IReadOnlyDictionary<string, string> Labels);
+    IReadOnlyDictionary<string, string> Labels)
+{
+    /// <summary>The name of the Service of a pod.</summary>
+    public static string ServiceOf(string pod) => $"{pod}-ip";
+}

@@ -1,12 +1,7 @@
 namespace RedisInfra.Model.Preflight;
 
-/// <summary>A check that a component stays in one Kubernetes cluster.</summary>
-/// <param name="Subject">The component in messages.</param>
-public sealed record ClusterIdentityCheckSpec(string Subject)
-{
-    /// <summary>The name of a ConfigMap that the Kubernetes provider has created; null for none.</summary>
-    public string? Mark { get; init; }
-
-    /// <summary>The uid of that ConfigMap.</summary>
-    public string? MarkUid { get; init; }
-}
+/// <summary>The proof that both providers of a component use the same Kubernetes cluster.</summary>
+/// <param name="Subject">The component in messages: <c>RedisCluster "cache"</c>.</param>
+/// <param name="Mark">The name of a ConfigMap that the Kubernetes provider has created.</param>
+/// <param name="MarkUid">The UID that the Kubernetes provider has seen.</param>
+public sealed record ClusterIdentityCheckSpec(string Subject, string Mark, string MarkUid);

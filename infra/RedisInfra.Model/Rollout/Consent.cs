@@ -63,7 +63,8 @@ public sealed record Consent(string Allowed, string Change)
 
     private string CodeFor(string findingCode) => Prefix + Hash([Change, findingCode]);
 
-    internal static string[] Words(string allowed) =>
+    /// <summary>The words in a value of AllowDataLoss.</summary>
+    public static string[] Words(string allowed) =>
         allowed.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
     internal static string Hash(string[] parts)

@@ -23,14 +23,23 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         _ => $"the PersistentVolume of PVC {Pvc} no longer exists",
     };
 
+    private string Rescue
+    {
+        get
+        {
+            var keep = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
+            return $"Leave the pod running, and don't drain its node. {keep}Save the data and repair the PVC as "
+                + "docs/how-to/deleted-pvc.md describes";
+        }
+    }
+
+    /// <summary>The finding while the pod runs, which says how to save its data.</summary>
+    /// <param name="pod">The pod that has mounted the volume.</param>
+    public Diagnostic Warning(string pod) =>
+        HealthErrors.VolumeDeleted.At(pod, $"The pod runs, but {Description}.", remedy: $"{Rescue}.");
+
     /// <summary>The refusal to restart a pod, which says how to save its data.</summary>
     /// <param name="pod">The pod that has mounted the volume.</param>
-    public Diagnostic Refusal(string pod)
-    {
-        var keepVolume = Volume is null ? "" : $"Keep the volume with kubectl patch pv {Volume} -p '{RetainPatch}'. ";
-        return StorageErrors.VolumeDeleted.At(
-            pod, $"The pod has to restart, and {Description}.",
-            remedy: $"Leave the pod running, and don't drain its node. {keepVolume}Save the data and repair the PVC as "
-                + "docs/how-to/deleted-pvc.md describes, then run up again.");
-    }
+    public Diagnostic Refusal(string pod) => StorageErrors.VolumeDeleted.At(
+        pod, $"The pod has to restart, and {Description}.", remedy: $"{Rescue}, then run up again.");
 }

@@ -90,8 +90,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     }
 
     /// <summary>
-    /// Reads the live state. An empty id tells the engine that the cluster doesn't exist any more. An unreachable
-    /// cluster is an error instead, because it may still exist.
+    /// Reads the live state. An empty id tells the engine that the cluster doesn't exist any more. If members are
+    /// unreachable, the state stays as it is: they may still exist, and the refresh may find the object that they lack.
     /// </summary>
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
@@ -106,11 +106,11 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var unreachable = observed.Unreachable.ToList();
         if (unreachable.Count > 0)
         {
-            var who = string.Join("; ", unreachable.Select(view =>
-                $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
-            throw new UnreachableException(ProviderErrors.CannotRefresh.At(
-                inputs.Where, $"The state of these members can't be read: {who}."));
+            var reasons = unreachable.Select(view => (view.Member.Name, view.Detail));
+            await log.UncheckedAsync(request.Urn, Unchecked.Create("the state", reasons));
+            return await base.ReadAsync(request, cancellationToken);
         }
+
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(MaxReportedErrors))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());

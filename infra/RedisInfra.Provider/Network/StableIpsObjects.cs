@@ -12,7 +12,7 @@ internal static class StableIpsObjects
 {
     private const string Label = "redisinfra.io/listed-in";
 
-    public static string ServiceNameOf(string pod) => $"{pod}-ip";
+    public static string ServiceNameOf(string pod) => StableIpsSpec.ServiceOf(pod);
 
     extension(Inputs<StableIpsSpec> inputs)
     {

@@ -4,6 +4,7 @@ using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -23,6 +24,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     private const string UnreadyName = "unready";
 
     private readonly UnreadyPods _unready = new(environment, log);
+    private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
     /// <summary>
@@ -52,6 +54,11 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         failures.AddRange(findings.Select(finding => new CheckFailure("", finding.ToString())));
         if (failures.Count > 0)
             return bag;
+
+        var refusals = await _outsideChanges.ReviewAsync(request.Urn, request.OldInputs, bag, cancellationToken);
+        failures.AddRange((refusals ?? []).Select(refusal => new CheckFailure("", refusal.ToString())));
+        if (refusals is null)
+            bag = ForcedUpdate.Request(bag, request.OldInputs);
         if (DeploymentNeeds.From(bag) is not { Kubernetes: { Namespace.Length: > 0 } settings, OwnPods: { } selector })
             return bag;
 
@@ -90,12 +97,30 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         if (await ForeignObjects.FindAsync(environment, old, needs, cancellationToken) is [_, ..] conflicts)
             throw new DiagnosticException([.. conflicts]);
 
+        if (change.OldInputs is { } oldInputs && change.Inputs.Bag.ContainsKey(ForcedUpdate.Name))
+            await RefuseLossesAsync(change.Urn, oldInputs.Bag, change.Inputs.Bag, cancellationToken);
         if (needs.OwnPods is { } selector && change.Inputs.Find<string[]>(UnreadyName) is [_, ..] unready)
             _ = _unready.WatchAsync(change.Urn, settings, selector, [.. unready]);
     }
 
     protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
         new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
+
+    /// <summary>Check passes and forces an update if it can't read the objects, so the update needs an answer.</summary>
+    private async Task RefuseLossesAsync(
+        Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken)
+    {
+        var refusals = await _outsideChanges.ReviewAsync(urn, oldInputs, newInputs, cancellationToken);
+        if (refusals is null)
+        {
+            throw new UnreachableException(HealthErrors.ObjectsUnchecked.At(
+                DeploymentNeeds.From(newInputs).Subject,
+                "It isn't known whether the update would revert changes that were made by hand."));
+        }
+
+        if (refusals.Count > 0)
+            throw new DiagnosticException(refusals);
+    }
 
     private async Task EnsureNamespaceAsync(
         string subject, KubernetesSettings settings, CancellationToken cancellationToken)

@@ -3,7 +3,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Sentinel.Declared;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -98,9 +97,10 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);
         if (!observed.Answering.Any() && !observed.Watching.Any())
         {
-            throw new UnreachableException(
-                ProviderErrors.CannotRefresh.At(inputs.Where, "No server and no Sentinel answers."));
+            await log.UncheckedAsync(request.Urn, new Unchecked("the state", "no server and no Sentinel answers"));
+            return await base.ReadAsync(request, cancellationToken);
         }
+
         var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in errors.Take(10))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());

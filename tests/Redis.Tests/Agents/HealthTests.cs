@@ -58,7 +58,7 @@ public sealed class HealthTests : AgentTest
     }
 
     [Fact]
-    public async Task CheckHealth_UnfinishedRestoreAndAFullSync_AreReported()
+    public async Task CheckHealth_UnfinishedRestoreAndABackup_OnlyReportsTheRestore()
     {
         await StartAsync();
         await Pod.SendAsync(Deadline, ServerMarker.Restore.Write("backup-1"));
@@ -70,7 +70,7 @@ public sealed class HealthTests : AgentTest
         var health = await CheckAsync();
 
         Assert.Equal("backup-1", health.Restore);
-        Assert.Equal(1, health.RecentFullSyncs);
+        Assert.Equal(0, health.RecentFullSyncs);
     }
 
     /// <summary>As with a long KEYS.</summary>

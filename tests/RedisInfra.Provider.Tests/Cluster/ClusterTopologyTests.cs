@@ -137,13 +137,13 @@ public sealed class ClusterTopologyTests
     }
 
     [Fact]
-    public async Task Read_PodsExistButDontAnswer_AnErrorNotGone()
+    public async Task Read_PodsExistButDontAnswer_IsntGone()
     {
         _pods.Ips["cache-0-0"] = "10.0.0.1";
 
-        var failed = await Assert.ThrowsAsync<UnreachableException>(ReadAsync);
+        var read = await ReadAsync();
 
-        Assert.Contains("RI3024", failed.Message);
+        Assert.NotEqual("", read.Id);
     }
 
     [Fact]

@@ -1,0 +1,130 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using Pulumi;
+using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
+using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using Pulumi.Kubernetes.Types.Inputs.Policy.V1;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Components;
+
+/// <summary>
+/// Collects the Kubernetes objects of a component and of its nested components while they are declared, so that no
+/// component needs a list of its objects.
+/// </summary>
+/// <remarks>
+/// The preflight gets the result as an input, and all objects depend on the preflight. So the inventory must never read
+/// a value that comes from another child of the component: it would wait for ever.
+/// </remarks>
+internal sealed class Inventory
+{
+    private static readonly ConditionalWeakTable<Resource, Inventory> s_byComponent = [];
+
+    private readonly List<ResourceTransformationArgs> _children = [];
+    private readonly List<DeclaredObject> _ofOwnProvider = [];
+    private readonly Dictionary<string, int> _sizes = [];
+    private readonly TaskCompletionSource<string?> _namespace = new();
+
+    private Inventory() => Declaration = Output.Create(ReadAsync());
+
+    /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
+    public Output<Declaration> Declaration { get; }
+
+    public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
+
+    /// <summary>The transformation that adds a child.</summary>
+    public ResourceTransformationResult? Add(ResourceTransformationArgs child)
+    {
+        _children.Add(child);
+        return null;
+    }
+
+    /// <summary>Adds an object that a resource of our provider creates.</summary>
+    public void Add(DeclaredObject declared) => _ofOwnProvider.Add(declared);
+
+    /// <summary>Sets the size of a StatefulSet whose input is the output of a drain.</summary>
+    public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
+
+    /// <summary>Says that all children are declared.</summary>
+    public void Complete(Output<string> @namespace) => _ = CompleteAsync(@namespace);
+
+    private async Task CompleteAsync(Output<string> @namespace)
+    {
+        try
+        {
+            _namespace.SetResult(await Inputs.KnownAsync<string>(@namespace).ConfigureAwait(false));
+        }
+        catch (Exception refusal)
+        {
+            _namespace.SetException(refusal);
+        }
+    }
+
+    private async Task<Declaration> ReadAsync()
+    {
+        var ownNamespace = await _namespace.Task.ConfigureAwait(false);
+        var objects = new List<DeclaredObject>(_ofOwnProvider);
+        foreach (var child in _children)
+        {
+            // A Service that the deployment only keeps for its successor may lead anywhere.
+            if (child.Options.IgnoreChanges.Contains("spec"))
+                continue;
+            foreach (var id in await IdsOfAsync(child).ConfigureAwait(false))
+            {
+                var isElsewhere = id.Namespace.Length > 0 && id.Namespace != ownNamespace;
+                var declared = new DeclaredObject(id.Kind, id.Name) { Namespace = isElsewhere ? id.Namespace : null };
+                objects.Add(await WithPodsAsync(declared, child).ConfigureAwait(false));
+            }
+        }
+
+        return new Declaration([.. objects.OrderBy(declared => $"{declared}", StringComparer.Ordinal)]);
+    }
+
+    /// <summary>An object whose name isn't known yet doesn't exist yet either.</summary>
+    private static async Task<ImmutableArray<ObjectId>> IdsOfAsync(ResourceTransformationArgs child)
+    {
+        if (DeclaredObjects.ObjectsOf(child.Resource, child.Args) is not { } ids)
+            return [];
+        return await Inputs.KnownValueAsync<ImmutableArray<ObjectId>>(ids).ConfigureAwait(false) ?? [];
+    }
+
+    private async Task<DeclaredObject> WithPodsAsync(DeclaredObject declared, ResourceTransformationArgs child)
+    {
+        var labels = child.Args switch
+        {
+            StatefulSetArgs { Spec: { } spec } => spec.Apply(known => LabelsOf(known.Selector)),
+            DeploymentArgs { Spec: { } spec } => spec.Apply(known => LabelsOf(known.Selector)),
+            PodDisruptionBudgetArgs { Spec: { } spec } => spec.Apply(known => LabelsOf(known.Selector!)),
+            ServiceArgs { Spec: { } spec } => spec.Apply(known => known.Selector.ToOutput()),
+            _ => null,
+        };
+        if (labels is null)
+            return declared;
+
+        var selector = await Inputs.KnownAsync<ImmutableDictionary<string, string>>(labels).ConfigureAwait(false);
+        var isScaledByOthers = child.Options.IgnoreChanges.Contains("spec.replicas");
+        return declared with
+        {
+            Selector = selector?.ToImmutableSortedDictionary(StringComparer.Ordinal),
+            Replicas = isScaledByOthers ? null : await ReplicasOfAsync(declared.Name, child.Args).ConfigureAwait(false),
+        };
+    }
+
+    private async Task<int?> ReplicasOfAsync(string name, ResourceArgs args)
+    {
+        if (args is StatefulSetArgs && _sizes.TryGetValue(name, out var size))
+            return size;
+
+        var replicas = args switch
+        {
+            StatefulSetArgs { Spec: { } spec } => spec.Apply(known => known.Replicas ?? 1),
+            DeploymentArgs { Spec: { } spec } => spec.Apply(known => known.Replicas ?? 1),
+            _ => null,
+        };
+        return replicas is null ? null : await Inputs.KnownValueAsync<int>(replicas).ConfigureAwait(false);
+    }
+
+    private static Output<ImmutableDictionary<string, string>> LabelsOf(Input<LabelSelectorArgs> selector) =>
+        selector.Apply(known => known.MatchLabels.ToOutput());
+}

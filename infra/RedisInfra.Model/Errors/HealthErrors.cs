@@ -1,0 +1,266 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The findings of status, the preview and up about the health of a deployment.</summary>
+public static class HealthErrors
+{
+    public static readonly DiagnosticDescriptor ObjectMissing = new(
+        "RI4901",
+        Text: "A declared object doesn't exist.",
+        Cause: "It was deleted, or an update hasn't finished.",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which creates it.");
+
+    public static readonly DiagnosticDescriptor ObjectTerminating = new(
+        "RI4902",
+        Text: "A declared object is being deleted.",
+        Cause: "A deletion can't be undone.",
+        Remedy: "Find out why a finalizer keeps the object. When the object is gone, run `redisinfra up`, which "
+            + "creates it again.");
+
+    public static readonly DiagnosticDescriptor WorkloadScaled = new(
+        "RI4903",
+        Text: "A workload was scaled by hand.",
+        Cause: "",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that. To keep the new size, declare it "
+            + "first.");
+
+    public static readonly DiagnosticDescriptor SelectorChanged = new(
+        "RI4904",
+        Text: "The selector of a Service or of a PodDisruptionBudget isn't the declared one.",
+        Cause: "",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that. If the error remains, remove the "
+            + "labels that were added to the selector with kubectl edit.");
+
+    public static readonly DiagnosticDescriptor Suspended = new(
+        "RI4905",
+        Text: "The CronJob of backups or of test restores is suspended, or a Deployment is paused.",
+        Cause: "It does nothing until it is resumed.",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which resumes it.");
+
+    public static readonly DiagnosticDescriptor ObjectChanged = new(
+        "RI4906",
+        Text: "Declared fields of an object were changed by hand.",
+        Cause: "",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that. To keep the change, declare it "
+            + "first.");
+
+    public static readonly DiagnosticDescriptor StateOutdated = new(
+        "RI4907",
+        Text: "The object was written or created again since Pulumi has last read it.",
+        Cause: "",
+        Remedy: "The next `redisinfra up` reads it again, and reverts what differs.");
+
+    public static readonly DiagnosticDescriptor NeedsReplacement = new(
+        "RI4908",
+        Text: "An object was created again, and a field that can't change has another value.",
+        Cause: "Pulumi would delete the object, and with it pods or data.",
+        Remedy: "Create the object again as it was declared: see docs/how-to/deleted-pvc.md.");
+
+    public static readonly DiagnosticDescriptor UpdateUnfinished = new(
+        "RI4909",
+        Text: "An update is running, or hasn't finished.",
+        Cause: "",
+        Remedy: "If no update is running, run `redisinfra up`, which continues.");
+
+    public static readonly DiagnosticDescriptor MountedSecretMissing = new(
+        "RI4910",
+        Text: "A Secret that the pods mount doesn't exist, or is being deleted.",
+        Cause: "A pod that restarts can't start without it.",
+        Remedy: "Run `redisinfra up` when the Secret is gone, which creates the Secrets of RedisInfra again. Restore "
+            + "a Secret of your own yourself.");
+
+    public static readonly DiagnosticDescriptor VolumeDeleted = new(
+        "RI4911",
+        Text: "A PVC or PersistentVolume with data is being deleted, is gone, or was created again.",
+        Cause: "The data is lost when the pod restarts.",
+        Remedy: "Leave the pod running, and don't drain its node. Save the data and repair the PVC as "
+            + "docs/how-to/deleted-pvc.md describes.");
+
+    public static readonly DiagnosticDescriptor NotRepaired = new(
+        "RI4912",
+        Text: "The update has made its other changes, but the deployment still isn't as declared.",
+        Cause: "The following errors say why.",
+        Remedy: "Correct them, and run up again. Plain pulumi only repairs objects with --refresh.");
+
+    public static readonly DiagnosticDescriptor SurplusPod = new(
+        "RI4920",
+        Text: "The pod isn't declared: its workload was scaled by hand.",
+        Cause: "It has no data of its own.",
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which removes it.");
+
+    public static readonly DiagnosticDescriptor SurplusServer = new(
+        "RI4921",
+        Text: "The workload was scaled by hand, and this server may have writes that no other server has.",
+        Cause: "Reverting the change removes the server.",
+        Remedy: "Save the keys that you need with `redisinfra connect`, or declare as many replicas as the workload "
+            + "has now.");
+
+    public static readonly DiagnosticDescriptor ForeignPod = new(
+        "RI4922",
+        Text: "A pod that isn't declared has the labels of the deployment.",
+        Cause: "The deployment's Services send clients to it.",
+        Remedy: "Remove these labels from the pod and from its workload. If it is a server, compare its keys with "
+            + "the deployment's keys first.");
+
+    public static readonly DiagnosticDescriptor ForeignEndpoints = new(
+        "RI4923",
+        Text: "A Service of the deployment leads to something else than its pods.",
+        Cause: "Clients may have written to both sides.",
+        Remedy: "Stop what has changed the Service, such as a Helm release, and remove EndpointSlices that were "
+            + "added by hand. Compare the keys of both sides before you run `redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor ForeignVolumeUser = new(
+        "RI4924",
+        Text: "A pod that doesn't belong to the deployment mounts one of its PVCs.",
+        Cause: "Two writers damage each other's files.",
+        Remedy: "Stop that pod when it has done its work.");
+
+    public static readonly DiagnosticDescriptor SecondBudget = new(
+        "RI4925",
+        Text: "A PodDisruptionBudget that isn't declared selects pods that already have one.",
+        Cause: "Kubernetes can't evict such pods, so node drains and restarts hang.",
+        Remedy: "Delete this PodDisruptionBudget, or change its selector.");
+
+    public static readonly DiagnosticDescriptor NodeNotReady = new(
+        "RI4930",
+        Text: "A node isn't ready.",
+        Cause: "Its pods may be down, or may still serve clients that reach them.",
+        Remedy: "Bring the node back. Don't delete the Node or its pods unless you know that the machine is off: see "
+            + "docs/how-to/troubleshooting.md.");
+
+    public static readonly DiagnosticDescriptor NodeUnreachable = new(
+        "RI4931",
+        Text: "The API server can't reach the node.",
+        Cause: "Its pods may be down, or may still serve their clients.",
+        Remedy: "Check the node with kubectl describe node. Don't delete the Node or its pods unless you know that "
+            + "the machine is off.");
+
+    public static readonly DiagnosticDescriptor NodeUnderPressure = new(
+        "RI4932",
+        Text: "A node is short of memory, disk or process ids.",
+        Cause: "Its kubelet evicts pods, and doesn't respect PodDisruptionBudgets.",
+        Remedy: "Free that resource on the node, or drain the node.");
+
+    public static readonly DiagnosticDescriptor PodMissing = new(
+        "RI4933",
+        Text: "A declared pod doesn't exist.",
+        Cause: "",
+        Remedy: "If its workload exists, see why it creates no pod with kubectl get events.");
+
+    public static readonly DiagnosticDescriptor PodNotReady = new(
+        "RI4934",
+        Text: "A pod isn't ready.",
+        Cause: "",
+        Remedy: "If that doesn't pass, see kubectl describe pod and the log of its container agent.");
+
+    public static readonly DiagnosticDescriptor CertificateExpired = new(
+        "RI4940",
+        Text: "A certificate has expired, or isn't valid yet.",
+        Cause: "Clients and servers refuse new TLS connections.",
+        Remedy: "Renew the certificate: see docs/how-to/tls.md. Running pods load it without a restart.");
+
+    public static readonly DiagnosticDescriptor CertificateExpires = new(
+        "RI4941",
+        Text: "A certificate is in the last third of its validity.",
+        Cause: "",
+        Remedy: "Renew the certificate: see docs/how-to/tls.md. `redisinfra up` renews the certificates that it has "
+            + "generated.");
+
+    public static readonly DiagnosticDescriptor DiskFull = new(
+        "RI4942",
+        Text: "The volume of a server is full.",
+        Cause: "",
+        Remedy: "Declare a larger size for the storage, and run `redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor DiskNearlyFull = new(
+        "RI4943",
+        Text: "The volume of a server is 90 % full or more.",
+        Cause: "A server with a full volume refuses writes.",
+        Remedy: "Declare a larger size for the storage, and run `redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor TooManyClients = new(
+        "RI4944",
+        Text: "A server has 90 % or more of the connections that maxclients allows.",
+        Cause: "",
+        Remedy: "Find the application that keeps its connections open, or raise maxclients in config and run "
+            + "`redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor RefusesClients = new(
+        "RI4945",
+        Text: "A server runs, but doesn't serve new clients.",
+        Cause: "",
+        Remedy: "Look for a slow command or script with SLOWLOG GET, and read the server's log.");
+
+    public static readonly DiagnosticDescriptor RefusesWrites = new(
+        "RI4946",
+        Text: "A master refuses writes.",
+        Cause: "",
+        Remedy: "Correct the cause that the server names: see docs/how-to/troubleshooting.md.");
+
+    public static readonly DiagnosticDescriptor SaveFailed = new(
+        "RI4947",
+        Text: "The last attempt of the server to write its files has failed.",
+        Cause: "A restart would lose the writes since then.",
+        Remedy: "Read the server's log, and check its volume.");
+
+    public static readonly DiagnosticDescriptor RepeatedFullSyncs = new(
+        "RI4948",
+        Text: "A master has begun several full syncs in a short time.",
+        Cause: "A replica that never finishes its sync can't replace the master.",
+        Remedy: "Declare more memory, or a higher client-output-buffer-limit for replicas in config.");
+
+    public static readonly DiagnosticDescriptor ReplicaLags = new(
+        "RI4949",
+        Text: "A replica is far behind its master.",
+        Cause: "A failover would lose these writes.",
+        Remedy: "Check the replica's CPU limit, its volume and the network between the two.");
+
+    public static readonly DiagnosticDescriptor ProxyKilled = new(
+        "RI4950",
+        Text: "The process of a proxy has ended unexpectedly.",
+        Cause: "Each time, its clients have lost their connections.",
+        Remedy: "Declare more memory for the proxies, and look for clients that don't read their replies.");
+
+    public static readonly DiagnosticDescriptor MajorityLost = new(
+        "RI4960",
+        Text: "The servers that elect a master or a leader have no majority.",
+        Cause: "",
+        Remedy: "Bring back the pods that the other findings name.");
+
+    public static readonly DiagnosticDescriptor NotServing = new(
+        "RI4961",
+        Text: "Some keys have no server that works.",
+        Cause: "",
+        Remedy: "Bring back the pods that the other findings name.");
+
+    public static readonly DiagnosticDescriptor TopologyDiffers = new(
+        "RI4962",
+        Text: "The servers disagree with each other, or with the declaration.",
+        Cause: "That is normal for some seconds after a failover, and while slots move.",
+        Remedy: "If it doesn't pass, run `redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor ServerUnchecked = new(
+        "RI4970",
+        Text: "A server couldn't be checked.",
+        Cause: "",
+        Remedy: "Correct the reason, and check again.");
+
+    public static readonly DiagnosticDescriptor ObjectsUnchecked = new(
+        "RI4971",
+        Text: "Kubernetes objects couldn't be read.",
+        Cause: "",
+        Remedy: "Correct the reason, and check again.");
+
+    public static readonly DiagnosticDescriptor PermissionMissing = new(
+        "RI4972",
+        Text: "Kubernetes objects couldn't be read, because an RBAC permission is missing.",
+        Cause: "",
+        Remedy: "Ask for that permission: see docs/how-to/production.md.");
+
+    public static readonly DiagnosticDescriptor DeclaredRisk = new(
+        "RI4980",
+        Text: "The declaration itself accepts a risk, such as a server without a replica.",
+        Cause: "",
+        Remedy: "If you don't want that risk, declare replicas and persistence.");
+}

@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Health.Declared;
+
+/// <summary>The Kubernetes objects of a deployment, including the objects of its nested components.</summary>
+public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
+{
+    /// <summary>The name of the input of Preflight and HealthCheck that holds the declaration.</summary>
+    public const string InputName = "declaration";
+
+    /// <summary>The StatefulSets and Deployments.</summary>
+    public IEnumerable<DeclaredObject> Workloads =>
+        Objects.Where(declared => declared.Kind is Kinds.StatefulSet or Kinds.Deployment);
+
+    public IEnumerable<DeclaredObject> OfKind(string kind) => Objects.Where(declared => declared.Kind == kind);
+
+    /// <summary>Whether one of the StatefulSets is declared with a pod of this name.</summary>
+    public bool HasPod(string pod) => Workloads.Any(workload => workload.PodNames.Contains(pod));
+}

@@ -1,0 +1,45 @@
+using System.Text.Json.Serialization;
+
+namespace RedisInfra.Model.Health.Declared;
+
+/// <summary>
+/// A Kubernetes object of a deployment. The record only has the fields that decide which pods exist and who reaches
+/// them, because the other fields depend on resources that come after the preflight.
+/// </summary>
+/// <param name="Kind">One of <see cref="Kinds"/>.</param>
+public sealed record DeclaredObject(string Kind, string Name)
+{
+    /// <summary>The field manager with which Pulumi's Kubernetes provider applies the objects.</summary>
+    public const string FieldManager = "pulumi-redisinfra";
+
+    /// <summary>The object's namespace; null for the deployment's namespace, and for a cluster-wide kind.</summary>
+    public string? Namespace { get; init; }
+
+    /// <summary>The number of pods of a workload; null if something else, such as an autoscaler, may set it.</summary>
+    public int? Replicas { get; init; }
+
+    /// <summary>The labels by which a workload, a Service or a PodDisruptionBudget selects its pods.</summary>
+    public IReadOnlyDictionary<string, string>? Selector { get; init; }
+
+    /// <summary>
+    /// Whether the object is a Service among the deployment's aliases. An alias leads to the old servers until a
+    /// takeover switches it, so only the resource that keeps the aliases decides about a switch.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAlias { get; init; }
+
+    /// <summary>What Pulumi's state says about the object. Null in the provider, which can't read the state.</summary>
+    [JsonIgnore]
+    public AppliedObject? Applied { get; init; }
+
+    /// <summary>The names of the pods of a StatefulSet; empty for other kinds.</summary>
+    public IEnumerable<string> PodNames =>
+        Kind == Kinds.StatefulSet ? Enumerable.Range(0, Replicas ?? 0).Select(ordinal => $"{Name}-{ordinal}") : [];
+
+    /// <summary>Whether a pod with these labels matches the selector.</summary>
+    public bool Selects(IReadOnlyDictionary<string, string> labels) =>
+        Selector is { Count: > 0 } && Selector.All(label => labels.GetValueOrDefault(label.Key) == label.Value);
+
+    /// <summary>The object in messages: "Service orders".</summary>
+    public override string ToString() => $"{Kind} {Name}";
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Backups;
+
+namespace RedisInfra.Model.Health.Observed;
+
+/// <summary>
+/// Everything that was read about a deployment at about the same time. Something that isn't listed doesn't exist,
+/// unless <see cref="Gaps"/> says that it couldn't be read.
+/// </summary>
+/// <param name="Time">When the observation began.</param>
+public sealed record Observation(DateTimeOffset Time)
+{
+    /// <summary>
+    /// The declared objects that exist, the Secrets that the deployment's pods mount, and all workloads, Services and
+    /// PodDisruptionBudgets of the namespace.
+    /// </summary>
+    public ImmutableArray<ObservedObject> Objects { get; init; } = [];
+
+    /// <summary>All pods of the namespace that haven't ended, whoever they belong to.</summary>
+    public ImmutableArray<ObservedPod> Pods { get; init; } = [];
+
+    /// <summary>The nodes of the deployment's pods.</summary>
+    public ImmutableArray<ObservedNode> Nodes { get; init; } = [];
+
+    /// <summary>The endpoints of the declared Services.</summary>
+    public ImmutableArray<ObservedEndpoint> Endpoints { get; init; } = [];
+
+    /// <summary>The certificates in the Secrets that the deployment's pods mount.</summary>
+    public ImmutableArray<ObservedCertificate> Certificates { get; init; } = [];
+
+    /// <summary>The Jobs of each declared CronJob.</summary>
+    public ImmutableArray<JobHistory> Backups { get; init; } = [];
+
+    /// <summary>What the servers say about each other; empty if they weren't asked.</summary>
+    public ImmutableArray<ObservedTopology> Topologies { get; init; } = [];
+
+    public ImmutableArray<Gap> Gaps { get; init; } = [];
+
+    /// <summary>The object; null if it doesn't exist, or couldn't be read.</summary>
+    public ObservedObject? Find(string kind, string name) =>
+        Objects.FirstOrDefault(found => found.Kind == kind && found.Name == name);
+
+    /// <summary>Whether the objects of a kind could be read, or at least the one with this name.</summary>
+    public bool Knows(string kind, string? name = null) =>
+        !Gaps.Any(gap => gap.Kind == kind && (gap.Name is null || gap.Name == name));
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Model.Health.Observed;
+
+/// <summary>A Kubernetes object that exists.</summary>
+/// <param name="Content">The whole object, for a comparison with its manifest. It may contain passwords.</param>
+public sealed record ObservedObject(string Kind, string Name, string Uid, JsonObject Content)
+{
+    /// <summary>Whether the object is marked for deletion.</summary>
+    public bool IsTerminating { get; init; }
+
+    public ImmutableArray<string> Finalizers { get; init; } = [];
+
+    /// <summary>The number of pods that a workload asks for.</summary>
+    public int? Replicas { get; init; }
+
+    /// <summary>The selector of a workload, a Service or a PodDisruptionBudget; null if it has none.</summary>
+    public ImmutableArray<LabelRequirement>? Selector { get; init; }
+
+    /// <summary>Whether a CronJob is suspended, or a Deployment is paused.</summary>
+    public bool IsSuspended { get; init; }
+
+    /// <summary>What keeps the data of a workload; null for a workload without data.</summary>
+    public Durability? Durability { get; init; }
+
+    /// <summary>The Secrets without which the pods of a workload can't start.</summary>
+    public ImmutableArray<string> MountedSecrets { get; init; } = [];
+
+    /// <summary>Whether Pulumi has applied the object, as opposed to somebody who has copied or restored it.</summary>
+    public bool IsAppliedByPulumi { get; init; }
+
+    /// <summary>Whether Pulumi has set the current value of <see cref="Replicas"/>.</summary>
+    public bool IsScaledByPulumi { get; init; }
+
+    /// <summary>The field manager that has last changed the content, such as "kubectl-edit"; null if unknown.</summary>
+    public string? ChangedBy { get; init; }
+
+    /// <summary>Whether a pod with these labels matches the selector.</summary>
+    public bool Selects(IReadOnlyDictionary<string, string> labels) =>
+        Selector is { } terms && terms.All(term => term.IsMetBy(labels));
+
+    /// <summary>The object in messages: "Service orders".</summary>
+    public override string ToString() => $"{Kind} {Name}";
+}

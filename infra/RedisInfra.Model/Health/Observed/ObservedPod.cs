@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Health.Observed;
+
+/// <summary>A pod, and what its agent reports.</summary>
+public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<string, string> Labels)
+{
+    /// <summary>The name of the StatefulSet or Deployment that controls the pod; null if there is none.</summary>
+    public string? Workload { get; init; }
+
+    /// <summary>The name of the pod's node; null until the pod is scheduled.</summary>
+    public string? Node { get; init; }
+
+    /// <summary>The container of the pod's server (see <see cref="ServerContainers"/>); "" if it has none.</summary>
+    public string Container { get; init; } = "";
+
+    /// <summary>Whether the kubelet has last reported that this container runs.</summary>
+    public bool IsRunning { get; init; }
+
+    /// <summary>Whether Services send clients to the pod.</summary>
+    public bool IsReady { get; init; }
+
+    public bool IsTerminating { get; init; }
+
+    /// <summary>What Kubernetes says about a pod that isn't ready: "Pending", or "no node takes the pod: …".</summary>
+    public string State { get; init; } = "";
+
+    /// <summary>The names of all PVCs that the pod mounts.</summary>
+    public ImmutableArray<string> Pvcs { get; init; } = [];
+
+    /// <summary>The names of the PVCs with the server's data.</summary>
+    public ImmutableArray<string> DataPvcs { get; init; } = [];
+
+    /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
+    public ImmutableArray<VolumeFault> VolumeFaults { get; init; } = [];
+
+    /// <summary>The Secrets without which the pod can't start.</summary>
+    public ImmutableArray<string> MountedSecrets { get; init; } = [];
+
+    /// <summary>The agent's answer to <see cref="AgentCall.CheckHealth"/>; null if it wasn't asked.</summary>
+    public AgentReply? Agent { get; init; }
+
+    /// <summary>The reason why the agent was asked in vain; null if it has answered, or wasn't asked.</summary>
+    public AgentFailure? AgentFailure { get; init; }
+
+    /// <summary>Whether the pod's server can have data, unlike a Sentinel or a proxy.</summary>
+    public bool IsDataServer => Container is ServerContainers.Redis or ServerContainers.Zookeeper;
+
+    /// <summary>The answer of a Redis server to INFO; null if there is none.</summary>
+    public InfoText? ReadInfo() => Agent?.Health?.Info is { Length: > 0 } info ? InfoText.Parse(info) : null;
+}

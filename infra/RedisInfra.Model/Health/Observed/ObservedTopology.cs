@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Health.Observed;
+
+/// <summary>What the servers of one topology say about each other. A twemproxy deployment has several.</summary>
+public abstract record ObservedTopology
+{
+    private ObservedTopology()
+    {
+    }
+
+    /// <summary>A Redis Cluster, with the view of each declared member.</summary>
+    public sealed record RedisCluster(string Name, ObservedCluster Views) : ObservedTopology;
+
+    /// <summary>A Sentinel set.</summary>
+    public sealed record SentinelSet(DeclaredSet Declared, ObservedSet Views) : ObservedTopology
+    {
+        /// <summary>The name of the pod at an address; the address itself if it isn't declared.</summary>
+        public string NameOf(string endpoint)
+        {
+            var declared = Declared.Members.Concat(Declared.Sentinels)
+                .FirstOrDefault(member => Views.Identity(member.Endpoint) == Views.Identity(endpoint));
+            return declared?.Name ?? endpoint;
+        }
+    }
+
+    /// <summary>A pool of twemproxy, with the answer of each declared shard, in their order.</summary>
+    public sealed record Pool(PoolSpec Declared, ImmutableArray<ShardAnswer> Shards) : ObservedTopology
+    {
+        /// <summary>
+        /// The ring that proxies may serve; null if no shard reports one. A shard may have restarted with an old
+        /// snapshot, so the highest generation counts.
+        /// </summary>
+        public RingFence? Fence =>
+            Shards.Select(shard => shard.Fence).OfType<RingFence>().MaxBy(fence => fence.Generation);
+    }
+
+    /// <summary>A ZooKeeper ensemble.</summary>
+    /// <param name="Configuration">The newest configuration; null if no server reports one.</param>
+    /// <param name="Servers">The declared servers, and others that the configuration has.</param>
+    /// <param name="Split">The finding if there are several leaders or configurations; otherwise null.</param>
+    public sealed record Ensemble(
+        EnsembleSpec Declared, ZookeeperConfiguration? Configuration, ImmutableArray<EnsembleAnswer> Servers,
+        Diagnostic? Split) : ObservedTopology;
+}

@@ -1,0 +1,164 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>Nothing but the declared pods serves the deployment's clients, or uses its volumes.</summary>
+internal sealed class ExclusivityRules(Declaration declaration, Observation observation, PodRoster roster)
+{
+    public IEnumerable<Finding> Check() =>
+    [
+        .. roster.Undeclared.Where(pod => !pod.IsTerminating).Select(UndeclaredPod),
+        .. declaration.Workloads.SelectMany(SurplusServers),
+        .. declaration.OfKind(Kinds.Service).Select(MisledService).OfType<Finding>(),
+        .. ForeignVolumeUsers(),
+        .. SecondBudgets(),
+    ];
+
+    private Finding UndeclaredPod(ObservedPod pod)
+    {
+        var workload = observation.Objects.FirstOrDefault(
+            found => found.Kind is Kinds.StatefulSet or Kinds.Deployment && found.Name == pod.Workload);
+        var isWorkloadDeclared = declaration.Workloads.Any(declared => declared.Name == pod.Workload);
+        // Pulumi deletes workloads at the very end of an update, and a scaled workload deletes its pods a moment later.
+        var isLeaving = isWorkloadDeclared ? workload?.IsScaledByPulumi : workload?.IsAppliedByPulumi;
+        if (isLeaving is true)
+        {
+            return Finding.About(
+                pod.Name, HealthLevel.AtRisk, HealthErrors.UpdateUnfinished, "The pod isn't declared any more.");
+        }
+
+        if (isWorkloadDeclared)
+            return SurplusPod(pod);
+
+        var level = pod.IsReady && MayHaveOwnWrites(pod) ? HealthLevel.Failing : HealthLevel.AtRisk;
+        var owner = pod.Workload is null ? "It has no workload." : $"It belongs to the workload {pod.Workload}.";
+        var foreign = Finding.About(
+            pod.Name, level, HealthErrors.ForeignPod,
+            $"The pod isn't declared, but has the labels of the deployment. {owner}");
+        return foreign with { Action = UpAction.Fail };
+    }
+
+    /// <summary>Any pod of a Deployment may be the one that Kubernetes removes, so all servers with data count.</summary>
+    private IEnumerable<Finding> SurplusServers(DeclaredObject workload)
+    {
+        if (workload is not { Kind: Kinds.Deployment, Replicas: { } replicas })
+            return [];
+        var servers = roster.PodsOf(workload).Where(pod => !pod.IsTerminating && MayHaveOwnWrites(pod)).ToList();
+        return servers.Count > replicas ? servers.Select(SurplusPod) : [];
+    }
+
+    private static Finding SurplusPod(ObservedPod pod)
+    {
+        if (!MayHaveOwnWrites(pod))
+        {
+            var surplus = Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.SurplusPod);
+            return surplus with { Action = UpAction.Revert };
+        }
+
+        var keys = pod.ReadInfo() is { } info ? $"the {Amounts.Count(info.KeyCount, "key")}" : "the data";
+        var level = pod.IsReady ? HealthLevel.Failing : HealthLevel.AtRisk;
+        return Finding.About(pod.Name, level, HealthErrors.SurplusServer) with
+        {
+            Action = UpAction.RevertWithConsent,
+            Loss = $"{keys} of {pod.Name}",
+            LossUids = [pod.Uid],
+        };
+    }
+
+    /// <summary>Whether the pod may have data that no declared server has. A server that doesn't say counts.</summary>
+    private static bool MayHaveOwnWrites(ObservedPod pod)
+    {
+        if (!pod.IsDataServer || !pod.IsRunning)
+            return false;
+        if (pod.ReadInfo() is { } info)
+            return info.Text("role") == "master" && info.Contents.HasData;
+
+        // An agent that answers, but has neither INFO nor an error of its server, hasn't started a server.
+        var hasNoServer = pod.Agent?.Health is { ClientError: null };
+        return pod.Container == ServerContainers.Redis ? !hasNoServer : pod.IsReady;
+    }
+
+    private Finding? MisledService(DeclaredObject declared)
+    {
+        if (observation.Find(Kinds.Service, declared.Name) is not { IsTerminating: false } service)
+            return null;
+
+        var targets = ForeignTargets(service);
+        if (targets.Count == 0)
+            return declared.IsAlias ? DeadAlias(service) : null;
+
+        var names = Amounts.List(targets.Select(target => target.Name));
+        var misled = Finding.About(
+            $"{service}", HealthLevel.Failing, HealthErrors.ForeignEndpoints,
+            $"The Service leads to {names}, and not only to the pods of the deployment.");
+        if (declared.IsAlias)
+            return misled with { Action = UpAction.Revert };
+        if (!ObjectRules.HasOtherSelector(declared, service))
+            return misled with { Action = UpAction.Fail };
+        return misled with
+        {
+            Action = ObjectRules.IsForMonitoring(declared) ? UpAction.Revert : UpAction.RevertWithConsent,
+            Loss = $"what clients have written to {names}",
+            LossUids = [.. targets.Select(target => target.Uid)],
+        };
+    }
+
+    /// <summary>
+    /// The selector also counts, and not only the endpoints: an old server that isn't ready now may have taken writes,
+    /// and the endpoints may be unreadable.
+    /// </summary>
+    private List<(string Name, string Uid)> ForeignTargets(ObservedObject service)
+    {
+        var own = roster.All.Select(pod => pod.Name).ToHashSet();
+        var endpoints = observation.Endpoints.Where(endpoint => endpoint.Service == service.Name).ToList();
+        var pods = observation.Pods
+            .Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating)
+            .Where(pod => service.Selects(pod.Labels) || endpoints.Any(endpoint => endpoint.Pod == pod.Name))
+            .Select(pod => (pod.Name, pod.Uid));
+        var addresses = endpoints.Where(endpoint => endpoint.Pod is null).Select(endpoint => endpoint.Address);
+        return [.. pods, .. addresses.Distinct().Select(address => (address, address))];
+    }
+
+    /// <summary>The selector of an alias isn't declared, so the alias is judged by where it leads.</summary>
+    private Finding? DeadAlias(ObservedObject service)
+    {
+        if (service.Selector is null || roster.Declared.Count == 0)
+            return null;
+        if (roster.Declared.Any(pod => service.Selects(pod.Labels)))
+            return null;
+        var dead = Finding.About(
+            $"{service}", HealthLevel.Failing, HealthErrors.SelectorChanged,
+            "Its selector matches no pod of the deployment.");
+        return dead with { Action = UpAction.Revert };
+    }
+
+    private IEnumerable<Finding> ForeignVolumeUsers()
+    {
+        var own = roster.All.Select(pod => pod.Name).ToHashSet();
+        var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).ToHashSet();
+        foreach (var pod in observation.Pods.Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating))
+        {
+            if (pod.Pvcs.FirstOrDefault(pvcs.Contains) is not { } pvc)
+                continue;
+            var text = $"The pod doesn't belong to the deployment, but mounts its PVC {pvc}.";
+            yield return Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ForeignVolumeUser, text);
+        }
+    }
+
+    /// <summary>Kubernetes refuses to evict a pod that two PodDisruptionBudgets select.</summary>
+    private IEnumerable<Finding> SecondBudgets()
+    {
+        var declared = declaration.OfKind(Kinds.Budget).ToList();
+        var guarded = roster.Declared.Where(pod => declared.Any(budget => budget.Selects(pod.Labels))).ToList();
+        return observation.Objects
+            .Where(found => found is { Kind: Kinds.Budget, IsAppliedByPulumi: false })
+            .Where(found => !declared.Any(budget => budget.Name == found.Name))
+            .Where(found => guarded.Any(pod => found.Selects(pod.Labels)))
+            .Select(found => Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.SecondBudget))
+            .Select(finding => finding with { Action = UpAction.Fail });
+    }
+}

@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>
+/// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added don't
+/// count, because an apply doesn't remove them.
+/// </summary>
+internal sealed class FieldChanges
+{
+    /// <summary>The key by which Pulumi marks a secret in its state.</summary>
+    private const string SecretMarker = "4dabf18193072939515e22adb298388d";
+
+    private readonly List<string> _paths = [];
+
+    public FieldChanges(AppliedObject applied, JsonObject live)
+    {
+        foreach (var (field, declared) in applied.Inputs)
+        {
+            // The API server stores the stringData of a Secret as data.
+            var stored = field == "stringData" ? "data" : field;
+            Compare(stored, declared, applied.Outputs[stored], live[stored]);
+        }
+    }
+
+    /// <summary>The paths of the changed fields: "spec.template.spec.containers[redis].image".</summary>
+    public IReadOnlyList<string> Paths => _paths;
+
+    /// <summary>Whether some fields couldn't be compared, because the state has them encrypted.</summary>
+    public bool IsIncomplete { get; private set; }
+
+    private void Compare(string path, JsonNode? declared, JsonNode? expected, JsonNode? live)
+    {
+        if (IsEncrypted(declared) || IsEncrypted(expected))
+            IsIncomplete = true;
+        else if (declared is JsonObject fields && expected is JsonObject expectedMap && live is JsonObject liveMap)
+            CompareMaps(path, fields, expectedMap, liveMap);
+        else if (declared is JsonArray items && expected is JsonArray expectedList && live is JsonArray liveList)
+            CompareLists(path, items, expectedList, liveList);
+        else if (!JsonNode.DeepEquals(expected, live))
+            _paths.Add(path);
+    }
+
+    private void CompareMaps(string path, JsonObject declared, JsonObject expected, JsonObject live)
+    {
+        foreach (var (key, value) in declared)
+            Compare($"{path}.{key}", value, expected[key], live[key]);
+    }
+
+    /// <summary>Items with names are matched by their names, because a webhook may insert items before them.</summary>
+    private void CompareLists(string path, JsonArray declared, JsonArray expected, JsonArray live)
+    {
+        var names = declared.Select(NameOf).OfType<string>().Distinct().ToList();
+        if (names.Count > 0 && names.Count == declared.Count)
+        {
+            foreach (var name in names)
+                Compare($"{path}[{name}]", Named(declared, name), Named(expected, name), Named(live, name));
+        }
+        else if (expected.Count != live.Count)
+        {
+            _paths.Add(path);
+        }
+        else
+        {
+            foreach (var (index, item) in declared.Take(expected.Count).Index())
+                Compare($"{path}[{index}]", item, expected[index], live[index]);
+        }
+    }
+
+    private static JsonNode? Named(JsonArray items, string name) => items.FirstOrDefault(item => NameOf(item) == name);
+
+    private static string? NameOf(JsonNode? item) => ((item as JsonObject)?["name"] as JsonValue)?.ToString();
+
+    private static bool IsEncrypted(JsonNode? node) => node is JsonObject map && map.ContainsKey(SecretMarker);
+}

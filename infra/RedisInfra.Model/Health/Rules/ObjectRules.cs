@@ -1,0 +1,153 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>Every declared object exists, and is as it was declared.</summary>
+internal static class ObjectRules
+{
+    /// <summary>The fields of a workload that can't change, so that Pulumi would delete it with its pods.</summary>
+    private static readonly string[] s_immutableFields =
+        ["spec.selector", "spec.serviceName", "spec.volumeClaimTemplates", "spec.podManagementPolicy"];
+
+    public static IEnumerable<Finding> Check(Declaration declaration, Observation observation) => declaration.Objects
+        .Where(declared => observation.Knows(declared.Kind, declared.Name))
+        .SelectMany(declared => observation.Find(declared.Kind, declared.Name) switch
+        {
+            null => [Missing(declared)],
+            { IsTerminating: true } found => [Terminating(found)],
+            var found => Differences(declared, found),
+        });
+
+    /// <summary>Whether somebody has changed the selector of an object.</summary>
+    public static bool HasOtherSelector(DeclaredObject declared, ObservedObject found)
+    {
+        if (declared.Selector is not { } labels)
+            return false;
+        return found.Selector is not { } terms || terms.Length != labels.Count || !terms.All(IsDeclared);
+
+        bool IsDeclared(LabelRequirement term) =>
+            term is { Operator: "In", Values: [var value] } && labels.GetValueOrDefault(term.Key) == value;
+    }
+
+    private static Finding Missing(DeclaredObject declared)
+    {
+        var missing = Finding.About($"{declared}", LevelWithout(declared), HealthErrors.ObjectMissing);
+        return missing with { Action = UpAction.Revert };
+    }
+
+    /// <summary>Pods keep running without their other objects, but clients and members need the Services now.</summary>
+    private static HealthLevel LevelWithout(DeclaredObject declared) =>
+        declared.Kind == Kinds.Service && !IsForMonitoring(declared) ? HealthLevel.Failing : HealthLevel.AtRisk;
+
+    /// <summary>Whether only Prometheus uses the object.</summary>
+    public static bool IsForMonitoring(DeclaredObject declared) =>
+        declared.Name.EndsWith("-metrics", StringComparison.Ordinal)
+        || declared.Name.EndsWith("-exporter", StringComparison.Ordinal);
+
+    private static Finding Terminating(ObservedObject found)
+    {
+        var finalizers = Amounts.List(found.Finalizers.DefaultIfEmpty("none"));
+        var hasData = found.Kind is Kinds.Pvc or Kinds.Volume;
+        var terminating = Finding.About(
+            $"{found}", HealthLevel.AtRisk, hasData ? HealthErrors.VolumeDeleted : HealthErrors.ObjectTerminating,
+            $"The object is being deleted. These finalizers keep it: {finalizers}.");
+        return terminating with { Action = UpAction.Fail };
+    }
+
+    private static IEnumerable<Finding> Differences(DeclaredObject declared, ObservedObject found)
+    {
+        if (declared.Replicas is { } replicas && found.Replicas != replicas)
+            yield return Scaled(found, replicas);
+        if (HasOtherSelector(declared, found))
+            yield return OtherSelector(declared, found);
+        if (found.IsSuspended)
+            yield return Suspended(found);
+        if (declared.Applied is { } applied && ChangeSince(applied, declared, found) is { } change)
+            yield return change;
+    }
+
+    private static Finding Scaled(ObservedObject found, int replicas)
+    {
+        var sizes = $"It asks for {Amounts.Count(found.Replicas ?? 0, "pod")} instead of {replicas}.";
+        if (found.IsScaledByPulumi)
+            return Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.UpdateUnfinished, sizes);
+
+        var scaled = Finding.About(
+            $"{found}", HealthLevel.AtRisk, HealthErrors.WorkloadScaled, $"It was scaled{By(found)}. {sizes}");
+        return scaled with { Action = UpAction.Revert };
+    }
+
+    private static Finding OtherSelector(DeclaredObject declared, ObservedObject found)
+    {
+        if (declared.Kind is Kinds.StatefulSet or Kinds.Deployment)
+            return NeedsReplacement(found, "spec.selector");
+
+        var changed = Finding.About(
+            $"{found}", LevelWithout(declared), HealthErrors.SelectorChanged, $"Its selector was changed{By(found)}.");
+        return changed with { Action = UpAction.Revert };
+    }
+
+    private static Finding Suspended(ObservedObject found)
+    {
+        var suspended = Finding.About(
+            $"{found}", HealthLevel.AtRisk, HealthErrors.Suspended, $"It was suspended{By(found)}.");
+        return suspended with { Action = UpAction.Revert };
+    }
+
+    private static Finding? ChangeSince(AppliedObject applied, DeclaredObject declared, ObservedObject found)
+    {
+        var changes = new FieldChanges(applied, found.Content);
+        var paths = changes.Paths.Where(path => !HasOwnRule(declared, path)).ToList();
+        if (paths.Find(path => IsImmutable(found.Kind, path)) is { } immutable)
+            return NeedsReplacement(found, immutable);
+        if (paths.Count > 0)
+        {
+            var text = $"These fields were changed{By(found)}: {Amounts.List(paths)}.";
+            var changed = Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, text);
+            return changed with { Action = UpAction.Revert };
+        }
+
+        // Nothing is known to be wrong in these two cases, but the state is outdated, and only a refresh can tell.
+        var metadata = applied.Outputs["metadata"];
+        var isRecreated = metadata?["uid"]?.ToString() is { } uid && uid != found.Uid;
+        var version = found.Kind == Kinds.Secret ? "resourceVersion" : "generation";
+        var mayDiffer = changes.IsIncomplete && $"{metadata?[version]}" != $"{found.Content["metadata"]?[version]}";
+        if (!isRecreated && !mayDiffer)
+            return null;
+        return Finding.About($"{found}", HealthLevel.Ok, HealthErrors.StateOutdated) with { Action = UpAction.Revert };
+    }
+
+    private static bool HasOwnRule(DeclaredObject declared, string path) =>
+        path is "spec.replicas" or "spec.suspend" or "spec.paused"
+        || (declared.Selector is not null && path.StartsWith("spec.selector", StringComparison.Ordinal))
+        // Kubernetes and storage drivers change the size and the binding of volumes.
+        || path.StartsWith("spec.resources", StringComparison.Ordinal)
+        || path.StartsWith("spec.claimRef", StringComparison.Ordinal);
+
+    private static bool IsImmutable(string kind, string path) => kind switch
+    {
+        Kinds.StatefulSet or Kinds.Deployment =>
+            s_immutableFields.Any(field => path.StartsWith(field, StringComparison.Ordinal)),
+        Kinds.Pvc => path.StartsWith("spec", StringComparison.Ordinal),
+        Kinds.Volume => path.StartsWith("spec.nfs", StringComparison.Ordinal),
+        _ => false,
+    };
+
+    private static Finding NeedsReplacement(ObservedObject found, string path)
+    {
+        var isWorkload = found.Kind is Kinds.StatefulSet or Kinds.Deployment;
+        var remedy = isWorkload
+            ? $"Run kubectl delete {found.Kind.ToLowerInvariant()} {found.Name} --cascade=orphan, which keeps the pods "
+                + "and their PVCs. Then run up."
+            : null;
+        var text = $"It was created again{By(found)}, with another value of {path}.";
+        var differing = Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.NeedsReplacement, text, remedy);
+        return differing with { Action = UpAction.Refuse };
+    }
+
+    private static string By(ObservedObject found) => found.ChangedBy is { } manager ? $" by {manager}" : "";
+}

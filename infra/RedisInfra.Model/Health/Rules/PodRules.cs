@@ -1,0 +1,98 @@
+using System.Globalization;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>
+/// Every declared pod exists and works. A pod that doesn't work gets exactly one finding: the deepest cause that the
+/// observation shows.
+/// </summary>
+internal sealed class PodRules(Declaration declaration, Observation observation, PodRoster roster)
+{
+    /// <summary>A new certificate may be valid by the servers' clocks, and not yet by the clock of this machine.</summary>
+    private static readonly TimeSpan s_clockSkew = TimeSpan.FromMinutes(5);
+
+    /// <summary>The findings, whose subjects are the pods that don't work.</summary>
+    public IEnumerable<Finding> Check() => declaration.Workloads.SelectMany(Check);
+
+    private IEnumerable<Finding> Check(DeclaredObject workload)
+    {
+        var pods = roster.PodsOf(workload).ToList();
+        // A Deployment replaces a terminating pod at once, under another name.
+        if (workload.Kind == Kinds.Deployment && pods.Count(pod => pod.IsReady) >= workload.Replicas)
+            pods.RemoveAll(pod => pod.IsTerminating);
+
+        var findings = pods.Select(CauseOf).OfType<Finding>().Concat(MissingPods(workload, pods));
+        var isDown = !pods.Any(pod => pod.IsReady) && !ObjectRules.IsForMonitoring(workload);
+        return isDown ? findings.Select(finding => finding with { Level = HealthLevel.Failing }) : findings;
+    }
+
+    private static IEnumerable<Finding> MissingPods(DeclaredObject workload, List<ObservedPod> pods)
+    {
+        var missing = workload.PodNames.Except(pods.Select(pod => pod.Name));
+        if (workload.Kind == Kinds.Deployment && pods.Count < workload.Replicas)
+            missing = [$"{workload}"];
+        return missing.Select(name => Finding.About(name, HealthLevel.AtRisk, HealthErrors.PodMissing));
+    }
+
+    private Finding? CauseOf(ObservedPod pod) =>
+        NodeDown(pod) ?? NodeUnreachable(pod) ?? CertificateInvalid(pod) ?? ServerRules.FindFailure(pod)
+        ?? NotReady(pod) ?? AgentUnreachable(pod);
+
+    private Finding? NodeDown(ObservedPod pod)
+    {
+        if (observation.Nodes.FirstOrDefault(node => node.Name == pod.Node) is not { IsReady: false } node)
+            return null;
+        var since = node.Since is { } time ? $" since {Format(time)}" : "";
+        var message = HealthErrors.NodeNotReady.At($"node {node.Name}", $"The node hasn't been ready{since}.");
+        return new Finding(HealthLevel.AtRisk, message) { Subjects = [pod.Name] };
+    }
+
+    /// <summary>Kubernetes notices a dead node only after 40 s, and many users may not read Nodes at all.</summary>
+    private Finding? NodeUnreachable(ObservedPod pod)
+    {
+        var hasAnotherPodAnswered = roster.All.Any(other => other.Node == pod.Node && other.Agent is not null);
+        if (pod.AgentFailure is not { IsNodeUnreachable: true } || hasAnotherPodAnswered)
+            return null;
+        var message = HealthErrors.NodeUnreachable.At($"node {pod.Node}");
+        return new Finding(HealthLevel.Unknown, message) { Subjects = [pod.Name] };
+    }
+
+    private Finding? CertificateInvalid(ObservedPod pod)
+    {
+        var now = observation.Time;
+        var invalid = observation.Certificates.FirstOrDefault(certificate =>
+            pod.MountedSecrets.Contains(certificate.Secret)
+            && (now > certificate.NotAfter || now + s_clockSkew < certificate.NotBefore));
+        if (invalid is null)
+            return null;
+
+        var text = now > invalid.NotAfter
+            ? $"The certificate {invalid.Key} expired on {Format(invalid.NotAfter)}."
+            : $"The certificate {invalid.Key} is only valid from {Format(invalid.NotBefore)}.";
+        var message = HealthErrors.CertificateExpired.At($"Secret {invalid.Secret}", text);
+        return new Finding(HealthLevel.Failing, message) { Subjects = [pod.Name] };
+    }
+
+    private static Finding? NotReady(ObservedPod pod)
+    {
+        if (pod.IsReady)
+            return null;
+
+        var reason = pod.Agent?.Status is { IsReady: false } status && !pod.IsTerminating ? status.Reason : pod.State;
+        return Finding.About(
+            pod.Name, HealthLevel.AtRisk, HealthErrors.PodNotReady, $"The pod isn't ready: {reason.TrimEnd('.')}.");
+    }
+
+    private static Finding? AgentUnreachable(ObservedPod pod) => pod.AgentFailure is { } failure
+        ? Finding.About(
+            pod.Name, HealthLevel.Unknown, HealthErrors.ServerUnchecked,
+            $"The server couldn't be checked: {failure.Reason.TrimEnd('.')}.")
+        : null;
+
+    /// <summary>A point in time in messages: "2026-03-01 14:05 UTC".</summary>
+    public static string Format(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
+}

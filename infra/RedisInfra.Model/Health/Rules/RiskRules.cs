@@ -1,0 +1,98 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>What works now, but wouldn't survive the next restart, or the next weeks.</summary>
+internal sealed class RiskRules(Declaration declaration, Observation observation, PodRoster roster)
+{
+    public IEnumerable<Finding> Check() =>
+    [
+        .. roster.Declared.SelectMany(DeletedVolumes),
+        .. MissingSecrets(),
+        .. NodesUnderPressure(),
+        .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
+        .. observation.Backups.Select(FailingBackups).OfType<Finding>(),
+        .. DeclaredRisks(),
+    ];
+
+    private IEnumerable<Finding> DeletedVolumes(ObservedPod pod)
+    {
+        // The PVC and the volume of an NFS export are declared objects, which have their own findings.
+        var declaredPvcs = declaration.OfKind(Kinds.Pvc).Select(pvc => pvc.Name);
+        return pod.VolumeFaults
+            .Where(fault => fault.Kind == VolumeFaultKind.PvcReplaced || !declaredPvcs.Contains(fault.Pvc))
+            .Select(fault => new Finding(HealthLevel.AtRisk, fault.Warning(pod.Name)) { Action = UpAction.Fail });
+    }
+
+    /// <summary>A running pod keeps its files, but the next pod can't start. This covers the user's Secrets.</summary>
+    private IEnumerable<Finding> MissingSecrets()
+    {
+        var declared = declaration.OfKind(Kinds.Secret).Select(secret => secret.Name);
+        var mounted = declaration.Workloads
+            .SelectMany(workload => observation.Find(workload.Kind, workload.Name)?.MountedSecrets ?? [])
+            .Except(declared)
+            .Where(name => observation.Knows(Kinds.Secret, name));
+        foreach (var name in mounted)
+        {
+            var secret = observation.Find(Kinds.Secret, name);
+            if (secret is null or { IsTerminating: true })
+            {
+                var finding = Finding.About($"Secret {name}", HealthLevel.AtRisk, HealthErrors.MountedSecretMissing);
+                yield return finding with { Action = UpAction.Fail };
+            }
+        }
+    }
+
+    private IEnumerable<Finding> NodesUnderPressure()
+    {
+        foreach (var node in observation.Nodes.Where(node => node is { IsReady: true, Pressures.IsEmpty: false }))
+        {
+            var message = HealthErrors.NodeUnderPressure.At(
+                $"node {node.Name}", $"The node reports {Amounts.List(node.Pressures)}.");
+            var pods = roster.Declared.Where(pod => pod.Node == node.Name).Select(pod => pod.Name);
+            yield return new Finding(HealthLevel.AtRisk, message) { Subjects = [.. pods] };
+        }
+    }
+
+    private Finding? ExpiringCertificate(ObservedCertificate certificate)
+    {
+        var left = certificate.NotAfter - observation.Time;
+        var lifetime = certificate.NotAfter - certificate.NotBefore;
+        if (left < TimeSpan.Zero || left > lifetime / 3)
+            return null;
+        return Finding.About(
+            $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateExpires,
+            $"The certificate {certificate.Key} expires on {PodRules.Format(certificate.NotAfter)}.");
+    }
+
+    private Finding? FailingBackups(JobHistory history)
+    {
+        // A suspended CronJob has its own finding, which is the cause of this one.
+        if (observation.Find(Kinds.CronJob, history.Name) is { IsSuspended: true })
+            return null;
+        var isTest = declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.TestOf(other.Name) == history.Name);
+        if (history.Judge(observation.Time, isTest) is not { } failure)
+            return null;
+        return new Finding(failure.Severity == Severity.Error ? HealthLevel.AtRisk : HealthLevel.Ok, failure);
+    }
+
+    /// <summary>The user has chosen these risks, so they are only notes.</summary>
+    private IEnumerable<Finding> DeclaredRisks()
+    {
+        foreach (var workload in declaration.Workloads)
+        {
+            var durability = observation.Find(workload.Kind, workload.Name)?.Durability;
+            if (durability == Durability.None)
+                yield return Note("The data is only in memory or in the pod, so a restart loses it.");
+            else if (durability is not null && workload.Replicas == 1)
+                yield return Note("The server has no replica, so its keys are unavailable while its pod restarts.");
+
+            Finding Note(string text) => Finding.About(workload.Name, HealthLevel.Ok, HealthErrors.DeclaredRisk, text);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+using System.Globalization;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>Judges what the agent of a pod reports about its server.</summary>
+internal static class ServerRules
+{
+    private const int NearlyFullPercent = 90;
+
+    /// <summary>A disk with less room can't take the next rewrite of a small AOF.</summary>
+    private const long MinFreeBytes = 1 << 20;
+
+    private const long AmpleFreeBytes = 2L << 30;
+
+    /// <summary>A replica that works is only behind by the writes that are on their way.</summary>
+    private const long MaxLagBytes = 16 << 20;
+
+    /// <summary>A new replica needs one full sync, and a restart or a failover may cause another.</summary>
+    private const int ExpectedFullSyncsPerReplica = 2;
+
+    /// <summary>The reason why the server doesn't serve its clients; null if none is known.</summary>
+    public static Finding? FindFailure(ObservedPod pod)
+    {
+        if (pod.Agent is not { Health: { } health } reply)
+            return null;
+
+        var info = pod.ReadInfo();
+        var level = pod.IsReady ? HealthLevel.Failing : HealthLevel.AtRisk;
+        var hasFailed = health.WriteError is not null || !pod.IsReady || (info is not null && HasFailedToSave(info));
+        if (hasFailed && health.Disk is { FreeBytes: < MinFreeBytes })
+        {
+            var text = $"The volume is full.{Quote(health.WriteError)}";
+            return Finding.About(pod.Name, level, HealthErrors.DiskFull, text);
+        }
+
+        if (reply.Status?.Damage is { } damage)
+            return Finding.About(pod.Name, level, CommandLineErrors.DamagedFiles, $"Its files are damaged: {damage}.");
+        if (reply.Status is { FailedToLoad: true })
+            return Finding.About(pod.Name, level, CommandLineErrors.FilesNotLoaded);
+        if (health.ClientError is { } clientError && info is not { IsLoading: true })
+            return RefusesClients(pod.Name, level, clientError);
+        return health.WriteError is { } writeError ? RefusesWrites(pod.Name, info, writeError) : null;
+    }
+
+    /// <summary>What will stop the server, or cost data, if nobody acts.</summary>
+    public static IEnumerable<Finding> FindRisks(ObservedPod pod)
+    {
+        if (pod.Agent?.Health is not { } health)
+            yield break;
+
+        var info = pod.ReadInfo();
+        if (health.Disk is { } disk && IsNearlyFull(disk, info))
+        {
+            var text = $"Only {Amounts.Bytes(disk.FreeBytes)} of {Amounts.Bytes(disk.TotalBytes)} are free.";
+            yield return Risk(HealthErrors.DiskNearlyFull, text);
+        }
+
+        foreach (var error in new[] { health.RestoreError, health.DiskError }.OfType<string>())
+        {
+            var text = $"The server couldn't be checked completely: {error.TrimEnd('.')}.";
+            yield return Finding.About(pod.Name, HealthLevel.Unknown, HealthErrors.ServerUnchecked, text);
+        }
+
+        if (health.RecentKills > 0)
+        {
+            var count = Amounts.Count(health.RecentKills, "time");
+            yield return Risk(
+                HealthErrors.ProxyKilled,
+                $"The proxy has ended {count} within {Amounts.About(HealthReport.KillWindow)}. The last time, it "
+                + $"{health.LastKill}.");
+        }
+
+        if (info is null)
+            yield break;
+        foreach (var finding in FindRisks(pod.Name, health, info))
+            yield return finding;
+
+        Finding Risk(DiagnosticDescriptor error, string text) =>
+            Finding.About(pod.Name, HealthLevel.AtRisk, error, text);
+    }
+
+    private static IEnumerable<Finding> FindRisks(string pod, HealthReport health, InfoText info)
+    {
+        var connections = info.Number("connected_clients") + info.Number("cluster_connections");
+        if (IsNearlyFull(connections, info.Number("maxclients")))
+        {
+            var text = $"The server has {connections} of {info.Number("maxclients")} connections (maxclients).";
+            yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.TooManyClients, text);
+        }
+
+        if (HasFailedToSave(info))
+            yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.SaveFailed);
+        if (FullMemory.Check(pod, info) is { } memory)
+            yield return new(memory.Is(ServerErrors.MemoryFull) ? HealthLevel.Failing : HealthLevel.AtRisk, memory);
+        if (info.Text("role") != "master")
+            yield break;
+
+        if (health.Restore.Length > 0)
+            yield return new(HealthLevel.Failing, RestorePlanner.Unfinished(pod, health.Restore));
+        if ((SyncLoop(pod, health, info) ?? Lag(pod, info)) is { } replication)
+            yield return replication;
+    }
+
+    private static Finding? SyncLoop(string pod, HealthReport health, InfoText info)
+    {
+        var expected = ExpectedFullSyncsPerReplica * Math.Max(1, info.Number("connected_slaves"));
+        var isCutOff = health is { RecentFullSyncs: > 1, RecentBufferDisconnections: > 0 };
+        if (health.RecentFullSyncs <= expected && !isCutOff)
+            return null;
+
+        var text = $"The master has begun {health.RecentFullSyncs} full syncs within "
+            + $"{Amounts.About(HealthReport.SyncWindow)}, and has closed "
+            + $"{Amounts.Count(health.RecentBufferDisconnections, "connection")} at its client-output-buffer-limit.";
+        return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.RepeatedFullSyncs, text);
+    }
+
+    /// <summary>
+    /// A replica reports its offset once a second, so the writes of about the last two seconds are no lag yet.
+    /// </summary>
+    private static Finding? Lag(string pod, InfoText info)
+    {
+        var offsets = info.Replicas.Where(replica => replica.Text("state") == "online")
+            .Select(replica => replica.Number("offset"));
+        var lag = offsets.Select(offset => info.Number("master_repl_offset") - offset).DefaultIfEmpty().Max();
+        _ = double.TryParse(info.Text("instantaneous_input_kbps"), CultureInfo.InvariantCulture, out var kibPerSecond);
+        if (lag <= MaxLagBytes + (2 * 1024 * kibPerSecond))
+            return null;
+        return Finding.About(
+            pod, HealthLevel.AtRisk, HealthErrors.ReplicaLags, $"A replica is {Amounts.Bytes(lag)} behind this master.");
+    }
+
+    private static Finding RefusesClients(string pod, HealthLevel level, string error)
+    {
+        var isAtLimit = error.Contains("max number of clients", StringComparison.Ordinal);
+        return Finding.About(
+            pod, level, isAtLimit ? HealthErrors.TooManyClients : HealthErrors.RefusesClients,
+            $"The server doesn't serve new clients: {error.TrimEnd('.')}.");
+    }
+
+    private static Finding RefusesWrites(string pod, InfoText? info, string error)
+    {
+        if (error.StartsWith("OOM", StringComparison.Ordinal) && info is not null
+            && FullMemory.Check(pod, info) is { } memory)
+        {
+            return new(HealthLevel.Failing, memory with { Where = "" }) { Subjects = [pod] };
+        }
+
+        return Finding.About(
+            pod, HealthLevel.Failing, HealthErrors.RefusesWrites, $"The master refuses writes.{Quote(error)}");
+    }
+
+    private static bool HasFailedToSave(InfoText info)
+    {
+        string[] results = ["aof_last_write_status", "aof_last_bgrewrite_status", "rdb_last_bgsave_status"];
+        return results.Any(field => info.Text(field) == "err");
+    }
+
+    /// <summary>A tenth of a large file system that many share is still enough for several copies of the data.</summary>
+    private static bool IsNearlyFull(DiskUse disk, InfoText? info)
+    {
+        var ample = Math.Max(AmpleFreeBytes, 2 * (info?.Number("used_memory") ?? 0));
+        return disk.FreeBytes < ample && IsNearlyFull(disk.TotalBytes - disk.FreeBytes, disk.TotalBytes);
+    }
+
+    private static bool IsNearlyFull(long used, long limit) => limit > 0 && used * 100 >= limit * NearlyFullPercent;
+
+    private static string Quote(string? error) => error is null ? "" : $" The server says: {error.TrimEnd('.')}.";
+}

@@ -1,0 +1,53 @@
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// Makes the observations of a deployment, for <c>status</c>, the preview and <c>up</c>. It changes nothing. What it
+/// can't read is a part of the observation, and not an exception.
+/// </summary>
+internal sealed class DeploymentObserver(ProviderEnvironment environment, KubernetesSettings settings)
+{
+    /// <summary>Only reads the Kubernetes objects, which is enough to know what <c>up</c> has to revert.</summary>
+    public async Task<Observation> ObserveObjectsAsync(Declaration declaration, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        var reader = new ObjectReader(objects, settings.Namespace, environment.Time);
+        return await reader.ReadAsync(declaration, cancellationToken);
+    }
+
+    /// <summary>Also asks the agents, and the servers of the given topologies.</summary>
+    public async Task<Observation> ObserveAsync(
+        Declaration declaration, IEnumerable<TopologyLogin> topologies, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        var reader = new ObjectReader(objects, settings.Namespace, environment.Time);
+        var observation = await reader.ReadAsync(declaration, cancellationToken);
+        if (!observation.Knows(Kinds.Pod))
+            return observation;
+
+        await using var tunnels = await environment.OpenKubernetes(settings, cancellationToken);
+        var connector = new NodeAwareConnector(new PodConnector(tunnels), observation, environment.Time);
+        var servers = new ServerReader(connector, reader, environment.Time);
+        var own = new PodRoster(declaration, observation.Pods).All.Select(pod => pod.Name).ToHashSet();
+        var withAgent = reader.Pods.Where(pod => own.Contains(pod.Name()) && HasRunningAgent(pod))
+            .ToDictionary(pod => pod.Name());
+
+        var pods = Concurrently.SelectAsync(observation.Pods, pod => withAgent.TryGetValue(pod.Name, out var model)
+            ? servers.AskAgentAsync(pod, model, cancellationToken)
+            : Task.FromResult(pod));
+        var views = Concurrently.SelectAsync(topologies, topology => servers.ReadAsync(topology, cancellationToken));
+        await Task.WhenAll(pods, views);
+        return observation with { Pods = [.. await pods], Topologies = [.. await views] };
+    }
+
+    /// <summary>Exporters and HAProxy have no agent, and Kubernetes says why a pod is still pending.</summary>
+    private static bool HasRunningAgent(V1Pod pod) =>
+        PodAgent.ContainerIn(pod.Spec) is not null && pod.Status?.Phase == "Running";
+}

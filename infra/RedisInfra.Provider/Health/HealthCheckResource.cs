@@ -1,0 +1,81 @@
+using System.Runtime.CompilerServices;
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// redisinfra:index:HealthCheck: comes after all other resources of a deployment, and fails the update if an object
+/// still isn't as declared, or if something else serves the deployment's clients. It is deleted before all other
+/// resources, so a refusal of its deletion keeps all of them.
+/// </summary>
+internal sealed class HealthCheckResource(ProviderEnvironment environment)
+    : Resource<Components.HealthCheck, Declaration>
+{
+    /// <summary>The time for Kubernetes' controllers to act on the last changes.</summary>
+    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>The Preflight has already reported the findings, so they only cause an update here.</summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<Declaration> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var health = await EvaluateAsync(inputs, cancellationToken);
+        var hasWork = health.Findings.Any(
+            finding => finding.Action != UpAction.Warn || finding.Level == HealthLevel.Unknown);
+        yield return hasWork ? Drift.Work : Drift.None;
+    }
+
+    protected override async Task RunAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
+    {
+        var wait = new Wait("the objects to be as declared", s_settleTimeout, s_pollInterval, environment.Time);
+        List<Finding> left;
+        do
+        {
+            var health = await EvaluateAsync(change.Inputs, cancellationToken);
+            left = [.. health.Findings.Where(FailsTheUpdate)];
+        }
+        while (left.Count > 0 && await wait.TryPauseAsync(cancellationToken));
+
+        if (left.Count > 0)
+        {
+            var summary = HealthErrors.NotRepaired.At(change.Inputs.Kubernetes.Deployment ?? "");
+            throw new DiagnosticException([summary, .. left.Select(finding => finding.ToDiagnostic())]);
+        }
+    }
+
+    /// <summary>Refuses to delete a protected deployment.</summary>
+    protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Kubernetes.Deployment is not { } deployment)
+            return;
+        var mark = inputs.Kubernetes.AddressOf("ConfigMap", "mark");
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var existing = await objects.GetAsync(mark, cancellationToken);
+        if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)
+            return;
+        throw new DiagnosticException(KubernetesErrors.Protected.At(
+            deployment,
+            remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
+                + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
+    }
+
+    /// <summary>A missing permission doesn't fail the update: the Preflight has warned of it, and it won't pass.</summary>
+    private static bool FailsTheUpdate(Finding finding) =>
+        finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
+
+    private async Task<DeploymentHealth> EvaluateAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    {
+        var observer = new DeploymentObserver(environment, inputs.Kubernetes);
+        var observation = await observer.ObserveObjectsAsync(inputs.Spec, cancellationToken);
+        return DeploymentHealth.Evaluate(inputs.Spec, observation);
+    }
+}

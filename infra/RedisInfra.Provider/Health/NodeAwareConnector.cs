@@ -1,0 +1,61 @@
+using System.Collections.Concurrent;
+using System.Net;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// Opens the tunnels of one observation. It waits for an unreachable node only once, however many pods that node has,
+/// and not at all if the node is known to be down.
+/// </summary>
+internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation observation, TimeProvider time)
+    : IMemberConnector
+{
+    private readonly Dictionary<string, ObservedPod> _pods = observation.Pods.ToDictionary(pod => pod.Name);
+
+    /// <summary>For each node that has been tried: whether a tunnel to it has opened.</summary>
+    private readonly ConcurrentDictionary<string, bool> _isReachable = new(
+        observation.Nodes.Where(node => !node.IsReady).Select(node => KeyValuePair.Create(node.Name, false)));
+
+    public bool CanReachAnnounced => false;
+
+    /// <summary>Whether the node is down, or no tunnel to it has opened and at least one has failed on the way.</summary>
+    public bool IsUnreachable(string? node) => node is not null && !_isReachable.GetValueOrDefault(node, true);
+
+    public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
+    {
+        if (_pods.GetValueOrDefault(member.Name)?.Node is not { } node)
+            throw new IOException("its pod doesn't exist, or has no node yet");
+        if (IsUnreachable(node))
+            throw new IOException($"its node {node} is unreachable");
+
+        using var timeout = new CancellationTokenSource(ServerReader.Timeout, time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        try
+        {
+            var stream = await tunnels.ConnectAsync(member, deadline.Token);
+            _isReachable[node] = true;
+            return stream;
+        }
+        catch (OperationCanceledException exception) when (timeout.IsCancellationRequested)
+        {
+            _isReachable.TryAdd(node, false);
+            throw new IOException($"no tunnel has opened within {Amounts.Time(ServerReader.Timeout)}", exception);
+        }
+        catch (IOException exception) when (HasFailedBehindApiServer(exception) && _pods[member.Name].IsRunning)
+        {
+            _isReachable.TryAdd(node, false);
+            throw;
+        }
+    }
+
+    public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>
+        ValueTask.FromResult<string?>(null);
+
+    private static bool HasFailedBehindApiServer(IOException exception) =>
+        exception.InnerException is KubeException { Status: >= HttpStatusCode.InternalServerError };
+}

@@ -1,0 +1,191 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// Reads the Kubernetes objects of one observation, in two rounds of concurrent requests: first the objects that the
+/// declaration names, and then the objects that their pods name. A request that fails becomes a <see cref="Gap"/>.
+/// </summary>
+internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace, TimeProvider time)
+{
+    /// <summary>
+    /// Kinds that are listed in the whole namespace, and without a label selector: objects that aren't declared matter,
+    /// and so do declared objects that have lost their labels. Objects of other kinds are read by name.
+    /// </summary>
+    private static readonly string[] s_listedKinds =
+        [Kinds.StatefulSet, Kinds.Deployment, Kinds.Service, Kinds.Budget, Kinds.CronJob];
+
+    private readonly ConcurrentBag<Gap> _gaps = [];
+    private readonly ConcurrentDictionary<(string Kind, string Name), JsonObject> _found = new();
+
+    /// <summary>The pods of the namespace that haven't ended, once they have been read.</summary>
+    public IReadOnlyList<V1Pod> Pods { get; private set; } = [];
+
+    public async Task<Observation> ReadAsync(Declaration declaration, CancellationToken cancellationToken)
+    {
+        var observation = new Observation(time.GetUtcNow());
+        await Task.WhenAll(
+            Concurrently.ForEachAsync(KindsToList(declaration), kind => ListAsync(kind, cancellationToken)),
+            Concurrently.ForEachAsync(
+                declaration.Objects.Where(declared => !s_listedKinds.Contains(declared.Kind)),
+                declared => GetAsync(declared.Kind, declared.Name, declared.Namespace, cancellationToken)));
+
+        Pods = [.. All<V1Pod>().Where(pod => !pod.HasEnded())];
+        var roster = new PodRoster(declaration, [.. Pods.Select(ObservedModels.FromPod)]);
+        var secrets = MountedSecrets(declaration, roster);
+        var nodes = roster.All.Select(pod => pod.Node).OfType<string>().Distinct().ToList();
+        var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).Distinct().ToList();
+        if (pvcs.Count > 0)
+            await ListAsync(Kinds.Pvc, cancellationToken);
+        var volumes = pvcs.Select(name => Find<V1PersistentVolumeClaim>(name)?.Spec?.VolumeName).OfType<string>();
+        await Task.WhenAll(
+            GetAllAsync(Kinds.Secret, secrets), GetAllAsync(Kinds.Node, nodes), GetAllAsync(Kinds.Volume, volumes));
+
+        observation = observation with { Gaps = [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")] };
+        var services = declaration.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
+        return observation with
+        {
+            Objects = [.. Objects(declaration, secrets)],
+            Pods = [.. Pods.Select(pod => WithVolumeFaults(pod, pvcs, observation))],
+            Nodes = [.. nodes.Where(name => observation.Knows(Kinds.Node, name)).Select(NodeNamed)],
+            Endpoints =
+            [
+                .. All<V1EndpointSlice>().SelectMany(ObservedModels.FromSlice)
+                    .Where(endpoint => services.Contains(endpoint.Service)),
+            ],
+            Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
+            Backups = [.. Backups(declaration)],
+        };
+
+        Task GetAllAsync(string kind, IEnumerable<string> names) => Concurrently.ForEachAsync(
+            names.Where(name => !_found.ContainsKey((kind, name))),
+            name => GetAsync(kind, name, otherNamespace: null, cancellationToken));
+    }
+
+    /// <summary>An object that was read; null if it doesn't exist, or couldn't be read.</summary>
+    public T? Find<T>(string name) where T : class, k8s.IKubernetesObject<V1ObjectMeta> =>
+        _found.GetValueOrDefault((KubeModels.TypeOf<T>().Kind, name))?.As<T>();
+
+    private static IEnumerable<string> KindsToList(Declaration declaration)
+    {
+        var declared = s_listedKinds.Where(kind => declaration.OfKind(kind).Any()).ToList();
+        string[] jobs = declared.Contains(Kinds.CronJob) ? [Kinds.Job] : [];
+        return [Kinds.Pod, Kinds.EndpointSlice, .. declared, .. jobs];
+    }
+
+    private IEnumerable<T> All<T>() where T : class, k8s.IKubernetesObject<V1ObjectMeta>
+    {
+        var kind = KubeModels.TypeOf<T>().Kind;
+        return _found.Where(entry => entry.Key.Kind == kind).OrderBy(entry => entry.Key.Name, StringComparer.Ordinal)
+            .Select(entry => entry.Value.As<T>());
+    }
+
+    private List<string> MountedSecrets(Declaration declaration, PodRoster roster)
+    {
+        var workloads = declaration.Workloads
+            .Select(declared => (declared.Kind, Json: _found.GetValueOrDefault((declared.Kind, declared.Name))))
+            .Where(workload => workload.Json is not null)
+            .Select(workload => ObservedModels.FromObject(workload.Kind, workload.Json!));
+        var ofTemplates = workloads.SelectMany(workload => workload.MountedSecrets);
+        return [.. ofTemplates.Union(roster.All.SelectMany(pod => pod.MountedSecrets))];
+    }
+
+    private IEnumerable<ObservedObject> Objects(Declaration declaration, List<string> secrets)
+    {
+        var named = declaration.Objects.Select(declared => (declared.Kind, declared.Name))
+            .Concat(secrets.Select(name => (Kinds.Secret, name))).ToHashSet();
+        return _found.Where(entry => s_listedKinds.Contains(entry.Key.Kind) || named.Contains(entry.Key))
+            .OrderBy(entry => $"{entry.Key}", StringComparer.Ordinal)
+            .Select(entry => ObservedModels.FromObject(entry.Key.Kind, entry.Value));
+    }
+
+    private ObservedPod WithVolumeFaults(V1Pod pod, List<string> ownPvcs, Observation observation)
+    {
+        var observed = ObservedModels.FromPod(pod);
+        var known = observed.DataPvcs.Intersect(ownPvcs).Where(name => observation.Knows(Kinds.Pvc, name));
+        return observed with { VolumeFaults = [.. known.Select(FindFault).OfType<VolumeFault>()] };
+
+        VolumeFault? FindFault(string name)
+        {
+            var pvc = Find<V1PersistentVolumeClaim>(name);
+            var volume = Find<V1PersistentVolume>(pvc?.Spec?.VolumeName ?? "");
+            return MountedVolumes.FindFault(pod, name, pvc, volume);
+        }
+    }
+
+    private ObservedNode NodeNamed(string name) => ObservedModels.FromNode(name, Find<V1Node>(name));
+
+    private IEnumerable<JobHistory> Backups(Declaration declaration)
+    {
+        var jobs = All<V1Job>().ToImmutableArray();
+        return declaration.OfKind(Kinds.CronJob).Select(declared => Find<V1CronJob>(declared.Name)).OfType<V1CronJob>()
+            .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs));
+    }
+
+    private Task ListAsync(string kind, CancellationToken cancellationToken) => RequestAsync(
+        kind, name: null,
+        async deadline =>
+        {
+            foreach (var item in await objects.ListAsync(Kinds.ApiVersionOf(kind), kind, labels: null, deadline))
+                _found[(kind, item.Name())] = item;
+        },
+        cancellationToken);
+
+    private Task GetAsync(string kind, string name, string? otherNamespace, CancellationToken cancellationToken) =>
+        RequestAsync(
+            kind, name,
+            async deadline =>
+            {
+                var version = Kinds.ApiVersionOf(kind);
+                if (Kinds.IsOptional(kind) && !await objects.IsServedAsync(version, kind, deadline))
+                {
+                    _gaps.Add(new Gap(kind, Name: null, "the cluster doesn't have this kind") { IsNotServed = true });
+                    return;
+                }
+
+                var address = new KubeObjectRef(version, kind, otherNamespace ?? @namespace, name, "");
+                if (await objects.GetAsync(address, deadline) is { } item)
+                    _found[(kind, name)] = item;
+            },
+            cancellationToken);
+
+    private async Task RequestAsync(
+        string kind, string? name, Func<CancellationToken, Task> request, CancellationToken cancellationToken)
+    {
+        using var timeout = new CancellationTokenSource(Timeouts.Read, time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        try
+        {
+            await request(deadline.Token);
+        }
+        catch (KubeException exception) when (exception.IsMissingPermission)
+        {
+            var verb = name is null ? "list" : "get";
+            var isForWholeKind = name is null || Kinds.IsClusterWide(kind);
+            _gaps.Add(new Gap(kind, isForWholeKind ? null : name, "it is forbidden")
+            {
+                Permission = $"{verb} on {Kinds.ResourceOf(kind)}",
+            });
+        }
+        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+        {
+            var reason = timeout.IsCancellationRequested
+                ? $"it gave no answer within {Amounts.Time(Timeouts.Read)}"
+                : exception.GetBaseException().Message;
+            _gaps.Add(new Gap(kind, name, reason));
+        }
+    }
+}

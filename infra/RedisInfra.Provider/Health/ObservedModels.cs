@@ -1,0 +1,181 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>Turns Kubernetes objects into the records of an observation. Pure.</summary>
+internal static class ObservedModels
+{
+    private const string ZoneLabel = "topology.kubernetes.io/zone";
+    private const string ServiceLabel = "kubernetes.io/service-name";
+    private const string TemplateHashLabel = "pod-template-hash";
+
+    public static ObservedObject FromObject(string kind, JsonObject json)
+    {
+        var metadata = json.Metadata();
+        var managers = metadata.ManagedFields ?? [];
+        var pulumi = managers.Where(entry => entry.Manager == DeclaredObject.FieldManager).ToList();
+        var found = new ObservedObject(kind, metadata.Name, metadata.Uid ?? "", json)
+        {
+            IsTerminating = metadata.DeletionTimestamp is not null,
+            Finalizers = [.. metadata.Finalizers ?? []],
+            Durability = DurabilityAnnotation.Parse(metadata.Annotations.Find(DurabilityAnnotation.Key)),
+            IsAppliedByPulumi = pulumi.Count > 0,
+            IsScaledByPulumi = pulumi.Any(entry => Owns(entry, "f:spec", "f:replicas")),
+            ChangedBy = managers.Except(pulumi).Where(OwnsContent).MaxBy(entry => entry.Time)?.Manager,
+        };
+        return kind switch
+        {
+            Kinds.StatefulSet when json.As<V1StatefulSet>().Spec is { } spec =>
+                WithPods(found, spec.Replicas, spec.Selector, spec.Template),
+            Kinds.Deployment when json.As<V1Deployment>().Spec is { } spec =>
+                WithPods(found, spec.Replicas, spec.Selector, spec.Template) with { IsSuspended = spec.Paused is true },
+            Kinds.Service when json.As<V1Service>().Spec?.Selector is { Count: > 0 } labels =>
+                found with { Selector = TermsOf(new V1LabelSelector { MatchLabels = labels }) },
+            Kinds.Budget => found with { Selector = TermsOf(json.As<V1PodDisruptionBudget>().Spec?.Selector) },
+            Kinds.CronJob => found with { IsSuspended = json.As<V1CronJob>().Spec?.Suspend is true },
+            _ => found,
+        };
+    }
+
+    public static ObservedPod FromPod(V1Pod pod)
+    {
+        var container = PodAgent.From(pod).Container;
+        var reason = PodDiagnosis.Diagnose(pod, events: []).Select(found => found.Message).FirstOrDefault();
+        return new ObservedPod(pod.Name(), pod.Uid() ?? "", pod.Labels().OrEmpty())
+        {
+            Workload = WorkloadOf(pod),
+            Node = pod.Spec?.NodeName,
+            Container = container,
+            IsRunning = PodDiagnosis.IsRunning(pod, container),
+            IsReady = PodDiagnosis.IsServing(pod),
+            IsTerminating = pod.IsTerminating(),
+            State = reason ?? PodDiagnosis.Describe(pod),
+            Pvcs = [.. pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>()],
+            DataPvcs = [.. MountedVolumes.PvcNames(pod)],
+            MountedSecrets = SecretsIn(pod.Spec),
+        };
+    }
+
+    /// <param name="node">Null if the Node was deleted.</param>
+    public static ObservedNode FromNode(string name, V1Node? node)
+    {
+        var conditions = node?.Status?.Conditions ?? [];
+        var ready = conditions.FirstOrDefault(condition => condition.Type == "Ready");
+        var pressures = conditions.Where(condition => condition.Status == "True").Select(condition => condition.Type)
+            .Where(type => type is "MemoryPressure" or "DiskPressure" or "PIDPressure");
+        return new ObservedNode(name, IsReady: ready?.Status == "True")
+        {
+            Zone = node?.GetLabel(ZoneLabel),
+            Since = ready?.LastTransitionTime,
+            Pressures = [.. pressures],
+        };
+    }
+
+    public static IEnumerable<ObservedEndpoint> FromSlice(V1EndpointSlice slice)
+    {
+        var service = slice.GetLabel(ServiceLabel) ?? "";
+        foreach (var endpoint in slice.Endpoints ?? [])
+        {
+            var isOwnPod = endpoint.TargetRef is { Kind: "Pod" } target && target.NamespaceProperty == slice.Namespace();
+            yield return new(service, endpoint.Addresses?.FirstOrDefault() ?? "", isOwnPod ? endpoint.TargetRef.Name : null);
+        }
+    }
+
+    /// <summary>The certificate of the servers, and the CA that is valid the longest.</summary>
+    public static IEnumerable<ObservedCertificate> FromSecret(V1Secret secret)
+    {
+        var files = secret.Strings();
+        if (CertificatesIn("tls.crt").FirstOrDefault() is { } own)
+            yield return own;
+        if (CertificatesIn("ca.crt").MaxBy(certificate => certificate.NotAfter) is { } ca)
+            yield return ca;
+
+        IEnumerable<ObservedCertificate> CertificatesIn(string key) => ReadPem(files.GetValueOrDefault(key, ""))
+            .Select(validity => new ObservedCertificate(secret.Name(), key, validity.NotBefore, validity.NotAfter));
+    }
+
+    /// <summary>Text that isn't a certificate gives nothing. The servers then refuse it, and say so.</summary>
+    private static List<(DateTime NotBefore, DateTime NotAfter)> ReadPem(string pem)
+    {
+        var certificates = new X509Certificate2Collection();
+        try
+        {
+            certificates.ImportFromPem(pem);
+            return [.. certificates.Select(certificate => (certificate.NotBefore, certificate.NotAfter))];
+        }
+        catch (CryptographicException)
+        {
+            return [];
+        }
+        finally
+        {
+            foreach (var certificate in certificates)
+                certificate.Dispose();
+        }
+    }
+
+    private static ObservedObject WithPods(
+        ObservedObject workload, int? replicas, V1LabelSelector? selector, V1PodTemplateSpec? template) =>
+        workload with
+        {
+            Replicas = replicas ?? 1,
+            Selector = TermsOf(selector),
+            MountedSecrets = SecretsIn(template?.Spec),
+        };
+
+    private static ImmutableArray<LabelRequirement>? TermsOf(V1LabelSelector? selector)
+    {
+        if (selector is null)
+            return null;
+        var labels = selector.MatchLabels.OrEmpty()
+            .Select(label => new LabelRequirement(label.Key, "In", [label.Value]));
+        var expressions = (selector.MatchExpressions ?? [])
+            .Select(term => new LabelRequirement(term.Key, term.OperatorProperty, [.. term.Values ?? []]));
+        return [.. labels, .. expressions];
+    }
+
+    private static ImmutableArray<string> SecretsIn(V1PodSpec? spec)
+    {
+        var volumes = spec?.Volumes ?? [];
+        var plain = volumes.Select(volume => volume.Secret)
+            .Where(secret => secret is { Optional: not true }).Select(secret => secret.SecretName);
+        var projected = volumes.SelectMany(volume => volume.Projected?.Sources ?? []).Select(source => source.Secret)
+            .Where(secret => secret is { Optional: not true }).Select(secret => secret.Name);
+        return [.. plain.Concat(projected).OfType<string>().Distinct()];
+    }
+
+    /// <summary>The ReplicaSet of a Deployment has the Deployment's name, followed by the hash of its template.</summary>
+    private static string? WorkloadOf(V1Pod pod)
+    {
+        var owner = pod.OwnerReferences()?.FirstOrDefault(reference => reference.Controller is true);
+        var suffix = $"-{pod.GetLabel(TemplateHashLabel)}";
+        var isOfDeployment = owner is { Kind: "ReplicaSet" } && owner.Name.EndsWith(suffix, StringComparison.Ordinal);
+        return isOfDeployment ? owner!.Name[..^suffix.Length] : owner?.Name;
+    }
+
+    private static bool OwnsContent(V1ManagedFieldsEntry entry) => Owns(entry, "f:spec") || Owns(entry, "f:data");
+
+    private static bool Owns(V1ManagedFieldsEntry entry, params string[] path)
+    {
+        if (entry.FieldsV1 is not JsonElement fields)
+            return false;
+        foreach (var name in path)
+        {
+            if (fields.ValueKind != JsonValueKind.Object || !fields.TryGetProperty(name, out fields))
+                return false;
+        }
+
+        return true;
+    }
+}

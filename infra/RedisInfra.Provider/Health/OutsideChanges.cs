@@ -1,0 +1,51 @@
+using Pulumi;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// Compares an existing deployment with its last declaration before anything changes. An update reverts what others
+/// have changed, so it may remove a server or switch a Service although the declaration is the same.
+/// </summary>
+internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog log)
+{
+    /// <summary>The kinds without which it isn't known whether the update loses writes.</summary>
+    private static readonly string[] s_decisiveKinds = [Kinds.Pod, Kinds.StatefulSet, Kinds.Deployment, Kinds.Service];
+
+    /// <summary>Reports the findings as effects.</summary>
+    /// <returns>The reasons to refuse the update; null if they aren't known.</returns>
+    public Task<IReadOnlyList<Diagnostic>?> ReviewAsync(
+        Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken) =>
+        environment.AskAsync<IReadOnlyList<Diagnostic>?>(
+            Timeouts.Plan, deadline => ObserveAsync(urn, oldInputs, newInputs, deadline),
+            why => log.UncheckedAsync(urn, new Unchecked("its objects", why)), cancellationToken);
+
+    private async Task<IReadOnlyList<Diagnostic>?> ObserveAsync(
+        Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken)
+    {
+        if (oldInputs.Read<Declaration>(Declaration.InputName) is not { } last)
+            return [];
+        if (KubernetesSettings.In(newInputs) is not { Namespace.Length: > 0 } settings)
+            return null;
+
+        var observation = await new DeploymentObserver(environment, settings).ObserveAsync(last, [], cancellationToken);
+        var health = DeploymentHealth.Evaluate(last, observation);
+        var target = newInputs.Read<Declaration>(Declaration.InputName) ?? last;
+        var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
+        var losses = health.Losses(target).ToList();
+        foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))
+            await log.WarnAsync(urn, losses.Contains(finding) ? EffectKind.DataLoss : EffectOf(finding), $"{finding}");
+
+        List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
+        var isComplete = s_decisiveKinds.All(kind => observation.Knows(kind));
+        return isComplete || refusals.Count > 0 ? refusals : null;
+    }
+
+    private static EffectKind EffectOf(Finding finding) =>
+        finding.Level == HealthLevel.Unknown ? EffectKind.Unknown : EffectKind.Drift;
+}

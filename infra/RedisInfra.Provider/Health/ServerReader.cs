@@ -1,0 +1,141 @@
+using k8s.Models;
+using RedisInfra.Admin.Sentinel;
+using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>Asks the agents and the servers of one observation.</summary>
+/// <param name="objects">The reader that has read the pods and their Secrets.</param>
+internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader objects, TimeProvider time)
+{
+    /// <summary>The limit for opening a tunnel, and for an answer. A server that works answers at once.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the pod with the answer of its agent, or with the reason why there is none.</summary>
+    public async Task<ObservedPod> AskAgentAsync(ObservedPod pod, V1Pod model, CancellationToken cancellationToken)
+    {
+        var agent = PodAgent.From(model);
+        if (PodAgent.CredentialIn(objects.Find<V1Secret>(agent.Secret)) is not { } credential)
+            return Failed($"the Secret {agent.Secret} with the password of its agent can't be read");
+        try
+        {
+            await using var tunnel = await connector.ConnectAsync(
+                new Member(pod.Name, 0, 0, pod.Name, PodLayout.CallPort), cancellationToken);
+            using var timeout = new CancellationTokenSource(Timeout, time);
+            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+            var request = new AgentRequest(credential, new AgentCall.CheckHealth());
+            var reply = await PodAgent.SendAsync(tunnel, request, deadline.Token);
+            return reply.Health is null ? Failed($"its agent says: {reply.Message}") : pod with { Agent = reply };
+        }
+        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+        {
+            var hasTimedOut = exception is OperationCanceledException;
+            return Failed(hasTimedOut ? $"its agent gave no answer within {Amounts.Time(Timeout)}" : exception.Message);
+        }
+
+        ObservedPod Failed(string reason) =>
+            pod with { AgentFailure = new AgentFailure(reason, connector.IsUnreachable(pod.Node)) };
+    }
+
+    public Task<ObservedTopology> ReadAsync(TopologyLogin topology, CancellationToken cancellationToken)
+    {
+        IMemberConnector secure = connector;
+        if (topology.CaSecret is { } name)
+            secure = new SecureConnector(connector, TlsSettings.FromSecret(objects.Find<V1Secret>(name)?.Strings() ?? []));
+        // The connector has its own limit for the tunnel, which must end first to mark the node as unreachable.
+        var access = topology.Access with { ConnectTimeout = 2 * Timeout, CommandTimeout = Timeout };
+        return topology.Spec switch
+        {
+            ClusterSpec cluster => ReadClusterAsync(cluster, secure, access, cancellationToken),
+            DeclaredSet set => ReadSetAsync(set, secure, access, cancellationToken),
+            PoolSpec pool => ReadPoolAsync(pool, access, cancellationToken),
+            EnsembleSpec ensemble => ReadEnsembleAsync(ensemble, cancellationToken),
+            _ => throw new ArgumentOutOfRangeException(nameof(topology)),
+        };
+    }
+
+    private static async Task<ObservedTopology> ReadClusterAsync(
+        ClusterSpec cluster, IMemberConnector secure, ClusterAccess access, CancellationToken cancellationToken)
+    {
+        await using var connections = new ClusterConnections(secure, access);
+        var views = await connections.ObserveAsync(cluster.Desired, cancellationToken);
+        return new ObservedTopology.RedisCluster(cluster.Name, views);
+    }
+
+    private static async Task<ObservedTopology> ReadSetAsync(
+        DeclaredSet set, IMemberConnector secure, ClusterAccess access, CancellationToken cancellationToken)
+    {
+        var names = set.Members.Concat(set.Sentinels)
+            .DistinctBy(member => member.Endpoint).ToDictionary(member => member.Endpoint, member => member.Name);
+        // A pod's host name begins with the pod's name. A server that is only known by its IP can't be reached from
+        // here.
+        var named = new NamedConnector(
+            secure, names, (host, _) => Task.FromResult(char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
+        await using var servers = new ClusterConnections(named, access);
+        await using var sentinels = new ClusterConnections(named, access);
+        var views = await SentinelSetReader.ReadAsync(
+            new SentinelNodes(servers, sentinels), set.MasterName, set.Members, set.Sentinels, cancellationToken);
+        return new ObservedTopology.SentinelSet(set, views);
+    }
+
+    private async Task<ObservedTopology> ReadPoolAsync(
+        PoolSpec pool, ClusterAccess access, CancellationToken cancellationToken)
+    {
+        await using var masters = new ShardMasters(connector, access, pool.Members);
+        await using var nodes = new ClusterConnections(masters, access);
+        var members = pool.Ring.Servers.Select((shard, index) => new Member(shard.Name, index, 0, shard.Host, shard.Port));
+        var answers = await Concurrently.SelectAsync(
+            members, member => AskShardAsync(nodes, pool.Ring.Name, member, cancellationToken));
+        return new ObservedTopology.Pool(pool, [.. answers]);
+    }
+
+    /// <summary>A server that loads its data answers INFO, but can't say whether its ring is closed.</summary>
+    internal static async Task<ShardAnswer> AskShardAsync(
+        INodes nodes, string ring, Member shard, CancellationToken cancellationToken)
+    {
+        var answer = new ShardAnswer(shard.Name);
+        try
+        {
+            var replies = await nodes.SendAsync(
+                shard, [RespCommand.Create("INFO"), ServerMarker.Fence.Read], default, cancellationToken);
+            if (replies.Any(reply => reply.IsError))
+                return answer with { Failure = replies.First(reply => reply.IsError).Text };
+            var fence = RingFenceText.Read(ring, ServerMarker.TextOf(replies[1]));
+            return answer with { Info = InfoText.Parse(replies[0].Text), Fence = fence };
+        }
+        catch (Exception lost) when (lost.IsRequestFailure())
+        {
+            return answer with { Failure = lost.Message };
+        }
+    }
+
+    private async Task<ObservedTopology> ReadEnsembleAsync(EnsembleSpec ensemble, CancellationToken cancellationToken)
+    {
+        // Reading needs no password.
+        var access = new EnsembleAccess(connector, "", 2 * Timeout, time);
+        var view = await new EnsembleResizer(access, ensemble.Where).LookAsync(ensemble.Servers, cancellationToken);
+        var servers = ensemble.Servers.Concat(view.Configuration?.Servers ?? []).DistinctBy(server => server.Id);
+        var answers = await Concurrently.SelectAsync(servers, async server =>
+        {
+            var texts = await Task.WhenAll(
+                access.AskAsync(server, "srvr", cancellationToken), access.AskAsync(server, "mntr", cancellationToken));
+            return new EnsembleAnswer(server, FourLetterWord.RoleOf(texts[0]), string.Concat(texts));
+        });
+        return new ObservedTopology.Ensemble(ensemble, view.Configuration, [.. answers], view.Split);
+    }
+}
