@@ -77,8 +77,11 @@ internal static class SentinelConfigs
             scope.Layout.MemberPods, domain, scope.Credentials.Ports, scope.Spec.DownAfter)),
         HaProxyConfig.Scripts);
 
-    /// <summary>Declares the lists of members and Sentinels, for <see cref="MemberListVolume"/>.</summary>
-    public static PodFiles DeclareMemberLists(RedisSentinelScope scope)
+    /// <summary>
+    /// Declares the lists of members and Sentinels, for <see cref="MemberListVolume"/>. They wait for the drain,
+    /// because an agent keeps a pod out of the set if the pod isn't listed.
+    /// </summary>
+    public static PodFiles DeclareMemberLists(RedisSentinelScope scope, Drain drain)
     {
         var layout = scope.Layout;
         var files = new InputMap<string>
@@ -86,7 +89,8 @@ internal static class SentinelConfigs
             [PodLayout.Members] = scope.Domain.Apply(domain => Lines(layout.MemberPods, domain)),
             [PodLayout.Sentinels] = scope.SentinelDomain.Apply(domain => Lines(layout.SentinelPods, domain)),
         };
-        return PodFiles.DeclareMutable(scope, "set", new(layout.SetName, Labels.Create(scope.Name, "set")), files);
+        return PodFiles.DeclareMutable(
+            scope, "set", new(layout.SetName, Labels.Create(scope.Name, "set")), files, drain);
     }
 
     private static string Lines(IEnumerable<string> pods, string domain) =>

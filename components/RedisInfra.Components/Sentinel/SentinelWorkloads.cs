@@ -19,7 +19,7 @@ internal static class SentinelWorkloads
         var drain = new Drain(
             scope.ChildName("drain"), SentinelActions.Args(scope), scope.ProtectedChild(scope.Credentials.Secret));
 
-        var memberLists = SentinelConfigs.DeclareMemberLists(scope);
+        var memberLists = SentinelConfigs.DeclareMemberLists(scope, drain);
         var sentinelNames = SentinelServices.SentinelNames(scope);
         Resource[] neededByAll = [account, memberLists, sentinelNames, scope.Credentials.Secret];
         var exports = scope.Data.Exports(

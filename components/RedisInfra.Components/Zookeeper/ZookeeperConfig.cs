@@ -25,11 +25,11 @@ internal static class ZookeeperConfig
 
     /// <summary>
     /// The Secret with the declared number of servers. Its name never changes, so that a different number restarts
-    /// no pod.
+    /// no pod. It waits for the drain, because agents neither ask nor admit a server with a higher id.
     /// </summary>
-    public static PodFiles DeclareSizeSecret(ZookeeperScope scope) => PodFiles.DeclareMutable(
+    public static PodFiles DeclareSizeSecret(ZookeeperScope scope, Drain drain) => PodFiles.DeclareMutable(
         scope, "ensemble", new(scope.Spec.EnsembleName, scope.LabelsOf("ensemble")),
-        new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) });
+        new() { [PodLayout.Servers] = scope.Spec.Servers.ToString(CultureInfo.InvariantCulture) }, drain);
 
     /// <summary>
     /// The Secret that marks the ensemble as formed. From then on, a server with an empty volume has lost its data and

@@ -27,7 +27,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Ro
         var settings = ZookeeperConfig.CheckOf(scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], settings, [drain, .. neededByPods]);
         var serverNames = ZookeeperServices.Servers(scope);
-        var ensembleSize = ZookeeperConfig.DeclareSizeSecret(scope);
+        var ensembleSize = ZookeeperConfig.DeclareSizeSecret(scope, drain);
         var statefulSet = set.Declare(drain, [dataCheck, .. neededByPods, serverNames, ensembleSize]);
         // Three servers lose their majority if two are unavailable.
         Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
