@@ -40,6 +40,12 @@ internal static class TwemproxyAlerts
             $"Look at kubectl -n {ns} get pods -l app.kubernetes.io/name=twemproxy,app.kubernetes.io/instance={name}: "
                 + "pending pods wait for a node, and the logs of restarting pods show the reason. If all pods are "
                 + "ready, Prometheus can't read their metrics."),
+        new(
+            "TwemproxyKilled", $"increase(redisinfra_proxy_kills_total{series}[15m]) > 0", "0m", AlertSeverity.Warning,
+            $"nutcracker in pod {Pod} has ended unexpectedly",
+            $"Its clients have lost their connections. kubectl -n {ns} logs {Pod} -c agent shows how it ended. If it "
+                + "ran out of memory, increase proxy.resources.memory, and look for clients that don't read their "
+                + "replies."),
     ];
 
     private static IEnumerable<AlertRule> Shards(string ns, string series) =>

@@ -7,9 +7,12 @@ public sealed class TwemproxyAlertsTests
 {
     private const string Series = "{namespace=\"prod\",job=\"cache-proxy-metrics\"}";
 
-    /// <summary>What the exporter told of a nutcracker 0.5.</summary>
+    /// <summary>What the exporter told of a nutcracker 0.5, and the agent's own metric.</summary>
     private static readonly HashSet<string> s_told =
-        [.. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "nutcracker-metrics.txt")), "up"];
+    [
+        .. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "nutcracker-metrics.txt")), "up",
+        "redisinfra_proxy_kills_total",
+    ];
 
     [Fact]
     public void Of_Proxies_UsesFiguresThatTheExporterTells() => Assert.All(
