@@ -34,8 +34,8 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
             return null;
 
         var observation = await new DeploymentObserver(environment, settings).ObserveAsync(last, [], cancellationToken);
-        var health = DeploymentHealth.Evaluate(last, observation);
         var target = newInputs.Read<Declaration>(Declaration.InputName) ?? last;
+        var health = DeploymentHealth.Evaluate(last.WithoutServicesGivenUpBy(target), observation);
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();
         foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))

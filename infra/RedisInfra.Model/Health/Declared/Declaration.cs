@@ -16,4 +16,14 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
 
     /// <summary>Whether one of the StatefulSets is declared with a pod of this name.</summary>
     public bool HasPod(string pod) => Workloads.Any(workload => workload.PodNames.Contains(pod));
+
+    /// <summary>
+    /// Leaves out the Services that an update to <paramref name="target"/> keeps for another deployment, or deletes.
+    /// The update doesn't switch them back, so they may lead anywhere.
+    /// </summary>
+    public Declaration WithoutServicesGivenUpBy(Declaration target)
+    {
+        var staying = target.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
+        return new([.. Objects.Where(declared => declared.Kind != Kinds.Service || staying.Contains(declared.Name))]);
+    }
 }
