@@ -23,11 +23,14 @@ public sealed class LostAddressTests
                 && now.All(pod => !before.Contains(pod.Uid)) && await AreLostAsync(cluster),
             Poll.Healing, () => "others that know nobody");
 
-        (await project.RunAsync("up", "--yes")).Succeeded().Says("are introduced again");
+        // A refresh would bring the names back. Without it, the update fails at its end, because the Service is gone.
+        var result = await project.RunAsync("up", "--yes", "--refresh=false");
+        result.Failed("are introduced again", "RI4912 ", $"RI4901 Service {Names}");
 
         await cluster.IsWholeAsync(Poll.Healing);
         await using var reader = new KeyClient(cluster);
         Assert.Equal("value", await reader.GetAsync("key"));
+        (await project.RunAsync("up", "--yes", "--refresh")).Succeeded();
     }
 
     /// <summary>Each takes all others for dead.</summary>

@@ -21,6 +21,8 @@ public sealed class DeletedPvcTests : ProjectFixture
             pvc => (string)pvc["metadata"]!["name"]!, pvc => (string)pvc["spec"]!["volumeName"]!);
         await Project.KubectlAsync("delete", "pvc", "--all", "--wait=false");
 
+        (await Project.UpAsync()).Failed("RI4912 ", "RI4911 ");
+
         // Pulumi stops at the first refusal, so each deployment needs its own up.
         Declare(NewMemory, OldMemory);
         await IsRefusedAsync("alone-0", volumes["alone-data"]);
@@ -37,8 +39,12 @@ public sealed class DeletedPvcTests : ProjectFixture
         await PatchAsync(volumes.Values, "merge", Retain.Replace("Retain", "Delete"));
     }
 
-    private async Task IsRefusedAsync(string pod, string volume) =>
-        (await Project.UpAsync()).Failed($"RI4625 {pod}", "is being deleted", $"kubectl patch pv {volume}");
+    /// <summary>Without a preview, the last check of the other deployment might end the update first.</summary>
+    private async Task IsRefusedAsync(string pod, string volume)
+    {
+        var result = await Project.RunAsync("up", "--yes");
+        result.Failed($"RI4625 {pod}", "is being deleted", $"kubectl patch pv {volume}");
+    }
 
     /// <summary>Lets the PVCs go without their volumes, and reserves each volume for a new PVC with the same name.
     /// </summary>
