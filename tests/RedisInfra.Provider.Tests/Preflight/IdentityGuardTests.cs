@@ -198,7 +198,7 @@ public sealed class IdentityGuardTests : IDisposable
     {
         if (uidHere is not null)
             _own.Uids["configmaps/cache-mark"] = uidHere;
-        var spec = new ClusterIdentityCheckSpec("cache") { Mark = "cache-mark", MarkUid = "made" };
+        var spec = new ClusterIdentityCheckSpec("cache", "cache-mark", "made");
         var inputs = Bags.Declare(spec, At(_kubeconfig));
 
         Assert.StartsWith("RI4012", await RefusalAsync(() => CreateAsync(s_same, inputs)));

@@ -1,9 +1,6 @@
 # ClusterIdentityCheck cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisCluster "cache"}}
 ---
-# ClusterIdentityCheck cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisCluster "cache"}}
----
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -11,6 +8,7 @@ metadata:
   name: cache-mark
   namespace: default
   annotations:
+    pulumi.com/patchForce: "true"
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
@@ -198,13 +196,53 @@ username: redisinfra-provider
 # GeneratedPassword cache-own-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
+# HealthCheck cache-last-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - {kind: NetworkPolicy, name: cache}
+  - kind: PodDisruptionBudget
+    name: cache-0
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
+  - kind: PodDisruptionBudget
+    name: cache-1
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
+  - kind: PodDisruptionBudget
+    name: cache-2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - {kind: Secret, name: cache-set}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: Service, name: cache-0-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-0}}
+  - {kind: Service, name: cache-0-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-1}}
+  - {kind: Service, name: cache-1-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-0}}
+  - {kind: Service, name: cache-1-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-1}}
+  - {kind: Service, name: cache-2-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-0}}
+  - {kind: Service, name: cache-2-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-1}}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache-0
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
+  - kind: StatefulSet
+    name: cache-1
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
+  - kind: StatefulSet
+    name: cache-2
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -223,7 +261,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -240,7 +278,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -257,7 +295,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -375,6 +413,43 @@ spec:
   labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Preflight cache-preflight
+declaration:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - {kind: NetworkPolicy, name: cache}
+  - kind: PodDisruptionBudget
+    name: cache-0
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
+  - kind: PodDisruptionBudget
+    name: cache-1
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
+  - kind: PodDisruptionBudget
+    name: cache-2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - {kind: Secret, name: cache-set}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: Service, name: cache-0-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-0}}
+  - {kind: Service, name: cache-0-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-1}}
+  - {kind: Service, name: cache-1-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-0}}
+  - {kind: Service, name: cache-1-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-1}}
+  - {kind: Service, name: cache-2-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-0}}
+  - {kind: Service, name: cache-2-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-1}}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache-0
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
+  - kind: StatefulSet
+    name: cache-1
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
+  - kind: StatefulSet
+    name: cache-2
+    replicas: 2
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
@@ -397,6 +472,10 @@ spec:
   - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
   - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
@@ -425,7 +504,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -436,7 +515,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -450,7 +529,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -463,7 +542,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -481,7 +560,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -613,7 +692,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -745,7 +824,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

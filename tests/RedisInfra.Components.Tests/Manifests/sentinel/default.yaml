@@ -1,9 +1,6 @@
 # ClusterIdentityCheck cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisSentinel "cache"}}
 ---
-# ClusterIdentityCheck cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisSentinel "cache"}}
----
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -11,6 +8,7 @@ metadata:
   name: cache-mark
   namespace: default
   annotations:
+    pulumi.com/patchForce: "true"
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       MasterName: cache
@@ -170,7 +168,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   replicas: 2
@@ -247,13 +245,51 @@ username: redisinfra-provider
 # GeneratedPassword cache-own-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
+# HealthCheck cache-last-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - kind: Deployment
+    name: cache-proxy
+    replicas: 2
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  - {kind: NetworkPolicy, name: cache}
+  - {kind: NetworkPolicy, name: cache-proxy}
+  - {kind: NetworkPolicy, name: cache-sentinel}
+  - {kind: PodDisruptionBudget, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: PodDisruptionBudget
+    name: cache-proxy
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  - kind: PodDisruptionBudget
+    name: cache-sentinel
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - {kind: Secret, name: cache-set}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: Service, name: cache-read, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+  - kind: Service
+    name: cache-sentinel
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - kind: Service
+    name: cache-sentinels
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - {kind: ServiceAccount, name: cache}
+  - {kind: StatefulSet, name: cache, replicas: 3, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: StatefulSet
+    name: cache-sentinel
+    replicas: 3
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -281,7 +317,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   egress:
@@ -299,7 +335,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   egress:
@@ -320,7 +356,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
 ---
@@ -330,7 +366,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}
 ---
@@ -340,7 +376,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
 ---
@@ -584,6 +620,41 @@ spec:
   labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Preflight cache-preflight
+declaration:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - kind: Deployment
+    name: cache-proxy
+    replicas: 2
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  - {kind: NetworkPolicy, name: cache}
+  - {kind: NetworkPolicy, name: cache-proxy}
+  - {kind: NetworkPolicy, name: cache-sentinel}
+  - {kind: PodDisruptionBudget, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: PodDisruptionBudget
+    name: cache-proxy
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  - kind: PodDisruptionBudget
+    name: cache-sentinel
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - {kind: Secret, name: cache-set}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: Service, name: cache-read, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+  - kind: Service
+    name: cache-sentinel
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - kind: Service
+    name: cache-sentinels
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  - {kind: ServiceAccount, name: cache}
+  - {kind: StatefulSet, name: cache, replicas: 3, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - kind: StatefulSet
+    name: cache-sentinel
+    replicas: 3
+    selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
@@ -609,6 +680,10 @@ spec:
   - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
   - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
@@ -640,7 +715,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -651,7 +726,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -665,7 +740,7 @@ kind: Service
 metadata:
   name: cache-read
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6380}]
@@ -678,7 +753,7 @@ kind: Service
 metadata:
   name: cache-sentinels
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   clusterIP: None
@@ -692,7 +767,7 @@ kind: Service
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   ports: [{name: sentinel, port: 26379, protocol: TCP, targetPort: 26379}]
@@ -705,7 +780,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -718,7 +793,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -728,7 +803,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel
@@ -841,7 +916,7 @@ kind: StatefulSet
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   podManagementPolicy: Parallel

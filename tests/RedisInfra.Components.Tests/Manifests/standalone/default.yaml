@@ -1,9 +1,6 @@
 # ClusterIdentityCheck cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: RedisStandalone "cache"}}
 ---
-# ClusterIdentityCheck cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, spec: {subject: RedisStandalone "cache"}}
----
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -11,6 +8,7 @@ metadata:
   name: cache-mark
   namespace: default
   annotations:
+    pulumi.com/patchForce: "true"
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
@@ -152,13 +150,38 @@ workloads: {cache: (digest)}
 # GeneratedPassword cache-own-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
+# HealthCheck cache-last-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - {kind: NetworkPolicy, name: cache}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - kind: Service
+    name: cache
+    selector:
+      app.kubernetes.io/component: node
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: redis
+      redisinfra.io/workload: StatefulSet
+      statefulset.kubernetes.io/pod-name: cache-0
+  - kind: Service
+    name: cache-nodes
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache
+    replicas: 1
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -226,6 +249,28 @@ spec:
 version: (digest)
 ---
 # Preflight cache-preflight
+declaration:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - {kind: NetworkPolicy, name: cache}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding}
+  - kind: Service
+    name: cache
+    selector:
+      app.kubernetes.io/component: node
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: redis
+      redisinfra.io/workload: StatefulSet
+      statefulset.kubernetes.io/pod-name: cache-0
+  - kind: Service
+    name: cache-nodes
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache
+    replicas: 1
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
@@ -247,6 +292,10 @@ spec:
   - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
   - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
@@ -269,7 +318,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -280,7 +329,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -294,7 +343,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -313,7 +362,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -323,7 +372,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

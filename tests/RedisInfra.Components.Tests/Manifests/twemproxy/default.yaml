@@ -1,9 +1,6 @@
 # ClusterIdentityCheck cache-first-check
 {kubernetes: {namespace: default, deployment: cache}, spec: {mark: cache-mark, markUid: "", subject: TwemproxyPool "cache"}}
 ---
-# ClusterIdentityCheck cache-last-check
-{kubernetes: {namespace: default, deployment: cache}, spec: {subject: TwemproxyPool "cache"}}
----
 # ConfigMap cache-mark
 apiVersion: v1
 kind: ConfigMap
@@ -11,6 +8,7 @@ metadata:
   name: cache-mark
   namespace: default
   annotations:
+    pulumi.com/patchForce: "true"
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
@@ -164,7 +162,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   replicas: 2
@@ -278,13 +276,41 @@ username: redisinfra-provider
 # GeneratedPassword cache-own-password
 {initial: (the password), kubernetes: {namespace: default, deployment: cache}, spec: {key: own}}
 ---
+# HealthCheck cache-last-check
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - kind: Deployment
+    name: cache-proxy
+    replicas: 2
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  - {kind: NetworkPolicy, name: cache-proxy}
+  - {kind: NetworkPolicy, name: cache-shards}
+  - kind: PodDisruptionBudget
+    name: cache-main
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}
+  - kind: PodDisruptionBudget
+    name: cache-proxy
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding-main}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+  - {kind: Service, name: cache-proxies, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+  - {kind: Service, name: cache-shards, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache-main
+    replicas: 3
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}
+---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   egress:
@@ -300,7 +326,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-shards
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -320,7 +346,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -337,7 +363,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
 ---
@@ -429,6 +455,31 @@ spec:
 version: (digest)
 ---
 # Preflight cache-preflight
+declaration:
+  objects:
+  - {kind: ConfigMap, name: cache-mark}
+  - kind: Deployment
+    name: cache-proxy
+    replicas: 2
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  - {kind: NetworkPolicy, name: cache-proxy}
+  - {kind: NetworkPolicy, name: cache-shards}
+  - kind: PodDisruptionBudget
+    name: cache-main
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}
+  - kind: PodDisruptionBudget
+    name: cache-proxy
+    selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}
+  - {kind: Secret, name: cache-auth}
+  - {kind: Secret, name: cache-binding-main}
+  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+  - {kind: Service, name: cache-proxies, selector: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+  - {kind: Service, name: cache-shards, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+  - {kind: ServiceAccount, name: cache}
+  - kind: StatefulSet
+    name: cache-main
+    replicas: 3
+    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
@@ -454,6 +505,10 @@ spec:
   - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
   - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
@@ -484,7 +539,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -495,7 +550,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   ports: [{name: main, port: 22121, protocol: TCP, targetPort: 22121}]
@@ -508,7 +563,7 @@ kind: Service
 metadata:
   name: cache-shards
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: shards, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -522,7 +577,7 @@ kind: Service
 metadata:
   name: cache-proxies
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   clusterIP: None
@@ -536,7 +591,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -546,7 +601,7 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

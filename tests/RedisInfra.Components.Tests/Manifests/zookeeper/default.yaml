@@ -1,9 +1,6 @@
 # ClusterIdentityCheck zk-first-check
 {kubernetes: {namespace: default, deployment: zk}, spec: {mark: zk-mark, markUid: "", subject: ZookeeperEnsemble "zk"}}
 ---
-# ClusterIdentityCheck zk-last-check
-{kubernetes: {namespace: default, deployment: zk}, spec: {subject: ZookeeperEnsemble "zk"}}
----
 # ConfigMap zk-mark
 apiVersion: v1
 kind: ConfigMap
@@ -11,6 +8,7 @@ metadata:
   name: zk-mark
   namespace: default
   annotations:
+    pulumi.com/patchForce: "true"
     pulumi.com/patchManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       ClusterDomain: cluster.local
@@ -134,13 +132,28 @@ spec: {name: zk, servers: [{host: zk-0.zk-servers, id: 1, votes: true}, {host: z
 # GeneratedPassword zk-auth-password
 {initial: (the password), kubernetes: {namespace: default, deployment: zk}, spec: {key: auth}}
 ---
+# HealthCheck zk-last-check
+kubernetes: {namespace: default, deployment: zk}
+spec:
+  objects:
+  - {kind: ConfigMap, name: zk-mark}
+  - {kind: NetworkPolicy, name: zk}
+  - {kind: PodDisruptionBudget, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: Secret, name: zk-auth}
+  - {kind: Secret, name: zk-ensemble}
+  - {kind: Secret, name: zk-founded}
+  - {kind: Service, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: ServiceAccount, name: zk}
+  - {kind: StatefulSet, name: zk, replicas: 3, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+---
 # NetworkPolicy zk-policy
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   egress:
@@ -159,7 +172,7 @@ kind: PodDisruptionBudget
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}
 ---
@@ -228,6 +241,18 @@ spec:
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 ---
 # Preflight zk-preflight
+declaration:
+  objects:
+  - {kind: ConfigMap, name: zk-mark}
+  - {kind: NetworkPolicy, name: zk}
+  - {kind: PodDisruptionBudget, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: Secret, name: zk-auth}
+  - {kind: Secret, name: zk-ensemble}
+  - {kind: Secret, name: zk-founded}
+  - {kind: Service, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  - {kind: ServiceAccount, name: zk}
+  - {kind: StatefulSet, name: zk, replicas: 3, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
 kubernetes: {namespace: default, deployment: zk}
 spec:
   certificates: []
@@ -250,6 +275,10 @@ spec:
   - {group: "", isClusterWide: false, resources: [pods], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [resourcequotas], verbs: [list]}
   - {group: apps, isClusterWide: false, resources: [controllerrevisions, replicasets], verbs: [list]}
+  - {group: discovery.k8s.io, isClusterWide: false, resources: [endpointslices], verbs: [list]}
+  - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [list]}
+  - {group: apps, isClusterWide: false, resources: [deployments], verbs: [list]}
+  - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [list]}
   - {group: "", isClusterWide: false, resources: [pods/portforward], verbs: [get, create]}
   - {group: networking.k8s.io, isClusterWide: false, resources: [networkpolicies], verbs: [get, create, patch]}
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
@@ -276,7 +305,7 @@ kind: Secret
 metadata:
   name: zk-auth
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
@@ -287,7 +316,7 @@ kind: Service
 metadata:
   name: zk-servers
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: servers, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   clusterIP: None
@@ -304,7 +333,7 @@ kind: Service
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   ports: [{name: client, port: 2181, protocol: TCP, targetPort: 2181}]
@@ -317,7 +346,7 @@ kind: ServiceAccount
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 automountServiceAccountToken: false
 ---
@@ -327,7 +356,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
