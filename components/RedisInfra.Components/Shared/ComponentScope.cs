@@ -137,7 +137,7 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
             Labels = labels,
             Annotations =
             {
-                ["pulumi.com/patchManager"] = DeclaredObject.FieldManager,
+                ["pulumi.com/patchFieldManager"] = DeclaredObject.FieldManager,
                 // An update reverts what was changed with kubectl. The preflight refuses that where it loses writes.
                 ["pulumi.com/patchForce"] = "true",
             },

@@ -24,7 +24,7 @@ internal static class ObservedModels
     {
         var metadata = json.Metadata();
         var managers = metadata.ManagedFields ?? [];
-        var pulumi = managers.Where(entry => entry.Manager == DeclaredObject.FieldManager).ToList();
+        var pulumi = managers.Where(IsPulumi).ToList();
         var found = new ObservedObject(kind, metadata.Name, metadata.Uid ?? "", json)
         {
             IsTerminating = metadata.DeletionTimestamp is not null,
@@ -163,6 +163,10 @@ internal static class ObservedModels
         var isOfDeployment = owner is { Kind: "ReplicaSet" } && owner.Name.EndsWith(suffix, StringComparison.Ordinal);
         return isOfDeployment ? owner!.Name[..^suffix.Length] : owner?.Name;
     }
+
+    /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
+    private static bool IsPulumi(V1ManagedFieldsEntry entry) =>
+        entry.Manager is DeclaredObject.FieldManager or "pulumi-kubernetes";
 
     private static bool OwnsContent(V1ManagedFieldsEntry entry) => Owns(entry, "f:spec") || Owns(entry, "f:data");
 

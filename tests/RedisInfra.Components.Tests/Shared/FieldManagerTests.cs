@@ -13,6 +13,6 @@ public sealed class FieldManagerTests
 
         Assert.All(
             run.Mocks.Requests.Where(request => request.Type!.StartsWith("kubernetes:", StringComparison.Ordinal)),
-            request => Assert.Contains("pulumi.com/patchManager", ManifestYaml.Write(request.Inputs["metadata"])));
+            request => Assert.Contains("pulumi.com/patchFieldManager", ManifestYaml.Write(request.Inputs["metadata"])));
     }
 }

@@ -12,10 +12,11 @@ internal static class FieldManagers
     private const string Creator = "pulumi-kubernetes";
 
     /// <summary>
-    /// A resource's own manager, as the state has it. Otherwise it follows from the URN, so that it is known even when
-    /// the run that created the object was killed.
+    /// A resource's own manager, as its annotation or the state has it. Otherwise it follows from the URN, so that it
+    /// is known even when the run that created the object was killed.
     /// </summary>
-    public static string Of(string urn, Bag outputs) => outputs.Text(Checkpoint.FieldManager)
+    public static string Of(string urn, Bag inputs, Bag outputs) =>
+        ObjectName.Annotation(inputs, "pulumi.com/patchFieldManager") ?? outputs.Text(Checkpoint.FieldManager)
         ?? $"{Creator}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(urn)))[..8]}";
 
     public static string Names(JsonObject live) =>

@@ -24,7 +24,7 @@ internal sealed class ObjectReader(ICluster cluster)
                 : ObjectName.Metadata(request.Outputs).Text("uid") is null ? request.Inputs
                 : Drift.Inputs(request.Inputs, request.Outputs, present);
             inputs = SecretMarks.Mark(inputs, SecretMarks.Mark(inputs, request.Inputs));
-            var manager = FieldManagers.Of(request.Urn, request.Outputs);
+            var manager = FieldManagers.Of(request.Urn, request.Inputs, request.Outputs);
             return new ReadResponse
             {
                 Id = served.Id,

@@ -24,7 +24,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         Bag inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var target = ObjectRef.Of(inputs);
-        var manager = FieldManagers.Of(progress.Urn, Bag.Empty);
+        var manager = FieldManagers.Of(progress.Urn, inputs, Bag.Empty);
         try
         {
             target = await LocateAsync(target, cancellationToken);
@@ -55,7 +55,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
     public async Task<Bag> UpdateAsync(UpdateRequest request, CancellationToken cancellationToken)
     {
         var target = ObjectRef.Of(request.NewInputs).WithId(request.Id);
-        var manager = FieldManagers.Of(progress.Urn, request.OldOutputs);
+        var manager = FieldManagers.Of(progress.Urn, request.NewInputs, request.OldOutputs);
         try
         {
             target = await LocateAsync(target, cancellationToken);
@@ -112,9 +112,9 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
     {
         if (inputs.HasUnknown())
             return inputs;
+        var manager = FieldManagers.Of(progress.Urn, inputs, oldOutputs);
         var dryRun = await cluster.ApplyAsync(
-            new(target, Body(target, inputs), FieldManagers.Of(progress.Urn, oldOutputs), Force: true, DryRun: true),
-            progress.Warn, cancellationToken);
+            new(target, Body(target, inputs), manager, Force: true, DryRun: true), progress.Warn, cancellationToken);
         return Checkpoint.PreviewOutputs(dryRun, inputs, isNew: oldOutputs.IsEmpty);
     }
 

@@ -9,7 +9,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchForce: "true"
-    pulumi.com/patchManager: pulumi-redisinfra
+    pulumi.com/patchFieldManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
@@ -242,7 +242,7 @@ kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -261,7 +261,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -278,7 +278,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -295,7 +295,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -504,7 +504,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -515,7 +515,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -529,7 +529,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -542,7 +542,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -560,7 +560,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -692,7 +692,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -824,7 +824,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

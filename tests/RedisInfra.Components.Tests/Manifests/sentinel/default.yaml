@@ -9,7 +9,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchForce: "true"
-    pulumi.com/patchManager: pulumi-redisinfra
+    pulumi.com/patchFieldManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       MasterName: cache
       Name: cache
@@ -168,7 +168,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   replicas: 2
@@ -289,7 +289,7 @@ kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -317,7 +317,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   egress:
@@ -335,7 +335,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   egress:
@@ -356,7 +356,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}}
 ---
@@ -366,7 +366,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}}
 ---
@@ -376,7 +376,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}}
 ---
@@ -715,7 +715,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -726,7 +726,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -740,7 +740,7 @@ kind: Service
 metadata:
   name: cache-read
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6380}]
@@ -753,7 +753,7 @@ kind: Service
 metadata:
   name: cache-sentinels
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   clusterIP: None
@@ -767,7 +767,7 @@ kind: Service
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   ports: [{name: sentinel, port: 26379, protocol: TCP, targetPort: 26379}]
@@ -780,7 +780,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -793,7 +793,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -803,7 +803,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel
@@ -916,7 +916,7 @@ kind: StatefulSet
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   podManagementPolicy: Parallel

@@ -9,7 +9,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchForce: "true"
-    pulumi.com/patchManager: pulumi-redisinfra
+    pulumi.com/patchFieldManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
@@ -181,7 +181,7 @@ kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -318,7 +318,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -329,7 +329,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -343,7 +343,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -362,7 +362,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -372,7 +372,7 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -9,7 +9,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchForce: "true"
-    pulumi.com/patchManager: pulumi-redisinfra
+    pulumi.com/patchFieldManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
@@ -162,7 +162,7 @@ kind: Deployment
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   replicas: 2
@@ -310,7 +310,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   egress:
@@ -326,7 +326,7 @@ kind: NetworkPolicy
 metadata:
   name: cache-shards
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -346,7 +346,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -363,7 +363,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-proxy
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}}
 ---
@@ -539,7 +539,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -550,7 +550,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   ports: [{name: main, port: 22121, protocol: TCP, targetPort: 22121}]
@@ -563,7 +563,7 @@ kind: Service
 metadata:
   name: cache-shards
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: shards, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -577,7 +577,7 @@ kind: Service
 metadata:
   name: cache-proxies
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
 spec:
   clusterIP: None
@@ -591,7 +591,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -601,7 +601,7 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

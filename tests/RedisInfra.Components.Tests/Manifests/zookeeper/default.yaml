@@ -9,7 +9,7 @@ metadata:
   namespace: default
   annotations:
     pulumi.com/patchForce: "true"
-    pulumi.com/patchManager: pulumi-redisinfra
+    pulumi.com/patchFieldManager: pulumi-redisinfra
     redisinfra.io/immutable: |-
       ClusterDomain: cluster.local
       LogStorage: claims
@@ -153,7 +153,7 @@ kind: NetworkPolicy
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   egress:
@@ -172,7 +172,7 @@ kind: PodDisruptionBudget
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}
 ---
@@ -305,7 +305,7 @@ kind: Secret
 metadata:
   name: zk-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
@@ -316,7 +316,7 @@ kind: Service
 metadata:
   name: zk-servers
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: servers, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   clusterIP: None
@@ -333,7 +333,7 @@ kind: Service
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   ports: [{name: client, port: 2181, protocol: TCP, targetPort: 2181}]
@@ -346,7 +346,7 @@ kind: ServiceAccount
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 automountServiceAccountToken: false
 ---
@@ -356,7 +356,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
