@@ -9,4 +9,10 @@ internal static class ExitCodes
 
     /// <summary>Only for the lab's commands: this machine can't run a lab.</summary>
     public const int Impossible = 3;
+
+    /// <summary>Only for status: the stack serves, but one ordinary event would cost data or service.</summary>
+    public const int AtRisk = 3;
+
+    /// <summary>Only for status: something couldn't be checked.</summary>
+    public const int Unknown = 4;
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;

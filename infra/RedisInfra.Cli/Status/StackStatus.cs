@@ -1,63 +1,32 @@
-using System.Collections.Immutable;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Cli.Status;
 
 /// <summary>The status of all deployments of a stack.</summary>
-internal sealed record StackStatus(
-    ImmutableArray<ClusterStatus> Clusters, ImmutableArray<ServerStatus> Servers, ImmutableArray<PoolStatus> Pools,
-    ImmutableArray<SentinelStatus> Sentinels, ImmutableArray<EnsembleStatus> Ensembles)
+internal sealed record StackStatus(IReadOnlyList<DeploymentStatus> Deployments)
 {
-    public ImmutableArray<BackupStatus> Backups { get; init; } = [];
+    /// <summary>The findings of all deployments. A shared cause, such as a dead node, is listed once.</summary>
+    public DeploymentHealth Health { get; } =
+        DeploymentHealth.Combine(Deployments.SelectMany(deployment => deployment.Health.Findings));
 
-    /// <summary>Findings about full servers, about backups, and about what couldn't be checked.</summary>
-    public ImmutableArray<string> Findings { get; init; } = [];
-
-    /// <summary>
-    /// Warnings about servers that are nearly full, and about a failed backup. They don't make the status fail.
-    /// </summary>
-    public ImmutableArray<string> Warnings { get; init; } = [];
-
-    public bool Ok => Findings.IsEmpty
-        && Clusters.All(cluster => cluster.Ok)
-        && Servers.All(server => server.Ok)
-        && Pools.All(pool => pool.Ok)
-        && Sentinels.All(set => set.Ok)
-        && Ensembles.All(ensemble => ensemble.Ok);
-
-    public bool IsEmpty =>
-        Clusters.IsEmpty && Servers.IsEmpty && Pools.IsEmpty && Sentinels.IsEmpty && Ensembles.IsEmpty
-        && Findings.IsEmpty;
+    public int ExitCode => Health.Level switch
+    {
+        HealthLevel.Ok => ExitCodes.Done,
+        HealthLevel.AtRisk => ExitCodes.AtRisk,
+        HealthLevel.Unknown => ExitCodes.Unknown,
+        _ => ExitCodes.Failed,
+    };
 
     /// <summary>Reads the status of all deployments at the same time.</summary>
-    public static async Task<StackStatus> ReadAsync(StackRecords records, CancellationToken cancellationToken)
+    public static async Task<StackStatus> ReadAsync(
+        IEnumerable<DeployedComponent> deployments, CancellationToken cancellationToken)
     {
-        var clusters = ReadAllAsync(records.Clusters, ClusterStatusReader.ReadAsync);
-        var servers = ReadAllAsync(records.Servers, ServerStatusReader.ReadAsync);
-        var pools = ReadAllAsync(records.Pools, PoolStatusReader.ReadAsync);
-        var sentinels = Concurrently.SelectAsync(
-            records.Sentinels, set => SentinelStatusReader.ReadAsync(set, cancellationToken));
-        var ensembles = ReadAllAsync(records.Ensembles, EnsembleStatusReader.ReadAsync);
-        var backups = await ReadAllAsync(records.Backups, BackupStatus.ReadAsync);
-        var serverFindings = await ServerFindings.FindAsync(records, cancellationToken);
-        var bySeverity = serverFindings.Concat(backups.SelectMany(backup => backup.Findings))
-            .ToLookup(finding => finding.Severity, finding => $"{finding}");
-        return new StackStatus(
-            [.. await clusters], [.. await servers], [.. await pools], [.. await sentinels], [.. await ensembles])
-        {
-            Backups = [.. backups.Select(backup => backup.Status)],
-            Findings =
-            [
-                .. records.Unfinished.Select(name => CommandLineErrors.FirstUpdateUnfinished.At(name).ToString()),
-                .. bySeverity[Severity.Error],
-            ],
-            Warnings = [.. bySeverity[Severity.Warning]],
-        };
-
-        Task<TStatus[]> ReadAllAsync<TRecord, TStatus>(
-            IEnumerable<TRecord> deployments, Func<TRecord, CancellationToken, Task<TStatus>> read) =>
-            Task.WhenAll(deployments.Select(deployment => read(deployment, cancellationToken)));
+        var statuses = await Concurrently.SelectAsync(
+            deployments, deployment => DeploymentStatus.ReadAsync(deployment, cancellationToken));
+        return new StackStatus(statuses);
     }
 }

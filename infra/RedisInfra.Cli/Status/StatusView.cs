@@ -1,11 +1,11 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using RedisInfra.Model.Health.Rules;
 using Spectre.Console;
-using static RedisInfra.Cli.Status.Cells;
 
 namespace RedisInfra.Cli.Status;
 
-/// <summary>A stack's Redis as tables for people, or as one JSON document.</summary>
+/// <summary>The status of a stack as text for people, or as one JSON document.</summary>
 internal static class StatusView
 {
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
@@ -14,82 +14,59 @@ internal static class StatusView
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static string ToJson(StackStatus stack) =>
-        JsonSerializer.Serialize(
-            new
-            {
-                stack.Ok,
-                stack.Clusters,
-                stack.Servers,
-                stack.Pools,
-                stack.Sentinels,
-                stack.Ensembles,
-                stack.Backups,
-                stack.Findings,
-                stack.Warnings,
-            },
-            s_json);
-
     public static void Show(IAnsiConsole console, StackStatus stack)
     {
-        if (stack.IsEmpty)
+        if (stack.Deployments.Count == 0)
             console.WriteLine("The stack has no Redis.");
 
-        foreach (var finding in stack.Findings.Concat(stack.Warnings))
-            console.WriteLine(finding);
+        var findings = stack.Health.Findings;
+        foreach (var finding in findings.Where(finding => finding.Level != HealthLevel.Ok))
+            console.MarkupLine($"{Markup.Escape(finding.ToString())} ({Colored(finding.Level)})");
 
-        if (!stack.Servers.IsEmpty)
-            console.Write(PlainViews.Render(stack.Servers));
-
-        foreach (var pool in stack.Pools)
+        foreach (var deployment in stack.Deployments)
         {
-            console.Write(PlainViews.Render(pool));
-            foreach (var finding in pool.Findings)
-                console.WriteLine($"  {finding}");
+            foreach (var table in deployment.Tables.Where(table => table.Rows.Count > 0))
+            {
+                var level = Colored(deployment.Health.Level);
+                var title = $"{Markup.Escape(table.Name)}: {level}, {Markup.Escape(table.Summary)}";
+                console.Write(StatusCell.ToTable(title, table.Rows));
+            }
         }
 
-        foreach (var ensemble in stack.Ensembles)
-        {
-            console.Write(PlainViews.Render(ensemble));
-            foreach (var finding in ensemble.Findings)
-                console.WriteLine($"  {finding}");
-        }
-
-        SentinelStatusView.Show(console, stack.Sentinels);
-        Show(console, stack.Clusters);
-        if (!stack.Backups.IsEmpty)
-            console.Write(BackupStatus.ToTable(stack.Backups));
+        foreach (var note in findings.Where(finding => finding.Level == HealthLevel.Ok))
+            console.WriteLine($"note: {note}");
+        console.MarkupLine($"Status: {Colored(stack.Health.Level)}");
     }
 
-    public static void Show(IAnsiConsole console, IReadOnlyList<ClusterStatus> clusters)
+    public static string ToJson(StackStatus stack)
     {
-        foreach (var cluster in clusters)
+        var document = new
         {
-            console.Write(ToTable(cluster));
-            foreach (var finding in cluster.Findings)
-                console.WriteLine($"  {finding}");
-        }
+            Level = Levels.NameOf(stack.Health.Level),
+            Ok = stack.Health.Level == HealthLevel.Ok,
+            Findings = stack.Health.Findings.Select(finding => new
+            {
+                finding.Message.Code,
+                Level = Levels.NameOf(finding.Level),
+                Message = finding.ToString(),
+            }),
+            Deployments = stack.Deployments.Select(deployment => new
+            {
+                deployment.Name,
+                Level = Levels.NameOf(deployment.Health.Level),
+                Tables = deployment.Tables.Select(ToDocument),
+            }),
+        };
+        return JsonSerializer.Serialize(document, s_json);
     }
 
-    private static Table ToTable(ClusterStatus cluster)
+    private static object ToDocument(StatusTable table) => new
     {
-        var table = new Table().Border(TableBorder.Rounded)
-            .Title($"{Markup.Escape(cluster.Name)}: {Health(cluster.Ok)}, {cluster.SlotsAssigned} of 16384 slots");
-        table.AddColumns("node", "role");
-        table.AddNumberColumns("shard", "slots", "keys", "memory", "lag");
-        table.AddColumns("link", "state");
-        var members = cluster.Members
-            .OrderBy(member => member.Shard)
-            .ThenBy(member => member.Role, StringComparer.Ordinal)
-            .ThenBy(member => member.Node, StringComparer.Ordinal);
-        foreach (var member in members)
-        {
-            table.AddRow(
-                Markup.Escape(member.Node), member.Role, Number(member.Shard), Number(member.Slots),
-                Number(member.Keys), Bytes(member.MemoryBytes), Bytes(member.LagBytes), member.Link,
-                State(member.State));
-        }
+        table.Kind,
+        table.Name,
+        table.Summary,
+        Rows = table.Rows.Select(row => row.ToDictionary(cell => cell.Key, cell => cell.Value)),
+    };
 
-        return table;
-    }
+    private static string Colored(HealthLevel level) => StatusCell.Colored(Levels.NameOf(level));
 }

@@ -1,4 +1,4 @@
-using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes.Pods;
 
 namespace RedisInfra.Cli.Storage;

@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;

@@ -3,7 +3,7 @@ using RedisInfra.Admin.Takeover;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;

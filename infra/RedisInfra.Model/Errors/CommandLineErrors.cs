@@ -83,7 +83,7 @@ public static class CommandLineErrors
 
     public static readonly DiagnosticDescriptor ServerNotChecked = new(
         "RI6061",
-        Text: "The files or the memory of a server couldn't be checked.",
+        Text: "The files of a server couldn't be checked.",
         Cause: "",
         Remedy: "Correct the cause that the message names, and run the command again.");
 

@@ -46,7 +46,7 @@ public sealed class BackupTests : BackupLab
         (await Project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7002", "shard-0.rdb");
         Assert.Empty(Directory.GetFileSystemEntries($"{copies}/damaged"));
         (await Project.RunAsync("backup", "verify")).Failed("RI7005", "shard-0.rdb can't be read");
-        (await Project.RunAsync("status")).Failed("RI7010 orders-backup-test");
+        (await Project.RunAsync("status")).ExitedWith(3, "RI7010 orders-backup-test");
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Equal(2, Directory.GetFiles(bucket, "manifest.json", SearchOption.AllDirectories).Length);
     }

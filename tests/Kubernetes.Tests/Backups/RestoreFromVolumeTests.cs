@@ -26,7 +26,7 @@ public sealed class RestoreFromVolumeTests : BackupLab
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         const string Note = "#!lua name=redisinfra_restore\\n-- half\\nredis.register_function('f', function() end)";
         await Project.RedisAsync("orders-0", $"FUNCTION LOAD \"$(printf \"{Note}\")\"");
-        (await Project.RunAsync("status")).Failed("RI7033 orders-0", "FUNCTION DELETE redisinfra_restore");
+        (await Project.RunAsync("status")).ExitedWith(1, "RI7033 orders-0", "FUNCTION DELETE redisinfra_restore");
         await Project.RedisAsync("orders-0", "FUNCTION DELETE redisinfra_restore");
 
         Project.WriteDeployments($$"""

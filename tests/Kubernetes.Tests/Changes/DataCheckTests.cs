@@ -62,7 +62,7 @@ public sealed class DataCheckTests : ProjectFixture
     {
         await Project.RedisAsync("alone-0", "CONFIG SET maxmemory 25mb");
 
-        (await Project.RunAsync("status")).Failed("RI6064 alone-0", "refuses writes");
+        (await Project.RunAsync("status")).ExitedWith(1, "RI6064 alone-0", "refuses writes");
     }
 
     /// <summary>Declares all deployments as they were at first, except for the one that is changed.</summary>

@@ -76,10 +76,11 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
         (await Project.RunAsync("status")).Succeeded().Says([.. LiveCluster.Pods, "16384 of 16384 slots", "master"]);
         var json = JsonNode.Parse((await Project.RunAsync("status", "--json")).Succeeded().Output)!;
         Assert.True((bool)json["ok"]!);
-        var cluster = json["clusters"]!.AsArray().Single()!;
-        Assert.Equal(16384, (int)cluster["slotsAssigned"]!);
-        var members = cluster["members"]!.AsArray();
-        Assert.Equal(LiveCluster.Pods.Order(), members.Select(m => (string)m!["node"]!).Order());
+        var cluster = json["deployments"]!.AsArray().Single()!["tables"]!.AsArray().Single()!;
+        var members = cluster["rows"]!.AsArray();
+        Assert.Equal(16384, members.Sum(m => (int)m!["slots"]!));
+        Assert.All(members, m => Assert.NotNull(m!["node"]));
+        Assert.Equal(LiveCluster.Pods.Order(), members.Select(m => (string)m!["pod"]!).Order());
         Assert.Equal(3, members.Count(m => (string)m!["role"]! == "master"));
     }
 

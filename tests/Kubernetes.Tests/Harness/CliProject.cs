@@ -154,7 +154,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     {
         var status = new CliResult(1, "");
         return Poll.UntilAsync(
-            async () => (status = await RunAsync("status")).Exit == 0, Poll.Healing, () => status.Output);
+            async () => (status = await RunAsync("status")).HasHealed, Poll.Healing, () => status.Output);
     }
 
     /// <summary>A value of one of the stack's outputs; null if there is none.</summary>

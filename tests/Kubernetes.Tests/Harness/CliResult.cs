@@ -6,6 +6,14 @@ internal sealed record CliResult(int Exit, string Output)
     /// <summary>The code with which a refused change can be allowed.</summary>
     public string Consent => Output.Split(' ').First(word => word.StartsWith("change-", StringComparison.Ordinal));
 
+    /// <summary>
+    /// Whether status has found nothing, except the full syncs that a test's own faults have caused. Status reports
+    /// those for ten minutes.
+    /// </summary>
+    public bool HasHealed => Exit is 0 or 3 && Output.Split('\n')
+        .Where(line => line.TrimEnd().EndsWith("(at risk)", StringComparison.Ordinal))
+        .All(line => line.StartsWith("RI4948", StringComparison.Ordinal));
+
     public CliResult Succeeded()
     {
         Require(Exit == 0, "the command failed");
@@ -22,6 +30,13 @@ internal sealed record CliResult(int Exit, string Output)
     public CliResult Refused(params string[] says)
     {
         Require(Exit == 2, "the command wasn't refused");
+        return Says(says);
+    }
+
+    /// <summary>The exit code of status is its level: 1 is failing, 3 is at risk, and 4 is unknown.</summary>
+    public CliResult ExitedWith(int exit, params string[] says)
+    {
+        Require(Exit == exit, $"the exit code isn't {exit}");
         return Says(says);
     }
 

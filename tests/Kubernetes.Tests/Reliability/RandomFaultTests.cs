@@ -19,7 +19,8 @@ public sealed class RandomFaultTests : ClusterTrial
             for (var number = 0; number < Faults; number++)
                 await Task.WhenAll(Task.Delay(s_every), CauseAsync(random.Next(6), random.Next(3), random.Next(2)));
         });
-        (await Project.RunAsync("status")).Succeeded();
+        var status = await Project.RunAsync("status");
+        Assert.True(status.HasHealed, status.Output);
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
 

@@ -20,6 +20,7 @@ internal sealed class ApiServer : IDisposable
             ["Namespace", "Node", "Secret", "ConfigMap", "Service", "ServiceAccount", "Pod", "PersistentVolumeClaim"],
         ["apis/storage.k8s.io/v1"] = ["StorageClass"],
         ["apis/networking.k8s.io/v1"] = ["NetworkPolicy"],
+        ["apis/discovery.k8s.io/v1"] = ["EndpointSlice"],
         ["apis/batch/v1"] = ["Job", "CronJob"],
         ["apis/apps/v1"] = ["StatefulSet", "Deployment", "ReplicaSet", "ControllerRevision"],
         ["apis/policy/v1"] = ["PodDisruptionBudget"],
@@ -32,8 +33,11 @@ internal sealed class ApiServer : IDisposable
         ["api/v1/namespaces/default"] = new JsonObject { ["metadata"] = new JsonObject { ["name"] = "default" } },
         ["api/v1/namespaces/default/serviceaccounts/default"] =
             new JsonObject { ["metadata"] = new JsonObject { ["uid"] = "the-identity" } },
-        ["api/v1/namespaces/default/secrets/of-agents"] =
-            new JsonObject { ["data"] = new JsonObject { ["admin"] = "cGFzc3dvcmQ=" } },
+        ["api/v1/namespaces/default/secrets/of-agents"] = new JsonObject
+        {
+            ["metadata"] = new JsonObject { ["name"] = "of-agents" },
+            ["data"] = new JsonObject { ["admin"] = "cGFzc3dvcmQ=" },
+        },
     };
 
     public ApiServer() => _ = AnswerAsync();
@@ -110,7 +114,7 @@ internal sealed class ApiServer : IDisposable
         switch (request.HttpMethod)
         {
             // The preflight then skips its checks of nodes, storage classes and versions.
-            case "GET" when path is "api/v1/nodes" or "apis" || path.Contains("/storageclass"):
+            case "GET" when path is "api/v1/nodes" or "api/v1/nodes/n1" or "apis" || path.Contains("/storageclass"):
                 return (HttpStatusCode.Forbidden, Failure($"{path} is forbidden"));
             case "GET" when names == 0:
                 return (HttpStatusCode.OK, new JsonObject { ["resources"] = KindsOf(version) });

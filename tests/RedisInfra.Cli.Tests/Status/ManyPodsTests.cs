@@ -1,8 +1,11 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
+using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Tests.Status;
 
@@ -12,7 +15,7 @@ public sealed class ManyPodsTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Status_100Shards_ListsOnceAndAsksManyPodsAtOnce(bool areReady)
+    public async Task StatusAndRepair_100Shards_ListOnceAndAskManyPodsAtOnce(bool isStatus)
     {
         using var api = new ApiServer();
         var (many, asked) = (new TaskCompletionSource(), 0);
@@ -27,23 +30,35 @@ public sealed class ManyPodsTests
         foreach (var shard in Enumerable.Range(0, 100))
         {
             api.Pods.Add(JsonNode.Parse($$"""
-                { "metadata": { "name": "cache-{{shard}}-0" },
-                  "spec": { "containers": [{ "name": "redis" }], "volumes": {{ApiServer.AgentVolumes}} },
-                  "status": { "conditions": [{ "type": "Ready", "status": "{{areReady}}" }] } }
+                { "metadata": { "name": "cache-{{shard}}-0", "labels": { "a": "b" } },
+                  "spec": { "nodeName": "n1", "containers": [{ "name": "redis" }],
+                    "initContainers": [{ "name": "agent", "command": ["{{PodLayout.AgentProgram}}"] }],
+                    "volumes": {{ApiServer.AgentVolumes}} },
+                  "status": { "phase": "Running", "conditions": [{ "type": "Ready", "status": "{{isStatus}}" }] } }
                 """));
         }
 
-        var kubeconfig = Path.GetTempFileName();
-        await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
-        var records =
-            StackRecords.From([]) with { Groups = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
+        var findings = isStatus ? await FindingsOfStatusAsync(api) : await FindingsOfRepairAsync(api);
 
-        var findings = areReady
-            ? await ServerFindings.FindAsync(records, default)
-            : (await DamagedServers.FindAsync(records, default)).Others;
+        Assert.Equal(100, findings.Count(finding => finding.Contains("pods/portforward is forbidden")));
+        Assert.Single(api.Requests, request => request.Split(' ', '?')[1].EndsWith("/pods", StringComparison.Ordinal));
+    }
 
-        File.Delete(kubeconfig);
-        Assert.Equal(100, findings.Count(finding => $"{finding}".Contains("pods/portforward is forbidden")));
-        Assert.Single(api.Requests, request => request.Contains("/pods?"));
+    /// <summary>The message of each finding, once for each pod that it is about.</summary>
+    private static async Task<List<string>> FindingsOfStatusAsync(ApiServer api)
+    {
+        var state = new StateDocument();
+        var shards = Enumerable.Range(0, 100).Select(shard => StateDocument.StatefulSet($"cache-{shard}"));
+        state.AddServer("cache", api.Kubeconfig, shards.ToArray());
+        var status = await StackStatus.ReadAsync(state.Deployments, default);
+        return [.. status.Health.Findings.SelectMany(finding => finding.Subjects.Select(_ => finding.Message.Text))];
+    }
+
+    private static async Task<List<string>> FindingsOfRepairAsync(ApiServer api)
+    {
+        var location = new PodLocation("default", null, api.Kubeconfig);
+        var records = StackRecords.From([]) with { Groups = [new(location, "a=b")] };
+        var (_, others) = await DamagedServers.FindAsync(records, default);
+        return [.. others.Select(finding => finding.ToString())];
     }
 }

@@ -1,43 +1,121 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Tests.Deployed;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Cli.Tests.Status;
 
-public class StatusViewTests
+public sealed class StatusViewTests
 {
-    private static readonly ClusterStatus s_cluster = new(
-        "orders", false, 16384,
-        [
-            new("orders-0-0", "master", 0, 16384, 1200, 3 << 20, null, "", "ok"),
-            new("orders-0-1", "replica", 0, 0, 1200, 2 << 20, 2048, "down", "can't be [reached]"),
-            new("orders-0-2", "", 0, null, null, null, null, "", "can't be reached"),
-        ],
-        ["orders-0-1: can't be [reached]"]);
+    [Fact]
+    public void Show_DeadNodeOfTwoDeployments_IsTheFirstLineAndOnlyThat()
+    {
+        var stack = new StackStatus([OnDeadNode("cache"), OnDeadNode("queue")]);
+
+        var lines = Lines(stack);
+
+        Assert.StartsWith("RI4930 node n1: cache-0", lines[0]);
+        Assert.Contains("queue-0", lines[0]);
+        Assert.EndsWith(" (failing)", lines[0]);
+        Assert.Single(lines, line => line.StartsWith("RI4930", StringComparison.Ordinal));
+        Assert.Contains("│ cache-0 │ n1   │      │        │ failing RI4930 │", lines);
+        Assert.Equal("Status: failing", lines[^1]);
+    }
 
     [Fact]
-    public void Show_WithoutATerminal_IsAPlainTable()
+    public void Show_ServerThatWasScaledByHand_HasEveryPod()
+    {
+        var lines = Lines(new StackStatus([Standalone("cache", Observe(Serving("cache-0"), Serving("cache-1")))]));
+
+        Assert.Contains("cache: failing, cache.default.svc:6379", lines);
+        Assert.Contains("│ cache-0 │ n1   │    7 │ 2.0 KiB │ ok             │", lines);
+        Assert.Contains("│ cache-1 │ n1   │    7 │ 2.0 KiB │ failing RI4921 │", lines);
+    }
+
+    [Theory]
+    [InlineData(HealthLevel.Ok, 0, "ok")]
+    [InlineData(HealthLevel.Failing, 1, "failing")]
+    [InlineData(HealthLevel.AtRisk, 3, "at risk")]
+    [InlineData(HealthLevel.Unknown, 4, "unknown")]
+    public void Show_Level_IsTheExitCodeAndTheLastLine(HealthLevel level, int exitCode, string name)
+    {
+        var finding = new Finding(level, HealthErrors.DeclaredRisk.At("cache", "It is [marked]."));
+        var stack = new StackStatus([new DeploymentStatus("cache", new DeploymentHealth([finding]), [])]);
+
+        var lines = Lines(stack);
+
+        Assert.Equal(exitCode, stack.ExitCode);
+        Assert.Equal(level == HealthLevel.Ok ? $"note: {finding}" : $"{finding} ({name})", lines[0]);
+        Assert.Equal($"Status: {name}", lines[^1]);
+    }
+
+    [Fact]
+    public void Show_NothingThere_SaysSoAndIsOk()
+    {
+        var nothing = new StackStatus([]);
+
+        Assert.Equal(["The stack has no Redis.", "Status: ok"], Lines(nothing));
+        Assert.True((bool)JsonNode.Parse(StatusView.ToJson(nothing))!["ok"]!);
+    }
+
+    [Fact]
+    public void ToJson_Always_HasLevelsFindingsAndRowsButNoContent()
+    {
+        var secret = new ObservedObject(Kinds.Secret, "files", "u", new JsonObject { ["data"] = "sesame" });
+        var observation = Observe(Serving("cache-0")) with { Objects = [secret] };
+
+        var text = StatusView.ToJson(new StackStatus([Standalone("cache", observation)]));
+
+        var json = JsonNode.Parse(text)!;
+        Assert.False((bool)json["ok"]!);
+        Assert.Equal("at risk", (string?)json["level"]);
+        Assert.Equal("RI4901", (string?)json["findings"]![0]!["code"]);
+        Assert.Equal("at risk", (string?)json["deployments"]![0]!["level"]);
+        var row = json["deployments"]![0]!["tables"]![0]!["rows"]![0]!;
+        Assert.Equal("cache-0", (string?)row["pod"]);
+        Assert.Equal(2048, (long)row["memoryBytes"]!);
+        Assert.DoesNotContain("sesame", text);
+    }
+
+    internal static List<string> Lines(StackStatus stack)
     {
         var output = new StringWriter();
-        StatusView.Show(Terminal.Plain(output), new StackStatus([s_cluster], [], [], [], []));
-        var lines = output.ToString().Split('\n').Select(line => line.TrimEnd()).ToList();
-        Assert.Contains(lines, line => line.Trim() == "orders: not ok, 16384 of 16384 slots");
-        Assert.Contains("│ orders-0-0 │ master  │     0 │ 16384 │ 1200 │ 3.0 MiB │         │      │ ok                "
-            + " │", lines);
-        Assert.Contains("│ orders-0-1 │ replica │     0 │     0 │ 1200 │ 2.0 MiB │ 2.0 KiB │ down │ can't be "
-            + "[reached] │", lines);
-        Assert.Contains("│ orders-0-2 │         │     0 │       │      │         │         │      │ can't be reached  "
-            + " │", lines);
-        Assert.Contains("  orders-0-1: can't be [reached]", lines);
+        StatusView.Show(Terminal.Plain(output), stack);
+        return [.. output.ToString().Trim().Split('\n').Select(line => line.Trim())];
     }
 
-    [Fact]
-    public void ToJson_Always_IsOneDocument()
+    private static DeploymentStatus OnDeadNode(string name)
     {
-        var json = JsonNode.Parse(StatusView.ToJson(new StackStatus([s_cluster], [], [], [], [])))!;
-        Assert.False((bool)json["ok"]!);
-        Assert.Equal("orders-0-1", (string?)json["clusters"]![0]!["members"]![1]!["node"]);
-        Assert.Equal(2048, (long)json["clusters"]![0]!["members"]![1]!["lagBytes"]!);
-        Assert.Null(json["clusters"]![0]!["members"]![2]!["keys"]);
+        var pod = Serving($"{name}-0") with { IsReady = false, Agent = null };
+        return Standalone(name, Observe(pod) with { Nodes = [new ObservedNode("n1", IsReady: false)] });
     }
+
+    private static DeploymentStatus Standalone(string name, Observation observation)
+    {
+        var state = new StateDocument();
+        state.AddServer(name, kubeconfig: null, StateDocument.StatefulSet(name));
+        var deployment = Assert.Single(state.Deployments);
+        return DeploymentStatus.From(deployment, deployment.Declaration!, observation);
+    }
+
+    private static Observation Observe(params ObservedPod[] pods) => new(DateTimeOffset.UnixEpoch) { Pods = [.. pods] };
+
+    private static ObservedPod Serving(string name) => new(name, name, StateDocument.Labels)
+    {
+        Workload = name[..^2],
+        Node = "n1",
+        Container = "redis",
+        IsRunning = true,
+        IsReady = true,
+        Agent = AgentReply.Done with
+        {
+            Health = new HealthReport { Info = "role:master\nused_memory:2048\ndb0:keys=7,expires=0" },
+        },
+    };
 }

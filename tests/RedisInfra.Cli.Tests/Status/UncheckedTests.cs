@@ -2,13 +2,19 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Moq;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Cli.Cluster.Checking;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
+using RedisInfra.Cli.Tests.Deployed;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Provider.Health;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Tests.Status;
@@ -49,20 +55,46 @@ public sealed class UncheckedTests
     [InlineData("RedisStandalone")]
     [InlineData("TwemproxyPool")]
     [InlineData("ZookeeperEnsemble")]
-    public async Task Status_DeploymentWhoseFirstUpFailed_IsntOk(string type)
+    public async Task Status_DeploymentWhoseFirstUpFailed_IsUnknown(string type)
     {
         var records = StackRecords.From([new($"urn:{type}::cache", $"redisinfra:index:{type}", "", [])]);
-        var output = new StringWriter();
 
-        var status = await StackStatus.ReadAsync(records, default);
-        StatusView.Show(Terminal.Plain(output), status);
+        var status = await StackStatus.ReadAsync(records.Deployments, default);
 
-        Assert.False(status.Ok);
-        Assert.StartsWith("RI6062 cache: ", output.ToString());
+        Assert.Equal(ExitCodes.Unknown, status.ExitCode);
+        Assert.StartsWith("RI6062 cache: ", StatusViewTests.Lines(status)[0]);
     }
 
     [Fact]
-    public async Task Status_MemberThatStopsAnswering_IsntOk()
+    public async Task Status_ClusterThatDoesntAnswer_IsUnknownAndDoesntHideOthers()
+    {
+        using var api = new ApiServer();
+        var state = new StateDocument();
+        state.AddServer("away", ClosedCluster.Kubeconfig, StateDocument.StatefulSet("away"));
+        state.AddServer("cache", api.Kubeconfig, StateDocument.StatefulSet("cache"));
+
+        var status = await StackStatus.ReadAsync(state.Deployments, default);
+
+        Assert.Equal(HealthLevel.Unknown, status.Deployments[0].Health.Level);
+        Assert.Contains(status.Health.Findings, finding => $"{finding}".Contains("RI4901 StatefulSet cache: "));
+    }
+
+    [Fact]
+    public async Task Status_AnotherCluster_IsRefused()
+    {
+        using var api = new ApiServer();
+        var state = new StateDocument();
+        var preflight = state.AddServer("cache", api.Kubeconfig);
+        preflight["outputs"]!["clusterIdentity"] = "another";
+
+        var refused = await Assert.ThrowsAsync<UnreachableException>(
+            () => StackStatus.ReadAsync(state.Deployments, default));
+
+        Assert.StartsWith("RI4010", refused.Message);
+    }
+
+    [Fact]
+    public async Task Check_MemberThatStopsAnswering_IsntOk()
     {
         var records = ClusterNodesText.Parse(
             $"{new string('a', 40)} 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n");
@@ -81,9 +113,9 @@ public sealed class UncheckedTests
         var loading = RespValue.Create(RespKind.Error, Encoding.UTF8.GetBytes("LOADING the data"));
         var nodes = new Mock<INodes>();
         nodes.Setup(one => one.SendAsync(s_member, It.IsAny<IReadOnlyList<RespCommand>>(), default, default))
-            .ReturnsAsync([RespValue.Bulk("loading:1"), RespValue.Null, loading]);
+            .ReturnsAsync([RespValue.Bulk("loading:1"), loading]);
 
-        var answers = await ServerAnswers.QueryAsync(nodes.Object, s_member, default);
+        var answers = await ServerReader.AskShardAsync(nodes.Object, "main", s_member, default);
 
         Assert.Equal("LOADING the data", answers.Failure);
     }

@@ -8,6 +8,7 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
+using static RedisInfra.Cli.Status.StatusCell;
 
 namespace RedisInfra.Cli.Cluster.Checking;
 
@@ -56,7 +57,7 @@ internal static class CheckCommand
         var fingerprint = ClusterFingerprint.Compute(cluster.Observed);
         if (!output.IsJson)
         {
-            StatusView.Show(output.Console, [status]);
+            Show(output.Console, status);
             foreach (var note in notes)
                 output.Report($"  note: {note}");
 
@@ -75,4 +76,24 @@ internal static class CheckCommand
         });
         return ok ? ExitCodes.Done : ExitCodes.Failed;
     }
+
+    private static void Show(IAnsiConsole console, ClusterStatus cluster)
+    {
+        var members = cluster.Members
+            .OrderBy(member => member.Shard)
+            .ThenBy(member => member.Role, StringComparer.Ordinal)
+            .ThenBy(member => member.Node, StringComparer.Ordinal);
+        var health = StatusCell.Colored(cluster.Ok ? "ok" : "not ok");
+        var title = $"{Markup.Escape(cluster.Name)}: {health}, {cluster.SlotsAssigned} of 16384 slots";
+        console.Write(StatusCell.ToTable(title, [.. members.Select(Row)]));
+        foreach (var finding in cluster.Findings)
+            console.WriteLine($"  {finding}");
+    }
+
+    private static StatusCell[] Row(MemberStatus member) =>
+    [
+        Word("node", member.Node), Word("role", member.Role), Number("shard", member.Shard),
+        Number("slots", member.Slots), Number("keys", member.Keys), Bytes("memory", member.MemoryBytes),
+        Bytes("lag", member.LagBytes), Word("link", member.Link), State(member.State),
+    ];
 }

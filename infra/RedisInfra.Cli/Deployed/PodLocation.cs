@@ -2,8 +2,10 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Health;
+using RedisInfra.Provider.Shared;
 
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Deployed;
 
 /// <summary>The namespace and the Kubernetes cluster of a deployment's pods.</summary>
 internal sealed record PodLocation(string Namespace, string? Context, string? Kubeconfig)
@@ -29,6 +31,14 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
     /// <summary>Opens the API of the Kubernetes cluster; refuses a cluster with another identity.</summary>
     public Task<KubeClient> ConnectAsync(CancellationToken cancellationToken) => KubeClient.ConnectAsync(
         new KubeTarget(Kubeconfig, Context, Namespace) { Identity = Identity }, cancellationToken: cancellationToken);
+
+    /// <summary>An observer of this namespace. It also refuses a cluster with another identity.</summary>
+    public DeploymentObserver CreateObserver() => new(
+        ProviderEnvironment.System(CancellationToken.None),
+        new KubernetesSettings(Namespace, Context, Kubeconfig, PvcSelector: null, KeepsPvcs: true)
+        {
+            Identity = Identity,
+        });
 
     private static string? Text(JsonNode? map, string name) => (map?[name] as JsonValue)?.ToString();
 

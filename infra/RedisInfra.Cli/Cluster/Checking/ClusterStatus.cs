@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Cluster.Checking;
 
 /// <summary>The status of a cluster.</summary>
 internal sealed record ClusterStatus(

@@ -1,30 +1,19 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Cli.Status;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Cluster.Checking;
 
-/// <summary>Asks every member of a cluster for its view.</summary>
+/// <summary>Describes a cluster that has no agents, so its members are asked for INFO directly.</summary>
 internal static class ClusterStatusReader
 {
-    public static async Task<ClusterStatus> ReadAsync(
-        DeployedTopology<ClusterSpec> cluster, CancellationToken cancellationToken)
-    {
-        var pods = cluster.Pods;
-        await using var client = await pods.ConnectAsync(cancellationToken);
-        var connector = await new PodConnector(client, pods.Namespace).WithTlsAsync(pods.CaSecret, cancellationToken);
-        await using var connections = new ClusterConnections(connector, cluster.Access);
-        var observed = await connections.ObserveAsync(cluster.Spec.Desired, cancellationToken);
-        return await DescribeAsync(cluster.Spec.Name, connections, observed, cancellationToken);
-    }
-
     /// <summary>The status from the members' views and their INFO.</summary>
-    internal static async Task<ClusterStatus> DescribeAsync(
+    public static async Task<ClusterStatus> DescribeAsync(
         string name, ClusterConnections connections, ObservedCluster observed, CancellationToken cancellationToken)
     {
         var infos = new Dictionary<string, InfoText>();
@@ -85,7 +74,7 @@ internal static class ClusterStatusReader
             member.Name, live.Self.IsMaster ? "master" : "replica", member.Shard, live.Self.Slots.Count,
             info?.KeyCount ?? live.KeyCount, info?.Number("used_memory"),
             Lag(info, master is null ? null : infos.GetValueOrDefault(master.Member.Name)),
-            Cells.Link(live.Self.IsMaster, live.IsMasterLinkUp), error?.What ?? "ok");
+            StatusCell.LinkOf(live.Self.IsMaster, live.IsMasterLinkUp), error?.What ?? "ok");
     }
 
     private static long? Lag(InfoText? replica, InfoText? master) =>

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Cli.Status;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Cli.Tests.Status;
+namespace RedisInfra.Cli.Tests.Deployed;
 
 /// <summary>status and repair connect in no other way.</summary>
 public sealed class PodLocationTests

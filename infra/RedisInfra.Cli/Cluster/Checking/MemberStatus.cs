@@ -1,7 +1,7 @@
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Cluster.Checking;
 
 /// <summary>The status of one member.</summary>
-/// <param name="Node">The name of its pod.</param>
+/// <param name="Node">Its name.</param>
 /// <param name="Role">"master", "replica", or "" for one that doesn't answer.</param>
 /// <param name="Shard">Its declared shard.</param>
 /// <param name="Slots">The number of slots that it owns; null when it doesn't answer.</param>

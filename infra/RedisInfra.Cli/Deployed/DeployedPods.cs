@@ -1,4 +1,4 @@
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Deployed;
 
 /// <summary>The pods of a deployment with Redis.</summary>
 /// <param name="Location">The cluster and the namespace.</param>

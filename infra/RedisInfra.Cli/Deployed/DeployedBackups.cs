@@ -6,12 +6,13 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Cli.Status;
+namespace RedisInfra.Cli.Deployed;
 
 /// <summary>The backups of a deployment, or of one of its pools, in a stack's state.</summary>
 /// <param name="CronJob">The name of the CronJob that takes them.</param>
+/// <param name="Target">The backup storage.</param>
 /// <param name="Pods">Its cluster and namespace.</param>
-internal sealed record DeployedBackups(string CronJob, PodLocation Pods)
+internal sealed record DeployedBackups(string CronJob, string Target, PodLocation Pods)
 {
     private const string ResourceType = "redisinfra:index:BackupCheck";
 
@@ -24,7 +25,7 @@ internal sealed record DeployedBackups(string CronJob, PodLocation Pods)
         if (resource.Type != ResourceType || PodLocation.Read(resource.Inputs["kubernetes"]) is not { } location)
             return null;
         var spec = SpecJson.Read<BackupCheckSpec>(resource.Inputs[SpecJson.InputName]);
-        return new(spec.Name, location);
+        return new(spec.Name, spec.Settings.Place, location);
     }
 
     /// <summary>The CronJob of the backups, or the CronJob of their test restores.</summary>
@@ -34,7 +35,7 @@ internal sealed record DeployedBackups(string CronJob, PodLocation Pods)
             BackupJob.ApiVersion, "CronJob", null, isTest ? BackupLayout.TestOf(CronJob) : CronJob, cancellationToken)
         ?? throw new DiagnosticException(Unreadable("it doesn't exist"));
 
-    public Diagnostic Unreadable(string why) => BackupErrors.ScheduleFailing.At(
+    private Diagnostic Unreadable(string why) => BackupErrors.ScheduleFailing.At(
         Name, $"The CronJob of the backups couldn't be read: {why.TrimEnd('.')}.",
         remedy: "Run up --refresh, and make sure that you have the RBAC permissions in docs/how-to/production.md.");
 }

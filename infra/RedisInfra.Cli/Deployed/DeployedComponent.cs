@@ -1,0 +1,151 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Shared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Health;
+
+namespace RedisInfra.Cli.Deployed;
+
+/// <summary>A deployment in a stack's state: a component of RedisInfra that isn't nested in another.</summary>
+internal sealed class DeployedComponent
+{
+    private const string StandaloneType = "redisinfra:index:RedisStandalone";
+    private const string PreflightType = "redisinfra:index:Preflight";
+    private const string TopologyType = "redisinfra:index:Topology";
+
+    private static readonly string[] s_componentTypes =
+    [
+        StandaloneType, "redisinfra:index:RedisCluster", "redisinfra:index:RedisSentinel",
+        "redisinfra:index:TwemproxyPool", "redisinfra:index:ZookeeperEnsemble",
+    ];
+
+    private static readonly string[] s_workloadTypes =
+        ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
+
+    private readonly StateResource _component;
+    private readonly ILookup<string, StateResource> _byParent;
+
+    /// <summary>All resources below the component, including those of nested components.</summary>
+    private readonly List<StateResource> _resources;
+
+    private DeployedComponent(StateResource component, ILookup<string, StateResource> byParent)
+    {
+        _component = component;
+        _byParent = byParent;
+        _resources = [.. Below(component)];
+        var preflight = byParent[component.Urn].FirstOrDefault(child => child.Type == PreflightType);
+        Location = ReadLocation(preflight);
+        Declaration = ReadDeclaration(preflight);
+    }
+
+    public string Name => _component.Name;
+
+    /// <summary>Null until the preflight of the first update has passed.</summary>
+    public PodLocation? Location { get; }
+
+    /// <summary>The objects, each as Pulumi has applied it. Null like <see cref="Location"/>.</summary>
+    public Declaration? Declaration { get; }
+
+    public bool IsStandalone => _component.Type == StandaloneType;
+
+    /// <summary>Whether the first update has come far enough that the state names the servers.</summary>
+    public bool IsCreated => HasServers(_component);
+
+    /// <summary>The names of nested components whose servers the state doesn't name yet.</summary>
+    public IEnumerable<string> UnfinishedParts =>
+        _resources.Where(resource => IsComponent(resource) && !HasServers(resource)).Select(part => part.Name);
+
+    public IEnumerable<DeployedBackups> Backups => _resources.Select(DeployedBackups.From).OfType<DeployedBackups>();
+
+    public static IReadOnlyList<DeployedComponent> AllIn(IReadOnlyCollection<StateResource> resources)
+    {
+        var byParent = resources.ToLookup(resource => resource.Parent);
+        var components = resources.Where(IsComponent).ToList();
+        var urns = components.Select(component => component.Urn).ToHashSet();
+        var topLevel = components.Where(component => !urns.Contains(component.Parent));
+        return [.. topLevel.Select(component => new DeployedComponent(component, byParent))];
+    }
+
+    /// <summary>The topologies with their passwords. The state must have been exported with its secrets.</summary>
+    public IReadOnlyList<TopologyLogin> ReadLogins() =>
+        [.. _resources.Where(resource => resource.Type == TopologyType).Select(ReadLogin)];
+
+    private static bool IsComponent(StateResource resource) => s_componentTypes.Contains(resource.Type);
+
+    private IEnumerable<StateResource> Below(StateResource parent) =>
+        _byParent[parent.Urn].SelectMany(child => Below(child).Prepend(child));
+
+    private bool HasServers(StateResource component)
+    {
+        var types = _byParent[component.Urn].Select(child => child.Type);
+        return component.Type == StandaloneType ? types.Intersect(s_workloadTypes).Any() : types.Contains(TopologyType);
+    }
+
+    /// <summary>Not every resource has the identity and the CA, so they come from the first that has them.</summary>
+    private PodLocation? ReadLocation(StateResource? preflight)
+    {
+        if (PodLocation.Read(preflight?.Inputs["kubernetes"]) is not { } location)
+            return null;
+        var others = _byParent[_component.Urn].Select(child => PodLocation.Read(child.Inputs["kubernetes"])).ToList();
+        return location with
+        {
+            Identity = location.Identity ?? others.Select(other => other?.Identity).OfType<string>().FirstOrDefault(),
+            CaSecret = location.CaSecret ?? others.Select(other => other?.CaSecret).OfType<string>().FirstOrDefault(),
+        };
+    }
+
+    private Declaration? ReadDeclaration(StateResource? preflight)
+    {
+        if (preflight?.Inputs[Declaration.InputName] is not JsonObject json)
+            return null;
+        var objects = _resources.Where(resource => resource.Type.StartsWith("kubernetes:", StringComparison.Ordinal))
+            .ToLookup(resource => $"{resource.Type.Split(':')[^1]} {MetadataOf(resource, "name")}");
+        var declared = SpecJson.Read<Declaration>(json).Objects
+            .Select(item => item with { Applied = ReadApplied(objects[$"{item.Kind} {item.Name}"].FirstOrDefault()) });
+        return new Declaration([.. declared]);
+    }
+
+    /// <summary>Null unless the outputs are an answer of the API server. A killed run may leave less.</summary>
+    private static AppliedObject? ReadApplied(StateResource? resource)
+    {
+        if (resource is null || MetadataOf(resource, "uid") is null)
+            return null;
+        var fields = resource.Inputs.Where(input => IsComparable(input.Key, resource.Outputs))
+            .Select(input => KeyValuePair.Create(input.Key, input.Value?.DeepClone()));
+        return new AppliedObject(new JsonObject(fields), resource.Outputs);
+    }
+
+    private static bool IsComparable(string input, JsonObject outputs) => input switch
+    {
+        // The items of a list have no apiVersion and kind, and the status isn't declared.
+        "apiVersion" or "kind" or "status" => false,
+        // It is compared as the API server has stored it.
+        "stringData" => outputs["data"] is not null,
+        _ => !input.StartsWith("__", StringComparison.Ordinal),
+    };
+
+    private static string? MetadataOf(StateResource resource, string field) =>
+        ((resource.Outputs["metadata"] as JsonObject)?[field] as JsonValue)?.ToString();
+
+    private static TopologyLogin ReadLogin(StateResource topology)
+    {
+        var inputs = topology.Inputs;
+        var spec = ReadSpec<ClusterSpec>(inputs) ?? ReadSpec<DeclaredSet>(inputs) ?? ReadSpec<PoolSpec>(inputs)
+            ?? ReadSpec<EnsembleSpec>(inputs)
+            ?? throw new InvalidOperationException($"The kind of the topology {topology.Name} isn't known.");
+        var access = new ClusterAccess { User = (string?)inputs["username"], Password = (string?)inputs["password"] };
+        return new TopologyLogin(spec, access, PodLocation.Read(inputs["kubernetes"])?.CaSecret);
+    }
+
+    /// <summary>The spec with complete hosts; null if the topology is of another kind.</summary>
+    private static object? ReadSpec<TSpec>(JsonObject inputs) where TSpec : ITopologySpec<TSpec>
+    {
+        if ((string?)inputs["kind"] != TSpec.Kind)
+            return null;
+        return SpecJson.Read<TSpec>(inputs[SpecJson.InputName]).WithDomain(SpecJson.Read<string>(inputs["domain"]));
+    }
+}

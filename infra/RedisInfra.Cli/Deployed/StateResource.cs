@@ -1,0 +1,83 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Cli.Deployed;
+
+/// <summary>One resource of a stack's state.</summary>
+/// <param name="Parent">The URN of its parent; "" for none.</param>
+/// <param name="Inputs">Its inputs. Secrets are in clear if the state was exported with them.</param>
+internal sealed record StateResource(string Urn, string Type, string Parent, JsonObject Inputs)
+{
+    /// <summary>The output with the identity of the resource's cluster.</summary>
+    public const string IdentityName = "clusterIdentity";
+
+    private const string SecretMarker = "4dabf18193072939515e22adb298388d";
+
+    /// <summary>Its outputs; empty while an operation on it is pending, because they may be outdated.</summary>
+    public JsonObject Outputs { get; init; } = [];
+
+    /// <summary>The name that the program gave it.</summary>
+    public string Name => Urn[(Urn.LastIndexOf(':') + 1)..];
+
+    /// <summary>Whether a value that is needed to find its objects is encrypted, such as a kubeconfig.</summary>
+    public bool HasEncryptedLocation =>
+        HasSecret(Inputs["kubernetes"]) || HasSecret(Inputs[Declaration.InputName]);
+
+    /// <summary>The resources in a document of <c>pulumi stack export</c>.</summary>
+    public static IReadOnlyList<StateResource> AllIn(JsonNode state)
+    {
+        var pending = Entries(state, "pending_operations")
+            .Select(operation => (string?)operation["resource"]?["urn"]).ToHashSet();
+        var current = Entries(state, "resources").Where(entry => entry["delete"] is null);
+        return [.. current.Select(entry => Read(entry, pending.Contains((string?)entry["urn"])))];
+    }
+
+    /// <summary>Whether two exports have the same resources and operations. Their manifests may differ.</summary>
+    public static bool AreSameIn(JsonNode state, JsonNode other)
+    {
+        string[] parts = ["resources", "pending_operations"];
+        return parts.All(part => JsonNode.DeepEquals(state["deployment"]?[part], other["deployment"]?[part]));
+    }
+
+    /// <summary>Adds the output <see cref="IdentityName"/> to the input <c>kubernetes</c>, where it is read.</summary>
+    public StateResource In(JsonNode? identity)
+    {
+        if (identity is not null && Inputs["kubernetes"] is JsonObject kubernetes)
+            kubernetes[IdentityName] = identity.DeepClone();
+        return this;
+    }
+
+    /// <summary>Hides the inputs and outputs, because they include passwords.</summary>
+    public override string ToString() => Urn;
+
+    private static IEnumerable<JsonObject> Entries(JsonNode state, string part) =>
+        (state["deployment"]?[part] as JsonArray ?? []).OfType<JsonObject>();
+
+    private static StateResource Read(JsonObject entry, bool isPending)
+    {
+        var outputs = Reveal(entry["outputs"]) as JsonObject ?? [];
+        var isOutdated = isPending || (bool?)entry["pendingReplacement"] is true;
+        var resource = new StateResource(
+            (string?)entry["urn"] ?? "", (string?)entry["type"] ?? "", (string?)entry["parent"] ?? "",
+            Reveal(entry["inputs"]) as JsonObject ?? [])
+        {
+            Outputs = isOutdated ? new JsonObject() : outputs,
+        };
+        return resource.In(outputs[IdentityName]);
+    }
+
+    /// <summary>
+    /// Unwraps all secrets that aren't encrypted. Such a secret is a map with the marker, and its JSON in "plaintext".
+    /// </summary>
+    private static JsonNode? Reveal(JsonNode? node) => node switch
+    {
+        JsonObject secret when secret.ContainsKey(SecretMarker) && (string?)secret["plaintext"] is { } json =>
+            Reveal(JsonNode.Parse(json)),
+        JsonObject map => new JsonObject(map.Select(entry => KeyValuePair.Create(entry.Key, Reveal(entry.Value)))),
+        JsonArray list => new JsonArray([.. list.Select(Reveal)]),
+        _ => node?.DeepClone(),
+    };
+
+    private static bool HasSecret(JsonNode? node) =>
+        node is not null && node.ToJsonString().Contains(SecretMarker, StringComparison.Ordinal);
+}

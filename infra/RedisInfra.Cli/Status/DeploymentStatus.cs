@@ -1,0 +1,55 @@
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Status;
+
+/// <summary>
+/// What <c>status</c> shows of a deployment. It keeps neither the state nor the observation, which contain passwords.
+/// </summary>
+internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IReadOnlyList<StatusTable> Tables)
+{
+    /// <exception cref="DiagnosticException">RI4010: the deployment is in another Kubernetes cluster.</exception>
+    public static async Task<DeploymentStatus> ReadAsync(
+        DeployedComponent deployment, CancellationToken cancellationToken)
+    {
+        if (deployment is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
+            return Unknown(deployment, [CommandLineErrors.FirstUpdateUnfinished.At(deployment.Name)]);
+
+        try
+        {
+            var observation = await location.CreateObserver().ObserveAsync(
+                declaration, deployment.ReadLogins(), cancellationToken);
+            return From(deployment, declaration, observation);
+        }
+        catch (DiagnosticException failure)
+            when (!failure.Diagnostics.Any(finding => finding.Is(KubernetesErrors.OtherCluster)))
+        {
+            return Unknown(deployment, [.. failure.Diagnostics, HealthErrors.ObjectsUnchecked.At(deployment.Name)]);
+        }
+        catch (Exception failure)
+            when (failure is not DiagnosticException && ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+        {
+            var text = $"Kubernetes couldn't be asked: {failure.Message.TrimEnd('.')}.";
+            return Unknown(deployment, [HealthErrors.ObjectsUnchecked.At(deployment.Name, text)]);
+        }
+    }
+
+    public static DeploymentStatus From(DeployedComponent deployment, Declaration declaration, Observation observation)
+    {
+        var unfinished = deployment.UnfinishedParts
+            .Select(part => new Finding(HealthLevel.Unknown, CommandLineErrors.FirstUpdateUnfinished.At(part)));
+        var health = DeploymentHealth.Combine(
+            unfinished.Concat(DeploymentHealth.Evaluate(declaration, observation).Findings));
+        return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration));
+    }
+
+    private static DeploymentStatus Unknown(DeployedComponent deployment, IEnumerable<Diagnostic> reasons) => new(
+        deployment.Name, DeploymentHealth.Combine(reasons.Select(reason => new Finding(HealthLevel.Unknown, reason))),
+        []);
+}

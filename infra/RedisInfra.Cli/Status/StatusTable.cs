@@ -1,0 +1,8 @@
+namespace RedisInfra.Cli.Status;
+
+/// <summary>A table of <c>status</c>, for people and for JSON.</summary>
+/// <param name="Kind">"standalone", "cluster", "servers", "sentinels", "pool", "ensemble" or "backups".</param>
+/// <param name="Name">The name of the deployment, or of its pool or shard.</param>
+/// <param name="Summary">The end of the title.</param>
+/// <param name="Rows">The rows, which all have the same columns.</param>
+internal sealed record StatusTable(string Kind, string Name, string Summary, IReadOnlyList<StatusCell[]> Rows);

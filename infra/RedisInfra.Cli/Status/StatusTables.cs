@@ -1,0 +1,266 @@
+using System.Globalization;
+using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+using static RedisInfra.Cli.Status.StatusCell;
+
+namespace RedisInfra.Cli.Status;
+
+/// <summary>Arranges the observation of a deployment in tables. It judges nothing: states come from findings.</summary>
+internal sealed class StatusTables(Observation observation, DeploymentHealth health)
+{
+    private const int TlsPort = PodLayout.ServerPort + 1;
+
+    /// <summary>The lower half of a zxid counts the changes since the last election.</summary>
+    private const int CounterBits = 32;
+
+    private readonly Dictionary<string, ObservedPod> _pods = observation.Pods.ToDictionary(pod => pod.Name);
+
+    public IReadOnlyList<StatusTable> Create(DeployedComponent deployment, Declaration declaration)
+    {
+        var tables = observation.Topologies.SelectMany(TablesOf).ToList();
+        if (deployment is { IsStandalone: true, Location: { } location })
+            tables.Add(StandaloneTable(deployment.Name, location, declaration));
+        if (deployment.Backups.Any())
+            tables.Add(new("backups", deployment.Name, "backups", [.. deployment.Backups.Select(BackupRow)]));
+        return tables;
+    }
+
+    private IEnumerable<StatusTable> TablesOf(ObservedTopology topology) => topology switch
+    {
+        ObservedTopology.RedisCluster cluster => [ClusterTable(cluster.Name, cluster.Views)],
+        ObservedTopology.SentinelSet set => [ServerTable(set), SentinelTable(set)],
+        ObservedTopology.Pool pool => [PoolTable(pool)],
+        ObservedTopology.Ensemble ensemble => [EnsembleTable(ensemble)],
+        _ => throw new ArgumentOutOfRangeException(nameof(topology)),
+    };
+
+    /// <summary>Also has the pods that shouldn't exist, because clients reach them, too.</summary>
+    private StatusTable StandaloneTable(string name, PodLocation location, Declaration declaration)
+    {
+        var existing = new PodRoster(declaration, observation.Pods).All.Where(pod => pod.IsDataServer);
+        var pods = declaration.Workloads.SelectMany(workload => workload.PodNames)
+            .Union(existing.Select(pod => pod.Name));
+        var port = location.CaSecret is null ? PodLayout.ServerPort : TlsPort;
+        return new("standalone", name, $"{name}.{location.Namespace}.svc:{port}", [.. pods.Select(StandaloneRow)]);
+    }
+
+    private StatusCell[] StandaloneRow(string pod)
+    {
+        var info = InfoOf(pod);
+        return
+        [
+            Word("pod", pod), NodeOf(pod), Number("keys", info?.KeyCount),
+            Bytes("memory", info?.Number("used_memory")), StateOf(pod, hasAnswered: info is not null),
+        ];
+    }
+
+    private StatusTable ClusterTable(string name, ObservedCluster cluster)
+    {
+        var views = cluster.Views.OrderBy(view => view.Member.Shard)
+            .ThenBy(view => view is not NodeView.Live { Self.IsMaster: true })
+            .ThenBy(view => view.Member.Name, StringComparer.Ordinal);
+        var rows = views.Select(view => MemberRow(cluster, view));
+        return new("cluster", name, $"{cluster.ClaimedSlots.Count} of 16384 slots", [.. rows]);
+    }
+
+    private StatusCell[] MemberRow(ObservedCluster cluster, NodeView view)
+    {
+        var pod = view.Member.Name;
+        var live = view as NodeView.Live;
+        var info = InfoOf(pod);
+        var master = live?.Self.Master is { } id ? cluster.ById(id) : null;
+        var masterInfo = master is null ? null : InfoOf(master.Member.Name);
+        var lag = Lag(masterInfo?.Number("master_repl_offset"), info?.Number("slave_repl_offset"));
+        return
+        [
+            Word("pod", pod), NodeOf(pod), RoleOf(live?.Self.IsMaster), Number("shard", view.Member.Shard),
+            Number("slots", live?.Self.Slots.Count), Number("keys", info?.KeyCount ?? live?.KeyCount),
+            Bytes("memory", info?.Number("used_memory")), Bytes("lag", lag),
+            Word("link", live is null ? null : LinkOf(live.Self.IsMaster, live.IsMasterLinkUp)),
+            StateOf(pod, hasAnswered: live is not null),
+        ];
+    }
+
+    private StatusTable ServerTable(ObservedTopology.SentinelSet set)
+    {
+        var views = set.Views;
+        var servers = views.Answering.Concat(views.Servers.Where(server => server.Problem is not null))
+            .OrderBy(server => set.NameOf(server.Endpoint), StringComparer.Ordinal);
+        var summary = views.Master is { } master
+            ? $"master {set.NameOf(master.Endpoint)}"
+            : "no master that all agree on";
+        return new("servers", set.Declared.MasterName, summary, [.. servers.Select(server => ServerRow(set, server))]);
+    }
+
+    private StatusCell[] ServerRow(ObservedTopology.SentinelSet set, ObservedServer server)
+    {
+        var pod = set.NameOf(server.Endpoint);
+        var answer = server.Problem is null ? server : null;
+        long? lag = null;
+        if (answer is { IsMaster: false } && set.Views.Master is { } master && answer.IsReplicaOf(master))
+            lag = Lag(master.Offset, answer.Offset);
+        return
+        [
+            Word("pod", pod), NodeOf(pod), RoleOf(answer?.IsMaster), Number("keys", answer?.Keys),
+            Bytes("memory", answer?.MemoryBytes), Bytes("lag", lag),
+            Word("link", answer is null ? null : LinkOf(answer.IsMaster, answer.IsLinkUp)),
+            StateOf(pod, hasAnswered: answer is not null, server.Endpoint),
+        ];
+    }
+
+    private StatusTable SentinelTable(ObservedTopology.SentinelSet set)
+    {
+        var rows = set.Views.Sentinels.OrderBy(sentinel => set.NameOf(sentinel.Endpoint), StringComparer.Ordinal)
+            .Select(sentinel => SentinelRow(set, sentinel));
+        return new("sentinels", set.Declared.MasterName, "Sentinels", [.. rows]);
+    }
+
+    private StatusCell[] SentinelRow(ObservedTopology.SentinelSet set, ObservedSentinel sentinel)
+    {
+        var pod = set.NameOf(sentinel.Endpoint);
+        var watcher = sentinel.IsWatching ? sentinel : null;
+        return
+        [
+            Word("pod", pod), NodeOf(pod),
+            Word("master", sentinel.Master.Length == 0 ? null : set.NameOf(sentinel.Master)),
+            Number("quorum", watcher?.Quorum), Number("others", watcher?.Sentinels.Length),
+            Number("replicas", watcher?.Replicas.Length),
+            StateOf(pod, hasAnswered: watcher is not null, sentinel.Endpoint),
+        ];
+    }
+
+    private StatusTable PoolTable(ObservedTopology.Pool pool)
+    {
+        var spec = pool.Declared;
+        var selector = spec.Proxies.Split(',');
+        var proxies = observation.Pods
+            .Where(pod => !selector.Except(pod.Labels.Select(label => $"{label.Key}={label.Value}")).Any()).ToList();
+        var openness = pool.Fence is { IsClosed: true } ? "closed" : "open";
+        var fenceText = pool.Fence is { } fence
+            ? $"generation {fence.Generation} is {openness}"
+            : "no shard reports its ring";
+        var summary = $"{proxies.Count(proxy => proxy.IsReady)} of {proxies.Count} proxies serve, {fenceText}";
+
+        var ring = new KeyRing(spec.Ring);
+        var shares = ring.Servers.Zip(RingShares.Compute(ring))
+            .ToDictionary(pair => pair.First.Name, pair => pair.Second);
+        var rows = spec.Ring.Servers.Zip(pool.Shards, (shard, answer) => ShardRow(shard, shares[shard.Name], answer));
+        return new("pool", spec.Name, summary, [.. rows]);
+    }
+
+    private StatusCell[] ShardRow(RingServer shard, double share, ShardAnswer answer)
+    {
+        var percent = Math.Round(100 * share, 1);
+        var percentText = string.Create(CultureInfo.InvariantCulture, $"{percent:0.0} %");
+        return
+        [
+            Word("shard", shard.Name), NodeOf(shard.Name), Number("weight", shard.Weight),
+            new StatusCell("share", percent, percentText) { Key = "sharePercent", IsNumber = true },
+            Number("keys", answer.Info?.KeyCount), Bytes("memory", answer.Info?.Number("used_memory")),
+            StateOf(shard.Name, hasAnswered: answer.Failure is null),
+        ];
+    }
+
+    private StatusTable EnsembleTable(ObservedTopology.Ensemble ensemble)
+    {
+        var configuration = ensemble.Configuration;
+        var summary = configuration is null
+            ? "no server reports who votes"
+            : $"{configuration.Voters.Count()} of {ensemble.Servers.Length} servers vote, "
+                + $"configuration {configuration.Version:x}";
+        var leader = ensemble.Servers.FirstOrDefault(answer => answer.Role == ZookeeperRole.Leader);
+        var rows = ensemble.Servers.Select(answer => EnsembleRow(answer, configuration, ZxidOf(leader?.Text ?? "")));
+        return new("ensemble", ensemble.Declared.Name, summary, [.. rows]);
+    }
+
+    private StatusCell[] EnsembleRow(EnsembleAnswer answer, ZookeeperConfiguration? configuration, long? leaderZxid)
+    {
+        var pod = answer.Server.Pod;
+        var votes = configuration?.Voters.Any(voter => voter.Id == answer.Server.Id);
+        var version = FourLetterWord.Find(answer.Text, "Zookeeper version: ")?.Split('-', ',')[0];
+        return
+        [
+            Word("pod", pod), NodeOf(pod),
+            Word("role", answer.Role == ZookeeperRole.None ? null : answer.Role.ToString().ToLowerInvariant()),
+            new StatusCell("votes", votes, votes switch { true => "yes", false => "no", _ => "" }),
+            Number("lag", ChangesBehind(leaderZxid, ZxidOf(answer.Text))),
+            Number("waiting", NumberIn(answer.Text, "Outstanding: ")),
+            Number("znodes", NumberIn(answer.Text, "Node count: ")),
+            Bytes("data", NumberIn(answer.Text, "zk_approximate_data_size")), Word("version", version),
+            StateOf(pod, hasAnswered: answer.Role != ZookeeperRole.None),
+        ];
+    }
+
+    private StatusCell[] BackupRow(DeployedBackups backups) =>
+    [
+        Word("backups of", backups.Name) with { Key = "name" },
+        Word("target", backups.Target),
+        LastSuccessOf("last backup", backups.CronJob) with { Key = "lastBackup" },
+        LastSuccessOf("last test that passed", BackupLayout.TestOf(backups.CronJob)) with { Key = "lastTest" },
+    ];
+
+    private StatusCell LastSuccessOf(string column, string cronJob)
+    {
+        if (observation.Backups.FirstOrDefault(found => found.Name == cronJob) is not { } history)
+            return Word(column, null);
+        var text = history.LastSuccess is { } time ? $"{Amounts.About(observation.Time - time)} ago" : "none";
+        return new StatusCell(column, history.LastSuccess, text);
+    }
+
+    /// <summary>The worst finding that names the pod. A server that gave no answer is never "ok".</summary>
+    /// <param name="endpoint">The address by which the findings of a Sentinel set name the pod.</param>
+    private StatusCell StateOf(string pod, bool hasAnswered, string? endpoint = null)
+    {
+        var worst = health.Findings.Where(finding => finding.Level != HealthLevel.Ok && NamesThePod(finding))
+            .MaxBy(finding => finding.Level);
+        if (worst is not null)
+            return State($"{Levels.NameOf(worst.Level)} {worst.Message.Code}");
+        return State(Levels.NameOf(hasAnswered ? HealthLevel.Ok : HealthLevel.Unknown));
+
+        bool NamesThePod(Finding finding) => finding.Subjects.Contains(pod)
+            || finding.Message.Where.Split(' ').Any(word => word == pod || word == endpoint);
+    }
+
+    private StatusCell NodeOf(string pod) => Word("node", _pods.GetValueOrDefault(pod)?.Node);
+
+    private InfoText? InfoOf(string pod) => _pods.GetValueOrDefault(pod)?.ReadInfo();
+
+    private static StatusCell RoleOf(bool? isMaster) =>
+        Word("role", isMaster switch { true => "master", false => "replica", _ => null });
+
+    /// <summary>The two servers aren't asked at the same moment, so the replica may seem to be ahead.</summary>
+    private static long? Lag(long? masterOffset, long? replicaOffset) =>
+        (masterOffset - replicaOffset) is { } lag ? Math.Max(0, lag) : null;
+
+    /// <summary>
+    /// The number of changes that a server is behind the leader; null if a zxid is unknown. Changes before the last
+    /// election don't count, because a follower reports its zxid of the previous epoch until the next change.
+    /// </summary>
+    private static long? ChangesBehind(long? leaderZxid, long? serverZxid)
+    {
+        if (leaderZxid is not { } leader || serverZxid is not { } server)
+            return null;
+        var startOfEpoch = leader >> CounterBits << CounterBits;
+        return Math.Max(0, leader - Math.Max(startOfEpoch, server));
+    }
+
+    private static long? ZxidOf(string answer) => FourLetterWord.Find(answer, "Zxid: 0x") is { } text
+        && long.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var zxid)
+            ? zxid : null;
+
+    private static long? NumberIn(string answer, string name) =>
+        long.TryParse(FourLetterWord.Find(answer, name), CultureInfo.InvariantCulture, out var number)
+            ? number : null;
+}
