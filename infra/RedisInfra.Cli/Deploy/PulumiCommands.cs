@@ -58,7 +58,7 @@ internal static class PulumiCommands
             var guard = new ClusterGuard(new ClusterProbe(console));
             var update = new Update(verb, Rest(parsed), parsed.GetValue(s_yes), guard)
             {
-                Review = json => review.Review(parsed, json),
+                Review = (json, observed) => review.Review(parsed, json, observed),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
                 Confirm = console.Profile.Capabilities.Interactive ? ConfirmAsync : null,
             };

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Previews;
 using RedisInfra.Model.Errors;
@@ -15,6 +16,9 @@ namespace RedisInfra.Cli.Deploy;
 /// <param name="yes">Whether to skip the confirmation.</param>
 internal sealed class Update(string verb, string[] options, bool yes, ClusterGuard guard)
 {
+    /// <summary>The limit for the previews of one command, if other runs keep changing the stack.</summary>
+    private const int MaxPreviews = 3;
+
     /// <summary>
     /// Options that aren't passed to the preview that finds the effects, because the preview doesn't support them or
     /// must not get them.
@@ -26,9 +30,10 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
 
     /// <summary>
-    /// Reviews a preview. Returns its effects as text, and the reasons to refuse the command, if there are any.
+    /// Reviews a preview, together with the effects that were found before it. Returns the effects as text, and the
+    /// reasons to refuse the command, if there are any.
     /// </summary>
-    public required Func<JsonNode, (string Text, IReadOnlyList<Diagnostic> Refusals)> Review { get; init; }
+    public required Func<JsonNode, PreviewEffect[], (string, IReadOnlyList<Diagnostic>)> Review { get; init; }
 
     /// <summary>Whether an option depends on the effects.</summary>
     public required bool NeedsReview { get; init; }
@@ -54,6 +59,10 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// </summary>
     private bool AsksItself => Confirm is not null && !IsUnattended && !IsPreviewOnly && !WantsDetails;
 
+    /// <summary>Whether the user has neither decided about a refresh, nor limited the update or its review.</summary>
+    internal bool MayAddRefresh => !SkipsPreview && !Has("--target", "-t", "--target-replace")
+        && !options.Any(word => word.Split('=')[0] is "--refresh" or "-r");
+
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
         if (NeedsReview && SkipsPreview)
@@ -75,16 +84,67 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         var state = await stack.ReadAsync(mayCreate: verb is "up" or "preview", [], cancellationToken);
         using var run = new StackRun(stack, state, settings, file is not null || Has("--config", "-c"));
         var hasCluster = await FindClusterAsync(run, cancellationToken);
-        if (!IsPreviewOnly)
-            await run.RecoverAsync(hasCluster, cancellationToken);
+        if (!IsPreviewOnly && await run.RecoverAsync(hasCluster, cancellationToken))
+            state = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
 
-        if (verb == "refresh" || SkipsPreview)
-            return await RunPulumiAsync(run, yes && !IsPreviewOnly ? ["--yes"] : [], cancellationToken);
-        var isApplied = receipt is not null && receipt.Matches(state);
-        if (await ReviewAsync(stack, run, isApplied, cancellationToken) is { } earlyExit)
-            return earlyExit;
+        for (var previews = 1; previews <= MaxPreviews; previews++)
+        {
+            var objects = hasCluster ? await ReviewObjectsAsync(stack, state, cancellationToken) : ObjectReview.None;
+            if (verb == "refresh" || SkipsPreview)
+                return await RunPulumiAsync(run, yes && !IsPreviewOnly ? ["--yes"] : [], cancellationToken);
 
-        var exit = await RunPulumiAsync(run, yes || AsksItself ? ["--yes", "--skip-preview"] : [], cancellationToken);
+            // An update with a refresh must run even without changes, because a preview doesn't write the state.
+            var refresh = AddRefresh(objects);
+            var isApplied = refresh.Length == 0 && receipt is not null && receipt.Matches(state);
+            if (await ReviewAsync(run, refresh, objects, isApplied, cancellationToken) is { } earlyExit)
+                return earlyExit;
+
+            // The stack isn't locked during the preview or while the user thinks, so somebody else may have updated it.
+            var current = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
+            if (StateResource.AreSameIn(state, current))
+                return await ApplyAsync(stack, run, refresh, receipt, cancellationToken);
+            Console.Error.WriteLine("The stack has changed since this preview, so it needs a new preview.");
+            state = current;
+        }
+
+        throw StackRun.OtherRun("Another run keeps changing the stack.");
+    }
+
+    /// <summary>Compares the Kubernetes objects with the state, for up and preview.</summary>
+    /// <exception cref="DiagnosticException">Reverting a change would delete pods or volumes.</exception>
+    private async Task<ObjectReview> ReviewObjectsAsync(
+        Stack stack, JsonNode state, CancellationToken cancellationToken)
+    {
+        if (verb is not ("up" or "preview"))
+            return ObjectReview.None;
+
+        var resources = StateResource.AllIn(state);
+        if (resources.Any(resource => resource.HasEncryptedLocation))
+        {
+            var revealed = await stack.ReadAsync(mayCreate: false, ["--show-secrets"], cancellationToken);
+            resources = StateResource.AllIn(revealed);
+        }
+
+        var review = await ObjectReview.ObserveAsync(DeployedComponent.AllIn(resources), cancellationToken);
+        if (review.Refusals.Count > 0)
+            throw new DiagnosticException(review.Refusals);
+        return review;
+    }
+
+    /// <summary>The option with which Pulumi sees what others have changed; empty if it isn't added.</summary>
+    private string[] AddRefresh(ObjectReview objects)
+    {
+        if (objects.Outdated.Count == 0 || !MayAddRefresh)
+            return [];
+        Console.Error.WriteLine($"Adding --refresh, because the state is outdated: {Amounts.List(objects.Outdated)}.");
+        return ["--refresh"];
+    }
+
+    private async Task<int> ApplyAsync(
+        Stack stack, StackRun run, string[] refresh, UpdateReceipt? receipt, CancellationToken cancellationToken)
+    {
+        string[] answer = yes || AsksItself ? ["--yes", "--skip-preview"] : [];
+        var exit = await RunPulumiAsync(run, [.. refresh, .. answer], cancellationToken);
         if (exit == ExitCodes.Done && receipt is not null && !cancellationToken.IsCancellationRequested)
             await SaveReceiptAsync(stack, receipt, cancellationToken);
         return exit;
@@ -100,20 +160,20 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     /// <summary>Runs the preview, shows it, and asks. Returns the exit code if the command ends here.</summary>
     /// <param name="isApplied">Whether the state is known to be the result of the same declaration.</param>
-    private async Task<int?> ReviewAsync(Stack stack, StackRun run, bool isApplied, CancellationToken cancellationToken)
+    private async Task<int?> ReviewAsync(
+        StackRun run, string[] refresh, ObjectReview objects, bool isApplied, CancellationToken cancellationToken)
     {
-        var reviewedState = AsksItself ? await stack.ReadAsync(mayCreate: false, [], cancellationToken) : null;
         string[] preview = verb == "destroy" ? ["destroy", "--preview-only"] : ["preview"];
         var result = await run.ReadAsync(
-            [.. preview, "--json", "--show-sames", .. options.Where(word => !Is(word, s_notForEffects))],
+            [.. preview, "--json", "--show-sames", .. refresh, .. options.Where(word => !Is(word, s_notForEffects))],
             cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        if (ShowEffects(result) is not { } summary)
+        if (ShowEffects(result, objects) is not { } summary)
             return ExitCodes.Refused;
         if (!summary.HasChanges && (IsPreviewOnly || isApplied))
             return ShowPreview(result, summary);
         if (IsPreviewOnly)
-            return WantsDetails ? await RunPulumiAsync(run, [], cancellationToken) : ShowPreview(result, summary);
+            return WantsDetails ? await RunPulumiAsync(run, refresh, cancellationToken) : ShowPreview(result, summary);
 
         // Check --expect-no-changes here. The Pulumi CLI would check it in its own preview, but that preview is
         // skipped.
@@ -127,22 +187,15 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             return null;
 
         Console.WriteLine(summary.Text);
-        if (!await Confirm!($"Do you want to perform this {(verb == "up" ? "update" : verb)}?", cancellationToken))
-        {
-            Console.Error.WriteLine("Nothing was changed.");
-            return ExitCodes.Failed;
-        }
-
-        // The stack isn't locked while the user thinks, so somebody else may have updated it.
-        if (JsonNode.DeepEquals(reviewedState, await stack.ReadAsync(mayCreate: false, [], cancellationToken)))
+        if (await Confirm!($"Do you want to perform this {(verb == "up" ? "update" : verb)}?", cancellationToken))
             return null;
-        Console.Error.WriteLine("The stack has changed since this preview. Here is a new preview.");
-        return await ReviewAsync(stack, run, isApplied: false, cancellationToken);
+        Console.Error.WriteLine("Nothing was changed.");
+        return ExitCodes.Failed;
     }
 
     /// <summary>Shows the effects of a preview. If it has failed, shows the errors and returns null.</summary>
     /// <exception cref="DiagnosticException">The effects aren't allowed.</exception>
-    private PreviewSummary? ShowEffects(PulumiResult preview)
+    private PreviewSummary? ShowEffects(PulumiResult preview, ObjectReview objects)
     {
         if (!preview.Output.StartsWith('{'))
         {
@@ -160,7 +213,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             return null;
         }
 
-        var (effects, refusals) = Review(json);
+        var (effects, refusals) = Review(json, [.. objects.Effects]);
         var output = IsJson ? Console.Error : Console.Out;
         output.WriteLine(effects);
         if (refusals.Count > 0)
@@ -178,9 +231,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         return ExitCodes.Failed;
     }
 
-    private async Task<int> RunPulumiAsync(StackRun run, string[] answer, CancellationToken cancellationToken)
+    private async Task<int> RunPulumiAsync(StackRun run, string[] added, CancellationToken cancellationToken)
     {
-        var result = await run.ShowAsync([verb, .. options, .. answer], cancellationToken);
+        var result = await run.ShowAsync([verb, .. options, .. added], cancellationToken);
         return ReportErrors(result) ? ExitCodes.Done : ExitCodes.Failed;
     }
 

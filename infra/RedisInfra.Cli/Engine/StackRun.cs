@@ -73,16 +73,17 @@ internal sealed class StackRun : IDisposable
     /// <param name="hasCluster">
     /// Whether a Kubernetes cluster answers, so that a refresh can find out which objects of those operations exist.
     /// </param>
+    /// <returns>Whether the state was changed.</returns>
     /// <exception cref="DiagnosticException">RI5002: the operations may belong to a run that is alive.</exception>
-    public async Task RecoverAsync(bool hasCluster, CancellationToken cancellationToken)
+    public async Task<bool> RecoverAsync(bool hasCluster, CancellationToken cancellationToken)
     {
         if (PendingOperations.Settle(_state) is not { } settled)
-            return;
+            return false;
         await RequireAbandonedStateAsync(cancellationToken);
         await ImportAsync(settled.State, cancellationToken);
         Console.Error.WriteLine($"An earlier run was killed. Continuing with: {string.Join(", ", settled.Names)}.");
         if (!hasCluster || settled.ToRefresh.Count == 0)
-            return;
+            return true;
 
         var refresh = await ReadAsync(
             ["refresh", "--yes", "--skip-preview", .. settled.ToRefresh.Select(urn => $"--target={urn}")],
@@ -98,6 +99,7 @@ internal sealed class StackRun : IDisposable
             state = settled.RestoreMarkers(await _stack.ReadAsync(mayCreate: false, [], CancellationToken.None));
         await ImportAsync(state, CancellationToken.None);
         refresh.Required("refresh");
+        return true;
     }
 
     public void Dispose()
@@ -129,7 +131,8 @@ internal sealed class StackRun : IDisposable
             throw OtherRun("Another run has changed the stack since this command has started.");
     }
 
-    private static DiagnosticException OtherRun(string text) => new(StateErrors.StackLocked.At(
+    /// <summary>The refusal of a command because another run works on the stack.</summary>
+    public static DiagnosticException OtherRun(string text) => new(StateErrors.StackLocked.At(
         "the stack", text, remedy: "Run the command again when the other run has ended."));
 
     private async Task ImportAsync(JsonNode state, CancellationToken cancellationToken)

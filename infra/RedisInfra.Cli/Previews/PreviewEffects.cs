@@ -16,7 +16,8 @@ internal static partial class PreviewEffects
     private const string DataImportCheck = $"{OwnTypePrefix}DataImportCheck";
     private const int MaxRestartReasons = 4;
 
-    public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview)
+    /// <param name="observed">Effects that were found before the preview.</param>
+    public static IReadOnlyList<PreviewEffect> In(PreviewDocument preview, params IEnumerable<PreviewEffect> observed)
     {
         var reported = ReportedIn(preview).Distinct().ToList();
         // The provider only reports the order of restarts. Their reasons are in the steps.
@@ -26,6 +27,7 @@ internal static partial class PreviewEffects
         PreviewEffect[] effects =
         [
             .. reported.Where(effect => effect.Kind != EffectKind.Restart),
+            .. observed,
             .. restarts,
             .. LateRestartsIn(restartOrders, restarts),
             .. Removals.EffectsIn(preview),

@@ -53,10 +53,12 @@ internal sealed class PreviewReview
 
     /// <summary>The effects as text, and the reasons to refuse the command, if there are any.</summary>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
-    public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(ParseResult parsed, JsonNode json)
+    /// <param name="observed">Effects that were found before the preview.</param>
+    public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(
+        ParseResult parsed, JsonNode json, params IEnumerable<PreviewEffect> observed)
     {
         var preview = PreviewDocument.Read(json);
-        var effects = PreviewEffects.In(preview);
+        var effects = PreviewEffects.In(preview, observed);
         if (parsed.GetValue(_markdown) is { } file)
             File.WriteAllText(file.FullName, ToMarkdown(effects, json["changeSummary"] as JsonObject ?? []));
         var failOn = parsed.GetValue(_failOn) ?? [];

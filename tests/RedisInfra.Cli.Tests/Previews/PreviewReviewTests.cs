@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Previews;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Cli.Tests.Previews;
 
@@ -73,6 +74,19 @@ public sealed class PreviewReviewTests
 
         Assert.Contains("\n    unknown: cache: RI4690 cache: no answer", text);
         Assert.Equal(isRefused, refusal is not null);
+    }
+
+    [Fact]
+    public void Review_DriftThatWasFoundBeforeThePreview_IsRefusedLikeOtherDrift()
+    {
+        var review = new PreviewReview();
+        var command = new Command("preview");
+        review.AddTo(command);
+        var drift = new PreviewEffect(EffectKind.Drift, "cache", "RI4906 Service cache");
+
+        var (_, refusals) = review.Review(command.Parse("--fail-on drift"), _document, drift);
+
+        Assert.Contains("\n    drift: cache: RI4906 Service cache", string.Join('\n', refusals));
     }
 
     private JsonArray Steps => _document["steps"]!.AsArray();

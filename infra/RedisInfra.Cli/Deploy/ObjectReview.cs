@@ -1,0 +1,71 @@
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Cli.Previews;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Deploy;
+
+/// <summary>
+/// The comparison of a stack's Kubernetes objects with its state, before the preview. Pulumi only compares the program
+/// with the state, so without a refresh it wouldn't revert what somebody has changed or deleted.
+/// </summary>
+/// <param name="Refusals">The reasons not to begin.</param>
+/// <param name="Outdated">The objects for which the update needs a refresh: "Service orders".</param>
+/// <param name="Effects">The drift that the provider can't report, because it can't read the state.</param>
+internal sealed record ObjectReview(
+    IReadOnlyList<Diagnostic> Refusals, IReadOnlyList<string> Outdated, IReadOnlyList<PreviewEffect> Effects)
+{
+    public static ObjectReview None { get; } = new([], [], []);
+
+    /// <summary>Observes all deployments at the same time.</summary>
+    public static async Task<ObjectReview> ObserveAsync(
+        IEnumerable<DeployedComponent> deployments, CancellationToken cancellationToken)
+    {
+        var reviews = await Concurrently.SelectAsync(
+            deployments, deployment => ObserveOneAsync(deployment, cancellationToken));
+        return new(
+            [.. reviews.SelectMany(review => review.Refusals)], [.. reviews.SelectMany(review => review.Outdated)],
+            [.. reviews.SelectMany(review => review.Effects)]);
+    }
+
+    public static ObjectReview From(string deployment, Declaration declaration, Observation observation)
+    {
+        var findings = DeploymentHealth.Evaluate(declaration, observation).Findings;
+        var refusals = findings.Where(finding => finding.Action == UpAction.Refuse);
+        var toRevert = findings.Where(finding => finding.Action is UpAction.Revert or UpAction.RevertWithConsent)
+            .SelectMany(finding => finding.Subjects);
+        var refreshable = declaration.Objects
+            .Where(declared => declared.Applied is not null || Kinds.IsOptional(declared.Kind))
+            .Select(declared => declared.ToString());
+        var changes = findings.Where(finding => finding.Message.Is(HealthErrors.ObjectChanged));
+        return new(
+            [.. refusals.Select(finding => finding.ToDiagnostic())], [.. refreshable.Intersect(toRevert)],
+            [.. changes.Select(change => new PreviewEffect(EffectKind.Drift, deployment, change.ToString()))]);
+    }
+
+    private static async Task<ObjectReview> ObserveOneAsync(
+        DeployedComponent deployment, CancellationToken cancellationToken)
+    {
+        // Without the identity, the objects of another cluster could be taken for those of the deployment.
+        if (deployment is not { Location: { Identity: not null } location, Declaration: { } declaration })
+            return None;
+        try
+        {
+            var observation = await location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
+            return From(deployment.Name, declaration, observation);
+        }
+        catch (Exception failure)
+            when (failure is DiagnosticException || ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+        {
+            // The provider makes the same observation in the preview, and reports why it fails.
+            return None;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deploy;
+using RedisInfra.Cli.Tests.Deployed;
+using RedisInfra.Cli.Tests.Secrets;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Cli.Tests.Deploy;
+
+public sealed class ObjectReviewTests
+{
+    private const string Manifest = """{ "spec": { "serviceName": "peers", "minReadySeconds": 1 } }""";
+
+    private static readonly DeclaredObject s_applied = new(Kinds.StatefulSet, "cache")
+    {
+        Applied = new(StateDocument.Parse(Manifest), StateDocument.Parse(Manifest)),
+    };
+
+    [Fact]
+    public void From_ObjectIsAsApplied_HasNothing()
+    {
+        var review = Review(s_applied, Manifest);
+
+        Assert.Empty(review.Refusals);
+        Assert.Empty(review.Outdated);
+        Assert.Empty(review.Effects);
+    }
+
+    [Fact]
+    public void From_FieldWasEdited_NeedsARefreshAndIsDrift()
+    {
+        var review = Review(s_applied, Manifest.Replace("1", "2"));
+
+        Assert.Equal("StatefulSet cache", Assert.Single(review.Outdated));
+        var effect = Assert.Single(review.Effects);
+        Assert.Equal(EffectKind.Drift, effect.Kind);
+        Assert.StartsWith("RI4906 StatefulSet cache: ", effect.Text);
+    }
+
+    [Fact]
+    public void From_ImmutableFieldDiffers_IsRefused() =>
+        Assert.Equal("RI4908", Assert.Single(Review(s_applied, Manifest.Replace("peers", "other")).Refusals).Code);
+
+    [Theory]
+    [InlineData("Service", true, true)]
+    [InlineData("Service", false, false)]
+    [InlineData("ServiceMonitor", false, true)]
+    public void From_ObjectIsMissing_OnlyNeedsARefreshIfThatHelps(string kind, bool isApplied, bool needsRefresh)
+    {
+        var declared = new DeclaredObject(kind, "cache") { Applied = isApplied ? s_applied.Applied : null };
+
+        var review = Review(declared, live: null);
+
+        Assert.Equal(needsRefresh, review.Outdated.Count > 0);
+        Assert.Empty(review.Effects);
+    }
+
+    [Theory]
+    [InlineData("the-identity", true)]
+    [InlineData("another", false)]
+    [InlineData(null, false)]
+    public async Task Observe_DeletedService_OnlyCountsInTheRecordedCluster(string? identity, bool needsRefresh)
+    {
+        using var api = new ApiServer();
+        var state = new StateDocument();
+        var preflight = state.AddServer("cache", api.Kubeconfig, new DeclaredObject(Kinds.Service, "cache"));
+        preflight["outputs"]!["clusterIdentity"] = identity;
+        state.Add(
+            "kubernetes:core/v1:Service", "service", "cache",
+            outputs: """{ "metadata": { "name": "cache", "uid": "u" } }""");
+
+        var review = await ObjectReview.ObserveAsync(state.Deployments, default);
+
+        Assert.Equal(needsRefresh, review.Outdated.Contains("Service cache"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(true, "--diff")]
+    [InlineData(false, "--refresh")]
+    [InlineData(false, "--refresh=false")]
+    [InlineData(false, "--target", "urn")]
+    [InlineData(false, "--skip-preview")]
+    public void MayAddRefresh_Options_Decide(bool expected, params string[] options)
+    {
+        var guard = new ClusterGuard(new ClusterProbe(Terminal.Plain(TextWriter.Null)));
+        var update = new Update("up", options, yes: true, guard)
+        {
+            Review = (_, _) => throw new NotSupportedException(),
+            NeedsReview = false,
+            Confirm = null,
+        };
+
+        Assert.Equal(expected, update.MayAddRefresh);
+    }
+
+    private static ObjectReview Review(DeclaredObject declared, string? live)
+    {
+        var observation = new Observation(DateTimeOffset.UnixEpoch);
+        if (live is not null)
+        {
+            var found = new ObservedObject(declared.Kind, declared.Name, "u", StateDocument.Parse(live));
+            observation = observation with { Objects = [found] };
+        }
+
+        return ObjectReview.From("cache", new Declaration([declared]), observation);
+    }
+}
