@@ -60,11 +60,13 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var roster = new PodRoster(declaration, observation.Pods);
         var causes = new PodRules(declaration, observation, roster).Check().ToList();
         var faultyPods = causes.SelectMany(cause => cause.Subjects).ToHashSet();
+        var uncheckedPods = causes.Where(cause => cause.Level == HealthLevel.Unknown)
+            .SelectMany(cause => cause.Subjects).ToHashSet();
         return
         [
             .. causes,
             .. new ExclusivityRules(declaration, observation, roster).Check(),
-            .. observation.Topologies.SelectMany(new TopologyRules(faultyPods).Check),
+            .. observation.Topologies.SelectMany(new TopologyRules(faultyPods, uncheckedPods).Check),
             .. roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).SelectMany(ServerRules.FindRisks),
             .. new RiskRules(declaration, observation, roster).Check(),
         ];

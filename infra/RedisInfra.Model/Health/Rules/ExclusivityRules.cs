@@ -31,7 +31,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
                 pod.Name, HealthLevel.AtRisk, HealthErrors.UpdateUnfinished, "The pod isn't declared any more.");
         }
 
-        if (isWorkloadDeclared)
+        if (isWorkloadDeclared || WouldBeAdopted(pod))
             return SurplusPod(pod);
 
         var level = pod.IsReady && MayHaveOwnWrites(pod) ? HealthLevel.Failing : HealthLevel.AtRisk;
@@ -42,7 +42,15 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         return foreign with { Action = UpAction.Fail };
     }
 
-    /// <summary>Any pod of a Deployment may be the one that Kubernetes removes, so all servers with data count.</summary>
+    /// <summary>A StatefulSet that is created again adopts its orphaned pods, and deletes the surplus ones.</summary>
+    private bool WouldBeAdopted(ObservedPod pod)
+    {
+        var nameWithoutOrdinal = pod.Name.TrimEnd([.. "0123456789"]);
+        return pod.Workload is null && declaration.OfKind(Kinds.StatefulSet)
+            .Any(statefulSet => nameWithoutOrdinal == $"{statefulSet.Name}-" && statefulSet.Selects(pod.Labels));
+    }
+
+    /// <summary>Kubernetes may remove any pod of a Deployment, so all servers with data count.</summary>
     private IEnumerable<Finding> SurplusServers(DeclaredObject workload)
     {
         if (workload is not { Kind: Kinds.Deployment, Replicas: { } replicas })
@@ -74,8 +82,10 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     {
         if (!pod.IsDataServer || !pod.IsRunning)
             return false;
+
+        // An empty master that is ready can get writes between this observation and its removal.
         if (pod.ReadInfo() is { } info)
-            return info.Text("role") == "master" && info.Contents.HasData;
+            return info.Text("role") == "master" && (info.Contents.HasData || pod.IsReady);
 
         // An agent that answers, but has neither INFO nor an error of its server, hasn't started a server.
         var hasNoServer = pod.Agent?.Health is { ClientError: null };
@@ -97,7 +107,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
             $"The Service leads to {names}, and not only to the pods of the deployment.");
         if (declared.IsAlias)
             return misled with { Action = UpAction.Revert };
-        if (!ObjectRules.HasOtherSelector(declared, service))
+        if (!ObjectRules.HasOtherSelector(declared, service) && ExternalNameOf(service) is null)
             return misled with { Action = UpAction.Fail };
         return misled with
         {
@@ -120,13 +130,22 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
             .Where(pod => service.Selects(pod.Labels) || endpoints.Any(endpoint => endpoint.Pod == pod.Name))
             .Select(pod => (pod.Name, pod.Uid));
         var addresses = endpoints.Where(endpoint => endpoint.Pod is null).Select(endpoint => endpoint.Address);
+        if (ExternalNameOf(service) is { } host)
+            addresses = addresses.Append(host);
         return [.. pods, .. addresses.Distinct().Select(address => (address, address))];
+    }
+
+    /// <summary>The host to which a Service of the type ExternalName leads, whatever its selector says.</summary>
+    private static string? ExternalNameOf(ObservedObject service)
+    {
+        var spec = service.Content["spec"];
+        return (string?)spec?["type"] == "ExternalName" ? (string?)spec?["externalName"] : null;
     }
 
     /// <summary>The selector of an alias isn't declared, so the alias is judged by where it leads.</summary>
     private Finding? DeadAlias(ObservedObject service)
     {
-        if (service.Selector is null || roster.Declared.Count == 0)
+        if (roster.Declared.Count == 0)
             return null;
         if (roster.Declared.Any(pod => service.Selects(pod.Labels)))
             return null;

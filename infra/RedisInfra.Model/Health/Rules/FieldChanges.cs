@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>
 /// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added don't
-/// count, because an apply doesn't remove them.
+/// count, because an apply doesn't remove them, except in selectors.
 /// </summary>
 internal sealed class FieldChanges
 {
@@ -32,7 +32,8 @@ internal sealed class FieldChanges
 
     private void Compare(string path, JsonNode? declared, JsonNode? expected, JsonNode? live)
     {
-        if (IsEncrypted(declared) || IsEncrypted(expected))
+        var isEncrypted = IsEncrypted(declared) || IsEncrypted(expected);
+        if (isEncrypted && live is not null)
             IsIncomplete = true;
         else if (declared is JsonObject fields && expected is JsonObject expectedMap && live is JsonObject liveMap)
             CompareMaps(path, fields, expectedMap, liveMap);
@@ -44,6 +45,12 @@ internal sealed class FieldChanges
 
     private void CompareMaps(string path, JsonObject declared, JsonObject expected, JsonObject live)
     {
+        // A term that is added to a selector changes which pods a NetworkPolicy protects, or lets in.
+        var isSelector = path.EndsWith("Selector", StringComparison.Ordinal)
+            || path.EndsWith("matchLabels", StringComparison.Ordinal);
+        if (isSelector && live.Any(term => !expected.ContainsKey(term.Key)))
+            _paths.Add(path);
+
         foreach (var (key, value) in declared)
             Compare($"{path}.{key}", value, expected[key], live[key]);
     }

@@ -43,10 +43,21 @@ internal static class ObjectRules
     private static HealthLevel LevelWithout(DeclaredObject declared) =>
         declared.Kind == Kinds.Service && !IsForMonitoring(declared) ? HealthLevel.Failing : HealthLevel.AtRisk;
 
-    /// <summary>Whether only Prometheus uses the object.</summary>
-    public static bool IsForMonitoring(DeclaredObject declared) =>
-        declared.Name.EndsWith("-metrics", StringComparison.Ordinal)
-        || declared.Name.EndsWith("-exporter", StringComparison.Ordinal);
+    /// <summary>
+    /// Whether only Prometheus uses the object. Its name alone can't tell, because a deployment may be called
+    /// "shop-metrics".
+    /// </summary>
+    public static bool IsForMonitoring(DeclaredObject declared)
+    {
+        if (declared.Selector is not { } labels)
+            return false;
+        if (labels.GetValueOrDefault("app.kubernetes.io/component") == "exporter")
+            return true;
+
+        var hasDeploymentsName = labels.GetValueOrDefault("app.kubernetes.io/instance") == declared.Name;
+        var hasSuffix = declared.Name.EndsWith("-metrics", StringComparison.Ordinal);
+        return declared.Kind == Kinds.Service && hasSuffix && !hasDeploymentsName;
+    }
 
     private static Finding Terminating(ObservedObject found)
     {
@@ -114,11 +125,14 @@ internal static class ObjectRules
         // Nothing is known to be wrong in these two cases, but the state is outdated, and only a refresh can tell.
         var metadata = applied.Outputs["metadata"];
         var isRecreated = metadata?["uid"]?.ToString() is { } uid && uid != found.Uid;
-        var version = found.Kind == Kinds.Secret ? "resourceVersion" : "generation";
+        var version = metadata?["generation"] is null ? "resourceVersion" : "generation";
         var mayDiffer = changes.IsIncomplete && $"{metadata?[version]}" != $"{found.Content["metadata"]?[version]}";
         if (!isRecreated && !mayDiffer)
             return null;
-        return Finding.About($"{found}", HealthLevel.Ok, HealthErrors.StateOutdated) with { Action = UpAction.Revert };
+
+        // Somebody else has written the content, such as a password, and it can't be compared.
+        var level = mayDiffer && found.ChangedBy is not null ? HealthLevel.Unknown : HealthLevel.Ok;
+        return Finding.About($"{found}", level, HealthErrors.StateOutdated) with { Action = UpAction.Revert };
     }
 
     private static bool HasOwnRule(DeclaredObject declared, string path) =>

@@ -53,8 +53,10 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     /// <summary>Kubernetes notices a dead node only after 40 s, and many users may not read Nodes at all.</summary>
     private Finding? NodeUnreachable(ObservedPod pod)
     {
-        var hasAnotherPodAnswered = roster.All.Any(other => other.Node == pod.Node && other.Agent is not null);
-        if (pod.AgentFailure is not { IsNodeUnreachable: true } || hasAnotherPodAnswered)
+        // A pod without an agent, such as HAProxy, wasn't asked, so the other pods of its node decide.
+        var onNode = roster.All.Where(other => other.Node == pod.Node).ToList();
+        var hasTunnelFailed = onNode.Any(other => other.AgentFailure is { IsNodeUnreachable: true });
+        if (!hasTunnelFailed || onNode.Any(other => other.Agent is not null))
             return null;
         var message = HealthErrors.NodeUnreachable.At($"node {pod.Node}");
         return new Finding(HealthLevel.Unknown, message) { Subjects = [pod.Name] };

@@ -14,7 +14,8 @@ namespace RedisInfra.Model.Health.Rules;
 /// that. These are left out, and only the consequence for clients is reported.
 /// </summary>
 /// <param name="faultyPods">The pods that already have a finding.</param>
-internal sealed class TopologyRules(IReadOnlySet<string> faultyPods)
+/// <param name="uncheckedPods">The faulty pods that only couldn't be checked, and may still serve.</param>
+internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySet<string> uncheckedPods)
 {
     private const int MaxExamples = 3;
 
@@ -142,7 +143,8 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods)
                 yield return finding;
         }
 
-        var stopped = pool.Shards.Where(shard => shard.Failure is not null && faultyPods.Contains(shard.Name));
+        var stopped = pool.Shards.Where(shard => shard.Failure is not null)
+            .Where(shard => faultyPods.Contains(shard.Name) && !uncheckedPods.Contains(shard.Name));
         if (stopped.Any())
         {
             var text = $"The keys of {Amounts.List(stopped.Select(shard => shard.Name))} have no other server.";
