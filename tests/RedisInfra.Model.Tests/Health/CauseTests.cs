@@ -1,0 +1,267 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.ClusterNodes;
+
+namespace RedisInfra.Model.Tests.Health;
+
+/// <summary>Servers and nodes that don't work: one finding for the cause, and none for its symptoms.</summary>
+public sealed class CauseTests
+{
+    private const string DeadNode = "RI4930 AtRisk Warn cache-2";
+
+    private static readonly PoolSpec s_pool = new(
+        "cache/main", [.. Enumerable.Range(0, 3).Select(index => new RingServer($"cache-{index}", "host", index, 1))],
+        default, RingDistribution.Modula, RingChangePolicy.Move, "x=y");
+
+    private static readonly RingFence s_fence = new(4, IsClosed: false, s_pool.Ring, Other: null);
+
+    private readonly TestDeployment _cache = new(replicas: 3);
+
+    [Fact]
+    public void Evaluate_MaxClientsIsReached_QuotesTheServer() => AssertReport(
+        new HealthReport { ClientError = "ERR max number of clients reached" }, "RI4944 Failing", "ERR max number");
+
+    [Fact]
+    public void Evaluate_ReplicaLoopsThroughFullSyncs_IsAtRisk() => AssertReport(
+        new HealthReport { Info = "role:master", RecentFullSyncs = 3 }, "RI4948 AtRisk", "3 full syncs");
+
+    [Fact]
+    public void Evaluate_ProxyWasKilled_IsAtRisk() => AssertReport(
+        new HealthReport { RecentKills = 1, LastKill = "was killed for lack of memory" }, "RI4950 AtRisk", "memory");
+
+    [Fact]
+    public void Evaluate_DiskIsFull_IsTheOnlyFinding() => AssertReport(
+        new HealthReport { Info = "aof_last_write_status:err", WriteError = "MISCONF", Disk = new(1 << 30, 0) },
+        "RI4942 Failing", "MISCONF");
+
+    [Fact]
+    public void Evaluate_MasterRefusesWrites_QuotesTheServer() =>
+        AssertReport(new HealthReport { WriteError = "NOREPLICAS" }, "RI4946 Failing", "NOREPLICAS");
+
+    [Theory]
+    [InlineData(4, "RI4941 AtRisk Warn Secret tls")]
+    [InlineData(-4, "RI4940 Failing Warn cache-0")]
+    public void Evaluate_CertificateEnds_IsOneFinding(int minutesLeft, string finding)
+    {
+        var now = TestDeployment.Now;
+        _cache.ChangePod(0, pod => pod with { MountedSecrets = ["tls"] });
+        _cache.Seen = _cache.Seen with
+        {
+            Certificates = [new("tls", "tls.crt", now.AddDays(-1), now.AddMinutes(minutesLeft))],
+        };
+
+        _cache.AssertFindings(finding);
+    }
+
+    [Fact]
+    public void Evaluate_TwoZookeeperLeaders_IsFailing()
+    {
+        var spec = new EnsembleSpec("cache", [new(1, "cache-0.n"), new(2, "cache-1.n")]);
+        var configuration = new ZookeeperConfiguration(1, spec.Servers);
+        var split = ZookeeperPlanner.FindSplit(
+            spec.Where, spec.Servers.ToDictionary(server => server.Id, _ => ZookeeperRole.Leader),
+            spec.Servers.ToDictionary(server => server.Id, _ => configuration));
+        var answers = spec.Servers.Select(server => new EnsembleAnswer(server, ZookeeperRole.Leader, "Mode: leader"));
+        Report(new ObservedTopology.Ensemble(spec, configuration, [.. answers], split));
+
+        _cache.AssertFindings("RI3606 Failing Warn");
+    }
+
+    /// <summary>Only the link to the API server is cut, so the master on that node still serves.</summary>
+    [Fact]
+    public void Evaluate_NodeIsNotReadyButPeersReachItsMaster_IsOnlyTheNode()
+    {
+        StopNodes(2);
+        ReportCluster(answering: 2, flagsOfOthers: "master");
+
+        _cache.AssertFindings(DeadNode);
+        Assert.StartsWith("RI4930 node node-2: cache-2: ", $"{_cache.Evaluate().Findings[0]}");
+    }
+
+    [Fact]
+    public void Evaluate_DeadNodeHasTheOnlyCopyOfAShard_AddsTheOutage()
+    {
+        StopNodes(2);
+        ReportCluster(answering: 2, flagsOfOthers: "master,fail");
+
+        _cache.AssertFindings(DeadNode, "RI4961 Failing Warn");
+    }
+
+    [Fact]
+    public void Evaluate_DeadNodesHaveMostMasters_AddsTheLostMajority()
+    {
+        StopNodes(1, 2);
+        ReportCluster(answering: 1, flagsOfOthers: "master,fail?");
+
+        _cache.AssertFindings("RI4930 AtRisk Warn cache-1", DeadNode, "RI4960 Failing Warn");
+    }
+
+    [Fact]
+    public void Evaluate_DeadNodeHasAReplicaOfASet_IsOnlyTheNode()
+    {
+        StopNodes(2);
+        var set = new DeclaredSet("cache", [new("cache-0", "a:1"), new("cache-2", "c:1")], [new("cache-1", "b:1")], 1);
+        var sentinel = new ObservedSentinel("b:1") { IsWatching = true, Master = "a:1", MasterFlags = ["master"] };
+        var master = new ObservedServer("a:1") { RunId = "a", IsMaster = true };
+        var replica = new ObservedServer("c:1") { Problem = "no connection" };
+        Report(new ObservedTopology.SentinelSet(set, new ObservedSet("cache", [sentinel], [master, replica])));
+
+        _cache.AssertFindings(DeadNode);
+    }
+
+    [Fact]
+    public void Evaluate_DeadNodeHasAShardOfAPool_AddsTheOutage()
+    {
+        StopNodes(2);
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Failure = "no connection" });
+
+        _cache.AssertFindings(DeadNode, "RI4961 Failing Warn");
+    }
+
+    [Fact]
+    public void Evaluate_KubernetesHasNotNoticedTheDeadNode_IsUnknown()
+    {
+        _cache.ChangePod(2, pod => pod with { AgentFailure = new("no tunnel", IsNodeUnreachable: true) });
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Failure = "no connection" });
+
+        _cache.AssertFindings("RI4931 Unknown Warn cache-2");
+    }
+
+    /// <summary>One of the node's pods has no agent.</summary>
+    [Fact]
+    public void Evaluate_NodesMayNotBeRead_StillNamesTheDeadNodeOnce()
+    {
+        _cache.ChangePod(1, pod => pod with { Node = "node-2", IsReady = false });
+        _cache.ChangePod(2, pod => pod with { IsReady = false, AgentFailure = new("no tunnel", true) });
+        _cache.Seen = _cache.Seen with { Gaps = [new(Kinds.Node, null, "forbidden") { Permission = "get on nodes" }] };
+
+        _cache.AssertFindings("RI4931 Unknown Warn cache-1, cache-2", "RI4972 Ok Warn nodes");
+    }
+
+    [Theory]
+    [InlineData(Kinds.Pod, HealthLevel.Unknown)]
+    [InlineData(Kinds.StatefulSet, HealthLevel.Unknown)]
+    [InlineData(Kinds.Pvc, HealthLevel.Unknown)]
+    [InlineData(Kinds.Secret, HealthLevel.Unknown)]
+    [InlineData(Kinds.EndpointSlice, HealthLevel.Unknown)]
+    [InlineData(Kinds.Node, HealthLevel.Ok)]
+    [InlineData(Kinds.Volume, HealthLevel.Ok)]
+    public void Evaluate_Gap_IsUnknownExceptForPermissionsOfTheWholeCluster(string kind, HealthLevel ifForbidden)
+    {
+        _cache.Delete(kind);
+        _cache.Seen = _cache.Seen with { Gaps = [new(kind, null, "forbidden") { Permission = "list" }] };
+        _cache.AssertFindings($"RI4972 {ifForbidden} Warn {Kinds.ResourceOf(kind)}");
+
+        _cache.Seen = _cache.Seen with { Gaps = [new(kind, null, "no answer")] };
+        _cache.AssertFindings($"RI4971 Unknown Warn {Kinds.ResourceOf(kind)}");
+    }
+
+    [Theory]
+    [InlineData(Durability.None)]
+    [InlineData(Durability.Volume)]
+    public void Evaluate_SingleServer_IsOnlyANote(Durability durability)
+    {
+        var single = new TestDeployment();
+        single.Change(Kinds.StatefulSet, found => found with { Durability = durability });
+
+        single.AssertFindings("RI4980 Ok Warn cache");
+    }
+
+    [Fact]
+    public void Evaluate_AllShardsHaveTheDeclaredRing_IsOk()
+    {
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Fence = s_fence });
+
+        _cache.AssertFindings();
+    }
+
+    [Fact]
+    public void Evaluate_PoolIsClosed_IsFailing() =>
+        AssertRing(new RingFence(5, true, s_pool.Ring, s_pool.Ring), "Failing", "closed while keys move");
+
+    [Fact]
+    public void Evaluate_PoolIsBetweenTwoRings_IsAtRisk() =>
+        AssertRing(s_fence with { Generation = 5, Other = s_pool.Ring }, "AtRisk", "between two rings");
+
+    [Fact]
+    public void Evaluate_PoolServesAnotherRing_IsAtRisk() => AssertRing(
+        new RingFence(5, false, s_pool.Ring with { Distribution = RingDistribution.Ketama }, null), "AtRisk",
+        "another ring");
+
+    [Fact]
+    public void Evaluate_ShardHasAnOlderRing_IsAtRisk() =>
+        AssertRing(s_fence with { Generation = 5 }, "AtRisk", "older ring than the others: cache-2");
+
+    [Fact]
+    public void Evaluate_ShardOfAReadyPodDoesNotAnswer_IsUnknown()
+    {
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Failure = "no connection" });
+
+        _cache.AssertFindings("RI4970 Unknown Warn cache-2");
+    }
+
+    private void AssertReport(HealthReport report, string codeAndLevel, string text)
+    {
+        _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(report) });
+
+        _cache.AssertFindings($"{codeAndLevel} Warn cache-0");
+        Assert.Contains(text, _cache.Evaluate().Findings[0].Message.Text);
+    }
+
+    private void AssertRing(RingFence newest, string level, string text)
+    {
+        ReportPool(newest, new ShardAnswer("cache-2") { Fence = s_fence });
+
+        _cache.AssertFindings($"RI4909 {level} Warn");
+        Assert.Contains(text, _cache.Evaluate().Findings[0].Message.Text);
+    }
+
+    private void StopNodes(params int[] ordinals)
+    {
+        foreach (var ordinal in ordinals)
+        {
+            _cache.ChangePod(ordinal, pod => pod with { IsReady = false, AgentFailure = new("no tunnel", true) });
+            var node = new ObservedNode($"node-{ordinal}", IsReady: false);
+            _cache.Seen = _cache.Seen with { Nodes = _cache.Seen.Nodes.Add(node) };
+        }
+    }
+
+    private void Report(ObservedTopology topology) => _cache.Seen = _cache.Seen with { Topologies = [topology] };
+
+    private void ReportPool(RingFence fence, ShardAnswer last) => Report(
+        new ObservedTopology.Pool(s_pool, [new("cache-0") { Fence = fence }, new("cache-1") { Fence = fence }, last]));
+
+    /// <summary>Three masters, of which only the first ones answer.</summary>
+    private void ReportCluster(int answering, string flagsOfOthers)
+    {
+        string[] slots = ["0-5000", "5001-10000", "10001-16383"];
+        Report(new ObservedTopology.RedisCluster("cache", new([.. Enumerable.Range(0, 3).Select(ViewOf)])));
+
+        NodeView ViewOf(int self)
+        {
+            var member = new Member($"cache-{self}", self, 0, "host", 6379);
+            if (self >= answering)
+                return new NodeView.Unreachable(member, UnreachableReason.Unreachable, "no tunnel");
+            var records = Enumerable.Range(0, 3).Select(index => RecordOf(index, self));
+            return new NodeView.Live(member, [.. records], true, 0, true, "7.0.15", 15000, 0);
+        }
+
+        NodeRecord RecordOf(int index, int self)
+        {
+            var id = new string((char)('a' + index), 40);
+            var flags = index < answering ? "master" : flagsOfOthers;
+            var myself = index == self ? "myself," : "";
+            return ClusterNodesText.ParseLine(
+                $"{id} 10.0.0.{index + 1}:6379@16379 {myself}{flags} - 0 0 {index + 1} connected {slots[index]}");
+        }
+    }
+}
