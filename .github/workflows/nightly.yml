@@ -29,6 +29,7 @@ jobs:
           - monitoring
           - storage
           - changes
+          - health
           - agents
           - security
           - engine

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
@@ -11,7 +11,7 @@ namespace RedisInfra.Provider.Tests.Preflight;
 public sealed class ProtectedDeploymentTests
 {
     private static readonly Urn s_urn =
-        new("urn:pulumi:dev::shop::redisinfra:index:ClusterIdentityCheck::cache-last-check");
+        new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
     private readonly FakeObjects _cluster = new();
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class ProtectedDeploymentTests
 
     private Task DeleteAsync()
     {
-        var inputs = Bags.Declare(new ClusterIdentityCheckSpec("cache"), Bags.Deployment());
+        var inputs = Bags.Declare(new Declaration([]), Bags.Deployment());
         return _cluster.Provider(new FakeEngine())
             .Delete(new DeleteRequest(s_urn, "cache", inputs, TimeSpan.Zero, inputs), default);
     }

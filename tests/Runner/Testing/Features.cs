@@ -23,6 +23,7 @@ internal static class Features
         new("storage", "volumes, data folders and persistence, and standalone servers",
             ["Storage", "Files", "Persistence", "Standalone"]),
         new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Previews", "Rollout"]),
+        new("health", "status, and changes that were made without Pulumi", ["Health", "Status"]),
         new("agents", "pods and their agents",
             ["Agents", "Adapters", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
         new("security", "TLS, users, passwords, and access over the network",

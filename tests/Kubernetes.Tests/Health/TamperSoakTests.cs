@@ -1,0 +1,190 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Components.Tests.Health;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Shared;
+using Xunit.Abstractions;
+
+namespace Kubernetes.Tests.Health;
+
+/// <summary>
+/// Every tamper of every declared object: status names it, the preview is true, up repairs it or refuses, and no key is
+/// lost. TAMPER_SAMPLE=N runs only N random cases of each topology.
+/// </summary>
+[Trait("Category", "Soak")]
+public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
+{
+    private const string Name = "q";
+    private const int ProxyPort = 22121;
+    private const string Small = $"{SmallDeployment.Small}, {SmallDeployment.Claims}";
+
+    /// <summary>The findings with which an update doesn't begin.</summary>
+    private static readonly string[] s_refusals = ["RI4908", "RI4921"];
+
+    /// <summary>Each of these keys is in another shard of a cluster.</summary>
+    private static readonly string[] s_keys = ["a", "b", "c"];
+
+    [LabTheory(Timeout = 6 * 60 * 60 * 1000)]
+    [InlineData("standalone", "")]
+    [InlineData("sentinel", "replicasPerShard: 1")]
+    [InlineData("cluster", "replicasPerShard: 0")]
+    [InlineData("twemproxy", "")]
+    [InlineData("zookeeper", "")]
+    public async Task Up_AnyTamper_RepairsOrRefusesAndKeepsTheKeys(string topology, string more)
+    {
+        Project.WriteDeployment(Name, topology switch
+        {
+            "twemproxy" => $"topology: twemproxy\npools: {{ main: {{ port: {ProxyPort}, shards: 2, {Small} }} }}",
+            "zookeeper" => $"topology: zookeeper\n{SmallDeployment.Claims}\nresources: {{ cpu: 10m, memory: 256Mi }}",
+            _ => $"{SmallDeployment.LinesOf(topology)}\n{more}",
+        });
+        (await Project.UpAsync()).Succeeded();
+        await WriteKeysAsync(topology);
+
+        foreach (var (target, tamper, hasManifest) in ChooseCases())
+        {
+            output.WriteLine($"{tamper} {target}");
+            await RunCaseAsync(target, tamper, Tampers.WhyNoFinding(tamper, target.Kind, hasManifest) is null);
+            await Project.WaitUntilHealthyAsync();
+            await AssertKeysAsync(topology);
+        }
+    }
+
+    private IEnumerable<(DeclaredObject Target, Tamper Tamper, bool HasManifest)> ChooseCases()
+    {
+        var resources = JsonNode.Parse(File.ReadAllText(Project.StateFile))!["checkpoint"]!["latest"]!["resources"]!;
+        var inputs = resources.AsArray().Select(resource => resource!["inputs"]).OfType<JsonNode>().ToList();
+        var declaration = SpecJson.Read<Declaration>(
+            inputs.Select(input => input[Declaration.InputName]).First(found => found is not null));
+        var manifests = inputs.Select(input => $"{input["kind"]} {input["metadata"]?["name"]}").ToHashSet();
+        var cases = declaration.Objects.SelectMany(
+            target => Tampers.For(target.Kind).Select(tamper => (target, tamper, manifests.Contains($"{target}"))));
+        var isSample = int.TryParse(Environment.GetEnvironmentVariable("TAMPER_SAMPLE"), out var count);
+        return isSample ? cases.Shuffle().Take(count) : cases;
+    }
+
+    private async Task RunCaseAsync(DeclaredObject target, Tamper tamper, bool needsFinding)
+    {
+        var original = AsManifest((await Project.GetAsync(target.Kind, target.Name, Kinds.ApiVersionOf(target.Kind)))!);
+        await TamperAsync(target, tamper, original);
+
+        var status = await StatusAnswer.ReadAsync(Project);
+        var subject = tamper == Tamper.Duplicate ? Tampers.NameOfCopy(target.Name) : $"{target}";
+        await Poll.UntilAsync(HasNoticedAsync, Poll.Healing, () => $"{tamper} {target}: {status.Command.Output}");
+
+        var preview = await Project.RunAsync("preview");
+        var up = await Project.UpAsync();
+        // The pod of a scaled workload may start between two commands, so only a refusal is certain to remain.
+        var refusals = s_refusals.Where(code => status.Findings.Any(finding => finding.Code == code)).ToArray();
+        if (refusals.Length > 0)
+            preview.Failed(refusals);
+        if (preview.Exit != 0)
+            up.Failed();
+        if (tamper == Tamper.Duplicate)
+            await Project.KubectlAsync("delete", target.Kind, subject, "--cascade=foreground");
+        if (up.Exit == 0)
+            return;
+
+        Assert.Matches(@"RI\d{4} ", up.Output);
+        await UndoAsync(target, tamper, original);
+        (await Project.UpAsync()).Succeeded();
+
+        async Task<bool> HasNoticedAsync()
+        {
+            if (!needsFinding || (status.Command.Exit != 0 && status.Names(subject)))
+                return true;
+            status = await StatusAnswer.ReadAsync(Project);
+            return false;
+        }
+    }
+
+    private async Task TamperAsync(DeclaredObject target, Tamper tamper, JsonObject original)
+    {
+        var keepsPods = tamper == Tamper.DeleteWithOrphans || Tampers.Replaces(tamper, target.Kind);
+        if (keepsPods || tamper == Tamper.Delete)
+            await Project.KubectlAsync("delete", target.Kind, target.Name, Cascade(keepsPods));
+        if (tamper is Tamper.Delete or Tamper.DeleteWithOrphans)
+            return;
+
+        await Project.ApplyAsync(Tampers.Edit(tamper, target.Kind, original).ToJsonString());
+        if (tamper == Tamper.MarkForDeletion)
+            await Project.KubectlAsync("delete", target.Kind, target.Name, "--wait=false");
+    }
+
+    private async Task UndoAsync(DeclaredObject target, Tamper tamper, JsonObject original)
+    {
+        if (tamper == Tamper.MarkForDeletion)
+        {
+            const string Patch = """{"metadata":{"finalizers":null}}""";
+            await Project.KubectlAsync("patch", target.Kind, target.Name, "--type=merge", "-p", Patch);
+        }
+        else if (tamper == Tamper.ChangeSelector && Tampers.IsWorkload(target.Kind))
+        {
+            await Project.KubectlAsync("delete", target.Kind, target.Name, Cascade(target.Kind == Kinds.StatefulSet));
+        }
+        else if (tamper != Tamper.Duplicate)
+        {
+            await Project.ApplyAsync(original.ToJsonString());
+        }
+    }
+
+    private static string Cascade(bool keepsPods) => keepsPods ? "--cascade=orphan" : "--cascade=background";
+
+    /// <summary>Removes what the API server has added, as a restore of objects does.</summary>
+    private static JsonObject AsManifest(JsonObject live)
+    {
+        live.Remove("status");
+        foreach (var field in new[] { "uid", "resourceVersion", "generation", "creationTimestamp", "managedFields" })
+            live["metadata"]!.AsObject().Remove(field);
+        if (live["spec"] is JsonObject spec && (string?)spec["clusterIP"] != "None")
+        {
+            spec.Remove("clusterIP");
+            spec.Remove("clusterIPs");
+        }
+
+        return live;
+    }
+
+    private async Task WriteKeysAsync(string topology)
+    {
+        if (topology == "zookeeper")
+        {
+            await using var ensemble = new ZookeeperClient(await Project.AddressAsync(Name));
+            await ensemble.CreateAsync("/key", "kept");
+        }
+        else if (topology == "twemproxy")
+        {
+            await using var proxy = await Project.ConnectAsync(Name, ProxyPort);
+            await proxy.WriteAsync("key", 100, Poll.Healing);
+        }
+        else
+        {
+            // In a Sentinel set, only one of the servers is the master.
+            foreach (var pod in await Project.PodsAsync(CliProject.MemberLabels(Name)))
+            {
+                foreach (var key in s_keys)
+                    await Project.RedisAsync(pod.Name, $"-c SET {key} kept || :");
+            }
+        }
+    }
+
+    private async Task AssertKeysAsync(string topology)
+    {
+        if (topology == "zookeeper")
+        {
+            await using var ensemble = new ZookeeperClient(await Project.AddressAsync(Name));
+            Assert.Equal("kept", await ensemble.ReadAsync("/key"));
+        }
+        else if (topology == "twemproxy")
+        {
+            await using var proxy = await Project.ConnectAsync(Name, ProxyPort);
+            await proxy.HasAllAsync("key", 100);
+        }
+        else
+        {
+            foreach (var key in s_keys)
+                Assert.Contains("kept", await Project.RedisAsync(FirstPodOf(topology), $"-c GET {key}"));
+        }
+    }
+
+    private static string FirstPodOf(string topology) => topology == "cluster" ? $"{Name}-0-0" : $"{Name}-0";
+}

@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Pulumi;
+using Pulumi.Experimental;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Preflight;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Health;
+
+/// <summary>What the first and the last resource of a deployment do about changes made with kubectl.</summary>
+public sealed class OutsideChangesTests
+{
+    private static readonly Urn s_preflight = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
+    private static readonly Urn s_check = new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
+
+    private readonly FakeObjects _cluster = new()
+    {
+        Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "discovery.k8s.io/v1/EndpointSlice" },
+        Pods = new FakePods(),
+    };
+
+    [Fact]
+    public async Task Check_SurplusServer_IsRefusedUntilItsCodeIsGiven()
+    {
+        var selector = new Dictionary<string, string> { ["app.kubernetes.io/instance"] = "cache" };
+        var declaration = new Declaration([new(Kinds.StatefulSet, "cache") { Replicas = 1, Selector = selector }]);
+        _cluster.Add(Kinds.StatefulSet, "cache")["spec"] = JsonNode.Parse(
+            """{ "replicas": 2, "selector": { "matchLabels": { "app.kubernetes.io/instance": "cache" } } }""");
+        AddServer("cache-0");
+        AddServer("cache-1");
+        var inputs = Bags.Declare(new PreflightSpec { Subject = "RedisStandalone \"cache\"" })
+            .SetItem(Declaration.InputName, InputValues.Write(declaration));
+
+        var refusal = Assert.Single(await FindRefusalsAsync(inputs, inputs));
+
+        Assert.StartsWith("RI4921 cache-1: ", refusal);
+        var code = Regex.Match(refusal, "change-[0-9a-f]{8}").Value;
+        Assert.Empty(await FindRefusalsAsync(inputs, inputs.SetItem("allowDataLoss", new PropertyValue(code))));
+    }
+
+    [Fact]
+    public async Task Create_HealthCheck_FailsWhileAnObjectIsMissing()
+    {
+        var environment = new ProviderEnvironment(new HastyTime(), (_, _) => throw new NotSupportedException(), default)
+        {
+            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
+        };
+        var provider = new RedisInfraProvider(
+            new FakeEngine(), environment, (_, _, _) => Task.FromResult(new PreflightFacts()));
+        var inputs = Bags.Declare(new Declaration([new(Kinds.Service, "cache")]), Bags.Deployment());
+        var request = new CreateRequest(s_check, inputs, TimeSpan.Zero, preview: false);
+
+        var failure = await Assert.ThrowsAsync<DiagnosticException>(() => provider.Create(request, default));
+
+        Assert.Contains("RI4901 Service cache", failure.Message);
+        _cluster.Add(Kinds.Service, "cache");
+        await provider.Create(request, default);
+    }
+
+    private void AddServer(string name)
+    {
+        var pod = _cluster.Add(Kinds.Pod, name);
+        pod["metadata"]!["ownerReferences"] =
+            JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "cache", "controller": true }]""");
+        pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis" }] }""");
+        pod["status"] = JsonNode.Parse("""
+            { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
+              "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
+            """);
+    }
+
+    private async Task<List<string>> FindRefusalsAsync(
+        ImmutableDictionary<string, PropertyValue> oldInputs, ImmutableDictionary<string, PropertyValue> newInputs)
+    {
+        var request = new CheckRequest(s_preflight, oldInputs, newInputs, []);
+        var response = await _cluster.Provider(new FakeEngine()).Check(request, default);
+        return [.. (response.Failures ?? []).Select(failure => failure.Reason)];
+    }
+}
