@@ -19,7 +19,8 @@ internal sealed class TwemproxyScope(
         {
             var words = Args.Pools.Select(pool => Consent.Words(pool.AllowDataLoss ?? "")).ToList();
             var isAlways = words.All(ofPool => ofPool.Contains(Consent.Always));
-            var allowed = words.SelectMany(ofPool => ofPool).Distinct().Where(word => isAlways || word != Consent.Always);
+            var allowed = words.SelectMany(ofPool => ofPool).Distinct()
+                .Where(word => isAlways || word != Consent.Always);
             return allowed.Any() ? string.Join(',', allowed) : null;
         }
     }

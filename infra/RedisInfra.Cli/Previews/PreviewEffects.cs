@@ -69,7 +69,7 @@ internal static partial class PreviewEffects
     /// <summary>Pods restart when the template of their workload changes.</summary>
     private static IEnumerable<PreviewEffect> RestartsIn(IEnumerable<PlannedStep> steps, ILookup<string, string> orders)
     {
-        var changedWorkloads = steps.Where(step => TemplateChanges(step).Count > 0);
+        var changedWorkloads = steps.Where(step => TemplateChanges(step).Count > 0 && !OnlyRevertsTemplate(step));
         foreach (var workloads in changedWorkloads.GroupBy(step => step.Deployment))
         {
             var pods = workloads.DistinctBy(step => step.Urn).Sum(
@@ -87,6 +87,17 @@ internal static partial class PreviewEffects
             string[] parts = [$"{restart}, because of {string.Join(", ", reasons)}", .. orders[workloads.Key]];
             yield return new PreviewEffect(EffectKind.Restart, workloads.Key, string.Join("; ", parts));
         }
+    }
+
+    /// <summary>
+    /// Whether the declared template is the same as before, in a StatefulSet that doesn't restart its pods by itself.
+    /// Only the pods that have received the edited template restart then, and the provider names them.
+    /// </summary>
+    private static bool OnlyRevertsTemplate(PlannedStep step)
+    {
+        var digest = Text(step.NewInputs, "metadata", "annotations", TemplateAnnotation.Key);
+        return digest is not null && digest == Text(step.OldInputs, "metadata", "annotations", TemplateAnnotation.Key)
+            && Text(step.OldInputs, "spec", "updateStrategy", "type") == "OnDelete";
     }
 
     /// <summary>Restarts of an interrupted update, and of pods whose template somebody else has changed.</summary>

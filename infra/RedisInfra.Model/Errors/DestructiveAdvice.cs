@@ -62,6 +62,11 @@ public static class DestructiveAdvice
             otherwise: $"It isn't known whether all data of {string.Join(", ", workloads)} was copied. Check each of "
                 + $"their pods: see {Guide}#remove-the-old-servers-of-a-takeover");
 
+    /// <summary>Advice for a workload that has to be created again. It is always safe, because the pods stay.</summary>
+    public static string RecreateWorkload(string kind, string name) =>
+        $"Run kubectl delete {kind.ToLowerInvariant()} {name} --cascade=orphan, which keeps the pods and their PVCs. "
+        + "Then run up";
+
     // Nothing that RedisInfra can see makes the following steps safe. So these methods take no evidence, and never name
     // the destructive step.
 

@@ -29,8 +29,7 @@ public static class HealthErrors
         "RI4904",
         Text: "The selector of a Service or of a PodDisruptionBudget isn't the declared one.",
         Cause: "",
-        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that. If the error remains, remove the "
-            + "labels that were added to the selector with kubectl edit.");
+        Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which reverts that.");
 
     public static readonly DiagnosticDescriptor Suspended = new(
         "RI4905",
@@ -120,7 +119,7 @@ public static class HealthErrors
         "RI4925",
         Text: "A PodDisruptionBudget that isn't declared selects pods that already have one.",
         Cause: "Kubernetes can't evict such pods, so node drains and restarts hang.",
-        Remedy: "Delete this PodDisruptionBudget, or change its selector.");
+        Remedy: "Change the selector of this PodDisruptionBudget, so that it selects none of these pods.");
 
     public static readonly DiagnosticDescriptor NodeNotReady = new(
         "RI4930",

@@ -68,7 +68,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment)
                 + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
     }
 
-    /// <summary>A missing permission doesn't fail the update: the Preflight has warned of it, and it won't pass.</summary>
+    /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
     private static bool FailsTheUpdate(Finding finding) =>
         finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
 

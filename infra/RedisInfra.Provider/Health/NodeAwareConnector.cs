@@ -23,7 +23,7 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
 
     public bool CanReachAnnounced => false;
 
-    /// <summary>Whether the node is down, or no tunnel to it has opened and at least one has failed on the way.</summary>
+    /// <summary>Whether the node is down, or all tunnels to it have failed on the way.</summary>
     public bool IsUnreachable(string? node) => node is not null && !_isReachable.GetValueOrDefault(node, true);
 
     public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)

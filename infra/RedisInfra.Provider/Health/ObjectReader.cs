@@ -95,7 +95,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
 
     private List<string> MountedSecrets(Declaration declaration, PodRoster roster)
     {
-        var workloads = declaration.Workloads
+        var workloads = declaration.Workloads.Concat(declaration.OfKind(Kinds.CronJob))
             .Select(declared => (declared.Kind, Json: _found.GetValueOrDefault((declared.Kind, declared.Name))))
             .Where(workload => workload.Json is not null)
             .Select(workload => ObservedModels.FromObject(workload.Kind, workload.Json!));

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
@@ -23,16 +22,16 @@ internal static class ObservedModels
     public static ObservedObject FromObject(string kind, JsonObject json)
     {
         var metadata = json.Metadata();
-        var managers = metadata.ManagedFields ?? [];
-        var pulumi = managers.Where(IsPulumi).ToList();
+        var owners = new FieldOwners(metadata.ManagedFields ?? []);
         var found = new ObservedObject(kind, metadata.Name, metadata.Uid ?? "", json)
         {
             IsTerminating = metadata.DeletionTimestamp is not null,
             Finalizers = [.. metadata.Finalizers ?? []],
             Durability = DurabilityAnnotation.Parse(metadata.Annotations.Find(DurabilityAnnotation.Key)),
-            IsAppliedByPulumi = pulumi.Count > 0,
-            IsScaledByPulumi = pulumi.Any(entry => Owns(entry, "f:spec", "f:replicas")),
-            ChangedBy = managers.Except(pulumi).Where(OwnsContent).MaxBy(entry => entry.Time)?.Manager,
+            IsAppliedByPulumi = owners.HasPulumi,
+            IsScaledByPulumi = owners.IsOwnedByPulumi("spec.replicas"),
+            IsEditedAfterProvider = owners.IsEditedAfterProvider,
+            ChangedBy = owners.LastEditor,
         };
         return kind switch
         {
@@ -43,7 +42,11 @@ internal static class ObservedModels
             Kinds.Service when json.As<V1Service>().Spec?.Selector is { Count: > 0 } labels =>
                 found with { Selector = TermsOf(new V1LabelSelector { MatchLabels = labels }) },
             Kinds.Budget => found with { Selector = TermsOf(json.As<V1PodDisruptionBudget>().Spec?.Selector) },
-            Kinds.CronJob => found with { IsSuspended = json.As<V1CronJob>().Spec?.Suspend is true },
+            Kinds.CronJob when json.As<V1CronJob>().Spec is { } spec => found with
+            {
+                IsSuspended = spec.Suspend is true,
+                MountedSecrets = SecretsIn(spec.JobTemplate?.Spec?.Template?.Spec),
+            },
             _ => found,
         };
     }
@@ -87,8 +90,10 @@ internal static class ObservedModels
         var service = slice.GetLabel(ServiceLabel) ?? "";
         foreach (var endpoint in slice.Endpoints ?? [])
         {
-            var isOwnPod = endpoint.TargetRef is { Kind: "Pod" } target && target.NamespaceProperty == slice.Namespace();
-            yield return new(service, endpoint.Addresses?.FirstOrDefault() ?? "", isOwnPod ? endpoint.TargetRef.Name : null);
+            var target = endpoint.TargetRef;
+            var isPodOfNamespace = target is { Kind: "Pod" } && target.NamespaceProperty == slice.Namespace();
+            var address = endpoint.Addresses?.FirstOrDefault() ?? "";
+            yield return new ObservedEndpoint(service, address, isPodOfNamespace ? target!.Name : null);
         }
     }
 
@@ -152,34 +157,21 @@ internal static class ObservedModels
             .Where(secret => secret is { Optional: not true }).Select(secret => secret.SecretName);
         var projected = volumes.SelectMany(volume => volume.Projected?.Sources ?? []).Select(source => source.Secret)
             .Where(secret => secret is { Optional: not true }).Select(secret => secret.Name);
-        return [.. plain.Concat(projected).OfType<string>().Distinct()];
+        V1Container[] containers = [.. spec?.InitContainers ?? [], .. spec?.Containers ?? []];
+        var variables = containers.SelectMany(container => container.Env ?? [])
+            .Select(variable => variable.ValueFrom?.SecretKeyRef)
+            .Where(secret => secret is { Optional: not true }).Select(secret => secret!.Name);
+        var environments = containers.SelectMany(container => container.EnvFrom ?? []).Select(from => from.SecretRef)
+            .Where(secret => secret is { Optional: not true }).Select(secret => secret.Name);
+        return [.. plain.Concat(projected).Concat(variables).Concat(environments).OfType<string>().Distinct()];
     }
 
-    /// <summary>The ReplicaSet of a Deployment has the Deployment's name, followed by the hash of its template.</summary>
+    /// <summary>A ReplicaSet has the name of its Deployment, followed by the hash of its template.</summary>
     private static string? WorkloadOf(V1Pod pod)
     {
         var owner = pod.OwnerReferences()?.FirstOrDefault(reference => reference.Controller is true);
         var suffix = $"-{pod.GetLabel(TemplateHashLabel)}";
         var isOfDeployment = owner is { Kind: "ReplicaSet" } && owner.Name.EndsWith(suffix, StringComparison.Ordinal);
         return isOfDeployment ? owner!.Name[..^suffix.Length] : owner?.Name;
-    }
-
-    /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
-    private static bool IsPulumi(V1ManagedFieldsEntry entry) =>
-        entry.Manager is DeclaredObject.FieldManager or "pulumi-kubernetes";
-
-    private static bool OwnsContent(V1ManagedFieldsEntry entry) => Owns(entry, "f:spec") || Owns(entry, "f:data");
-
-    private static bool Owns(V1ManagedFieldsEntry entry, params string[] path)
-    {
-        if (entry.FieldsV1 is not JsonElement fields)
-            return false;
-        foreach (var name in path)
-        {
-            if (fields.ValueKind != JsonValueKind.Object || !fields.TryGetProperty(name, out fields))
-                return false;
-        }
-
-        return true;
     }
 }

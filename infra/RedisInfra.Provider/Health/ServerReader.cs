@@ -56,7 +56,11 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     {
         IMemberConnector secure = connector;
         if (topology.CaSecret is { } name)
-            secure = new SecureConnector(connector, TlsSettings.FromSecret(objects.Find<V1Secret>(name)?.Strings() ?? []));
+        {
+            var files = objects.Find<V1Secret>(name)?.Strings() ?? [];
+            secure = new SecureConnector(connector, TlsSettings.FromSecret(files));
+        }
+
         // The connector has its own limit for the tunnel, which must end first to mark the node as unreachable.
         var access = topology.Access with { ConnectTimeout = 2 * Timeout, CommandTimeout = Timeout };
         return topology.Spec switch
@@ -84,8 +88,8 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             .DistinctBy(member => member.Endpoint).ToDictionary(member => member.Endpoint, member => member.Name);
         // A pod's host name begins with the pod's name. A server that is only known by its IP can't be reached from
         // here.
-        var named = new NamedConnector(
-            secure, names, (host, _) => Task.FromResult(char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
+        var named = new NamedConnector(secure, names, (host, _) => Task.FromResult(
+            char.IsAsciiDigit(host[0]) ? null : (string?)host.Split('.')[0]));
         await using var servers = new ClusterConnections(named, access);
         await using var sentinels = new ClusterConnections(named, access);
         var views = await SentinelSetReader.ReadAsync(
@@ -98,7 +102,8 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     {
         await using var masters = new ShardMasters(connector, access, pool.Members);
         await using var nodes = new ClusterConnections(masters, access);
-        var members = pool.Ring.Servers.Select((shard, index) => new Member(shard.Name, index, 0, shard.Host, shard.Port));
+        var members = pool.Ring.Servers
+            .Select((shard, index) => new Member(shard.Name, index, 0, shard.Host, shard.Port));
         var answers = await Concurrently.SelectAsync(
             members, member => AskShardAsync(nodes, pool.Ring.Name, member, cancellationToken));
         return new ObservedTopology.Pool(pool, [.. answers]);

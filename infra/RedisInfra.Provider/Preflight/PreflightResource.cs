@@ -106,7 +106,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
         new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
 
-    /// <summary>Check passes and forces an update if it can't read the objects, so the update needs an answer.</summary>
+    /// <summary>Check forces an update if it can't read the objects, so the update needs an answer.</summary>
     private async Task RefuseLossesAsync(
         Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken)
     {

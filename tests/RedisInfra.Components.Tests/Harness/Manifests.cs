@@ -55,8 +55,10 @@ internal sealed partial class Manifests(params string[] passwords)
             .ToList();
     }
 
+    /// <summary>The declaration of the Preflight is left out, because the HealthCheck has the same one.</summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
-        Digest().Replace(ManifestYaml.WriteCompact(request.Inputs, script => s_scripts[script]), "(digest)"),
+        Digest().Replace(
+            ManifestYaml.WriteCompact(request.Inputs.Remove("declaration"), script => s_scripts[script]), "(digest)"),
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>

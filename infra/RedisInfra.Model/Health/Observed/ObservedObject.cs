@@ -25,7 +25,7 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
     /// <summary>What keeps the data of a workload; null for a workload without data.</summary>
     public Durability? Durability { get; init; }
 
-    /// <summary>The Secrets without which the pods of a workload can't start.</summary>
+    /// <summary>The Secrets without which the pods of a workload or a CronJob can't start.</summary>
     public ImmutableArray<string> MountedSecrets { get; init; } = [];
 
     /// <summary>Whether Pulumi has applied the object, as opposed to somebody who has copied or restored it.</summary>
@@ -33,6 +33,11 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
 
     /// <summary>Whether Pulumi has set the current value of <see cref="Replicas"/>.</summary>
     public bool IsScaledByPulumi { get; init; }
+
+    /// <summary>
+    /// Whether our provider has written the object, and somebody else has since taken over a part of its content.
+    /// </summary>
+    public bool IsEditedAfterProvider { get; init; }
 
     /// <summary>The field manager that has last changed the content, such as "kubectl-edit"; null if unknown.</summary>
     public string? ChangedBy { get; init; }

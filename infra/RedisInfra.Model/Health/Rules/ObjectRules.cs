@@ -75,6 +75,8 @@ internal static class ObjectRules
             yield return Scaled(found, replicas);
         if (HasOtherSelector(declared, found))
             yield return OtherSelector(declared, found);
+        if (found.IsEditedAfterProvider && !HasOtherSelector(declared, found))
+            yield return Edited(found);
         if (found.IsSuspended)
             yield return Suspended(found);
         if (declared.Applied is { } applied && ChangeSince(applied, declared, found) is { } change)
@@ -97,13 +99,35 @@ internal static class ObjectRules
         if (declared.Kind is Kinds.StatefulSet or Kinds.Deployment)
             return NeedsReplacement(found, "spec.selector");
 
-        var changed = Finding.About(
-            $"{found}", LevelWithout(declared), HealthErrors.SelectorChanged, $"Its selector was changed{By(found)}.");
-        return changed with { Action = UpAction.Revert };
+        var text = $"Its selector was changed{By(found)}.";
+        var changed = Finding.About($"{found}", LevelWithout(declared), HealthErrors.SelectorChanged, text);
+        var terms = found.Selector ?? [];
+        var added = terms.Where(term => !declared.Selector!.ContainsKey(term.Key)).Select(term => term.Key).ToList();
+        var hasOnlyAdditions = added.Count > 0
+            && !HasOtherSelector(declared, found with { Selector = terms.RemoveAll(term => added.Contains(term.Key)) });
+        if (!hasOnlyAdditions)
+            return changed with { Action = UpAction.Revert };
+
+        // Pulumi only compares the labels that are declared, so it sees nothing to revert.
+        var remedy = $"Remove {Amounts.List(added)} from the selector with {Kubectl("edit", found)}.";
+        return changed with { Action = UpAction.Fail, Message = changed.Message with { Remedy = remedy } };
     }
+
+    /// <summary>The resource that keeps the object compares its content, and reverts the change.</summary>
+    public static Finding Edited(ObservedObject found) => Finding.About(
+        $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, $"Its content was changed{By(found)}.",
+        remedy: "Run `redisinfra up`, which reverts that. Remove keys or fields that were added with kubectl edit.");
 
     private static Finding Suspended(ObservedObject found)
     {
+        if (found.Kind == Kinds.Deployment)
+        {
+            var paused = Finding.About(
+                $"{found}", HealthLevel.AtRisk, HealthErrors.Suspended, $"It was paused{By(found)}.",
+                remedy: $"Run {Kubectl("rollout resume", found)}.");
+            return paused with { Action = UpAction.Refuse };
+        }
+
         var suspended = Finding.About(
             $"{found}", HealthLevel.AtRisk, HealthErrors.Suspended, $"It was suspended{By(found)}.");
         return suspended with { Action = UpAction.Revert };
@@ -154,14 +178,14 @@ internal static class ObjectRules
     private static Finding NeedsReplacement(ObservedObject found, string path)
     {
         var isWorkload = found.Kind is Kinds.StatefulSet or Kinds.Deployment;
-        var remedy = isWorkload
-            ? $"Run kubectl delete {found.Kind.ToLowerInvariant()} {found.Name} --cascade=orphan, which keeps the pods "
-                + "and their PVCs. Then run up."
-            : null;
+        var remedy = isWorkload ? $"{DestructiveAdvice.RecreateWorkload(found.Kind, found.Name)}." : null;
         var text = $"It was created again{By(found)}, with another value of {path}.";
         var differing = Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.NeedsReplacement, text, remedy);
         return differing with { Action = UpAction.Refuse };
     }
+
+    private static string Kubectl(string command, ObservedObject found) =>
+        $"kubectl {command} {found.Kind.ToLowerInvariant()} {found.Name}";
 
     private static string By(ObservedObject found) => found.ChangedBy is { } manager ? $" by {manager}" : "";
 }

@@ -13,7 +13,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     public IEnumerable<Finding> Check() =>
     [
         .. roster.Declared.SelectMany(DeletedVolumes),
-        .. MissingSecrets(),
+        .. MountedSecrets(),
         .. NodesUnderPressure(),
         .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
         .. observation.Backups.Select(FailingBackups).OfType<Finding>(),
@@ -30,11 +30,11 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     }
 
     /// <summary>A running pod keeps its files, but the next pod can't start. This covers the user's Secrets.</summary>
-    private IEnumerable<Finding> MissingSecrets()
+    private IEnumerable<Finding> MountedSecrets()
     {
         var declared = declaration.OfKind(Kinds.Secret).Select(secret => secret.Name);
-        var mounted = declaration.Workloads
-            .SelectMany(workload => observation.Find(workload.Kind, workload.Name)?.MountedSecrets ?? [])
+        var mounted = declaration.Objects
+            .SelectMany(user => observation.Find(user.Kind, user.Name)?.MountedSecrets ?? [])
             .Except(declared)
             .Where(name => observation.Knows(Kinds.Secret, name));
         foreach (var name in mounted)
@@ -44,6 +44,10 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
             {
                 var finding = Finding.About($"Secret {name}", HealthLevel.AtRisk, HealthErrors.MountedSecretMissing);
                 yield return finding with { Action = UpAction.Fail };
+            }
+            else if (secret.IsEditedAfterProvider)
+            {
+                yield return ObjectRules.Edited(secret);
             }
         }
     }

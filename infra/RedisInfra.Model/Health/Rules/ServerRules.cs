@@ -132,8 +132,8 @@ internal static class ServerRules
         _ = double.TryParse(info.Text("instantaneous_input_kbps"), CultureInfo.InvariantCulture, out var kibPerSecond);
         if (lag <= MaxLagBytes + (2 * 1024 * kibPerSecond))
             return null;
-        return Finding.About(
-            pod, HealthLevel.AtRisk, HealthErrors.ReplicaLags, $"A replica is {Amounts.Bytes(lag)} behind this master.");
+        var text = $"A replica is {Amounts.Bytes(lag)} behind this master.";
+        return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.ReplicaLags, text);
     }
 
     private static Finding RefusesClients(string pod, HealthLevel level, string error)
@@ -162,7 +162,7 @@ internal static class ServerRules
         return results.Any(field => info.Text(field) == "err");
     }
 
-    /// <summary>A tenth of a large file system that many share is still enough for several copies of the data.</summary>
+    /// <summary>A tenth of a large, shared file system may still hold several copies of the data.</summary>
     private static bool IsNearlyFull(DiskUse disk, InfoText? info)
     {
         var ample = Math.Max(AmpleFreeBytes, 2 * (info?.Number("used_memory") ?? 0));

@@ -1,0 +1,60 @@
+using System.Text.Json;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Provider.Health;
+
+/// <summary>
+/// Reads who has written which fields of an object. Whoever changes a field takes it away from its earlier owner. See
+/// https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management.
+/// </summary>
+internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
+{
+    private static readonly string s_providerManager = new ApplyOptions().FieldManager;
+
+    public bool HasPulumi => entries.Any(IsPulumi);
+
+    /// <summary>The last manager other than Pulumi and our provider that has written the spec or the data.</summary>
+    public string? LastEditor => Editors.MaxBy(entry => entry.Time)?.Manager;
+
+    /// <summary>
+    /// Whether somebody has changed the content after our provider has written it. The fields of an earlier manager,
+    /// such as the tool that has restored the object, don't count.
+    /// </summary>
+    public bool IsEditedAfterProvider
+    {
+        get
+        {
+            var provider = entries.Where(entry => entry.Manager == s_providerManager).ToList();
+            var ownFields = provider.SelectMany(ContentOf).ToHashSet();
+            var writtenAt = provider.Max(entry => entry.Time);
+            return Editors.Where(entry => entry.Time >= writtenAt).SelectMany(ContentOf).Except(ownFields).Any();
+        }
+    }
+
+    private IEnumerable<V1ManagedFieldsEntry> Editors =>
+        entries.Where(entry => !IsPulumi(entry) && entry.Manager != s_providerManager && ContentOf(entry).Any());
+
+    /// <param name="path">The path of a field in the spec: "spec.replicas".</param>
+    public bool IsOwnedByPulumi(string path) => entries.Where(IsPulumi).SelectMany(ContentOf).Contains(path);
+
+    /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
+    private static bool IsPulumi(V1ManagedFieldsEntry entry) =>
+        entry.Manager is DeclaredObject.FieldManager or "pulumi-kubernetes";
+
+    /// <summary>The paths of the fields that a manager owns in the spec or in the data.</summary>
+    private static IEnumerable<string> ContentOf(V1ManagedFieldsEntry entry)
+    {
+        if (entry.FieldsV1 is not JsonElement { ValueKind: JsonValueKind.Object } fields)
+            return [];
+        return fields.EnumerateObject().Where(field => field.Name is "f:spec" or "f:data").SelectMany(PathsIn);
+    }
+
+    private static IEnumerable<string> PathsIn(JsonProperty field)
+    {
+        var name = field.Name.StartsWith("f:", StringComparison.Ordinal) ? field.Name[2..] : field.Name;
+        var inner = field.Value.EnumerateObject().SelectMany(PathsIn).Select(path => $"{name}.{path}");
+        return inner.DefaultIfEmpty(name);
+    }
+}
