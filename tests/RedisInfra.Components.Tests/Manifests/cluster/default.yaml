@@ -8,8 +8,8 @@ metadata:
   name: cache-mark
   namespace: default
   annotations:
-    pulumi.com/patchForce: "true"
     pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
     redisinfra.io/immutable: |-
       Name: cache
       Namespace: default
@@ -242,7 +242,7 @@ kind: NetworkPolicy
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   egress:
@@ -261,7 +261,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -278,7 +278,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -295,7 +295,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels:
     app.kubernetes.io/component: budget
     app.kubernetes.io/instance: cache
@@ -413,43 +413,6 @@ spec:
   labels: {app.kubernetes.io/component: set, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 ---
 # Preflight cache-preflight
-declaration:
-  objects:
-  - {kind: ConfigMap, name: cache-mark}
-  - {kind: NetworkPolicy, name: cache}
-  - kind: PodDisruptionBudget
-    name: cache-0
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
-  - kind: PodDisruptionBudget
-    name: cache-1
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
-  - kind: PodDisruptionBudget
-    name: cache-2
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
-  - {kind: Secret, name: cache-auth}
-  - {kind: Secret, name: cache-binding}
-  - {kind: Secret, name: cache-set}
-  - {kind: Service, name: cache, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  - {kind: Service, name: cache-0-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-0}}
-  - {kind: Service, name: cache-0-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-0-1}}
-  - {kind: Service, name: cache-1-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-0}}
-  - {kind: Service, name: cache-1-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-1-1}}
-  - {kind: Service, name: cache-2-0-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-0}}
-  - {kind: Service, name: cache-2-1-ip, selector: {statefulset.kubernetes.io/pod-name: cache-2-1}}
-  - {kind: Service, name: cache-nodes, selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
-  - {kind: ServiceAccount, name: cache}
-  - kind: StatefulSet
-    name: cache-0
-    replicas: 2
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}
-  - kind: StatefulSet
-    name: cache-1
-    replicas: 2
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}
-  - kind: StatefulSet
-    name: cache-2
-    replicas: 2
-    selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
 kubernetes: {namespace: default, deployment: cache}
 spec:
   certificates: []
@@ -504,7 +467,7 @@ kind: Secret
 metadata:
   name: cache-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 stringData: {password: (the password)}
 type: Opaque
@@ -515,7 +478,7 @@ kind: Service
 metadata:
   name: cache-nodes
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: nodes, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   clusterIP: None
@@ -529,7 +492,7 @@ kind: Service
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   ports: [{name: redis, port: 6379, protocol: TCP, targetPort: 6379}]
@@ -542,7 +505,7 @@ kind: ServiceAccount
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 automountServiceAccountToken: false
 ---
@@ -560,7 +523,7 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -692,7 +655,7 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -824,7 +787,7 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -8,8 +8,8 @@ metadata:
   name: zk-mark
   namespace: default
   annotations:
-    pulumi.com/patchForce: "true"
     pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
     redisinfra.io/immutable: |-
       ClusterDomain: cluster.local
       LogStorage: claims
@@ -153,7 +153,7 @@ kind: NetworkPolicy
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: policy, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   egress:
@@ -172,7 +172,7 @@ kind: PodDisruptionBudget
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: budget, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}}
 ---
@@ -241,18 +241,6 @@ spec:
   labels: {app.kubernetes.io/component: ensemble, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 ---
 # Preflight zk-preflight
-declaration:
-  objects:
-  - {kind: ConfigMap, name: zk-mark}
-  - {kind: NetworkPolicy, name: zk}
-  - {kind: PodDisruptionBudget, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
-  - {kind: Secret, name: zk-auth}
-  - {kind: Secret, name: zk-ensemble}
-  - {kind: Secret, name: zk-founded}
-  - {kind: Service, name: zk, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
-  - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
-  - {kind: ServiceAccount, name: zk}
-  - {kind: StatefulSet, name: zk, replicas: 3, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
 kubernetes: {namespace: default, deployment: zk}
 spec:
   certificates: []
@@ -305,7 +293,7 @@ kind: Secret
 metadata:
   name: zk-auth
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: auth, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 stringData: {password: (the password)}
 type: Opaque
@@ -316,7 +304,7 @@ kind: Service
 metadata:
   name: zk-servers
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: servers, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   clusterIP: None
@@ -333,7 +321,7 @@ kind: Service
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: service, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   ports: [{name: client, port: 2181, protocol: TCP, targetPort: 2181}]
@@ -346,7 +334,7 @@ kind: ServiceAccount
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
   labels: {app.kubernetes.io/component: account, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 automountServiceAccountToken: false
 ---
@@ -356,7 +344,7 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchForce: "true", pulumi.com/patchFieldManager: pulumi-redisinfra, redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
