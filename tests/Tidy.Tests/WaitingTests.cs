@@ -25,6 +25,7 @@ public class WaitingTests
         // The beat of a loop that runs as long as other work does.
         "Admin/Cluster/Migration/ProgressWatchdog", "Admin/Takeover/InstallationCopy", "Agent/Cluster/ClusterLinks",
         "Cli/Cluster/Moving/PauseSwitch", "Kubernetes/Backups/BackupJob", "Provider/EngineWatch",
+        "Agent/Cluster/ServiceIpWatcher",
 
         // A task races against a timer.
         "Admin/Takeover/TakeoverSwitch", "Agent/Sentinel/SetPeer", "Cli.Common/Child",
