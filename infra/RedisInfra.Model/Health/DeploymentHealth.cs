@@ -27,6 +27,14 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         return Combine(findings);
     }
 
+    /// <summary>Evaluates what an update from <paramref name="last"/> to <paramref name="target"/> reverts.</summary>
+    public static DeploymentHealth EvaluateBeforeUpdate(Declaration last, Declaration target, Observation observation)
+    {
+        var existing = last.ServicesAddedBy(target)
+            .Where(service => observation.Find(Kinds.Service, service.Name) is not null);
+        return Evaluate(last.WithoutServicesGivenUpBy(target).With(existing), observation);
+    }
+
     /// <summary>Merges equal findings, also from several deployments, and puts those about nodes first.</summary>
     public static DeploymentHealth Combine(IEnumerable<Finding> findings) => new(
     [

@@ -33,9 +33,10 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         if (KubernetesSettings.In(newInputs) is not { Namespace.Length: > 0 } settings)
             return null;
 
-        var observation = await new DeploymentObserver(environment, settings).ObserveAsync(last, [], cancellationToken);
         var target = newInputs.Read<Declaration>(Declaration.InputName) ?? last;
-        var health = DeploymentHealth.Evaluate(last.WithoutServicesGivenUpBy(target), observation);
+        var observer = new DeploymentObserver(environment, settings);
+        var observation = await observer.ObserveAsync(last.With(last.ServicesAddedBy(target)), [], cancellationToken);
+        var health = DeploymentHealth.EvaluateBeforeUpdate(last, target, observation);
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();
         foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
@@ -135,6 +136,22 @@ public sealed class OutsideChangeTests
 
         cache.AssertFindings(
             $"RI4904 Failing Revert Service {name}", $"RI4923 Failing RevertWithConsent Service {name}");
+    }
+
+    [Fact]
+    public void EvaluateBeforeUpdate_KeptServiceIsDeclaredAgain_OnlyNeedsConsentIfItLeadsToTheSuccessor()
+    {
+        var target = _cache.Declared;
+        var last = new Declaration([.. target.Workloads]);
+        Assert.Empty(DeploymentHealth.EvaluateBeforeUpdate(last, target, _cache.Seen).Findings);
+
+        _cache.AddPod(new ObservedPod("successor-0", "uid-successor", TestDeployment.Labels("successor")));
+        _cache.PointServiceAt("successor");
+        var refusals = DeploymentHealth.EvaluateBeforeUpdate(last, target, _cache.Seen).Refusals(target, "");
+        Assert.Contains("RI4923", $"{Assert.Single(refusals)}");
+
+        _cache.Delete(Kinds.Service);
+        Assert.Empty(DeploymentHealth.EvaluateBeforeUpdate(last, target, _cache.Seen).Findings);
     }
 
     [Fact]

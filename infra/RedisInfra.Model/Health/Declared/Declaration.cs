@@ -26,4 +26,16 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
         var staying = target.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
         return new([.. Objects.Where(declared => declared.Kind != Kinds.Service || staying.Contains(declared.Name))]);
     }
+
+    /// <summary>
+    /// The Services that only <paramref name="target"/> has. Such a Service may exist already and lead to a successor,
+    /// if it was kept until now. Aliases are left out, because a takeover switches them.
+    /// </summary>
+    public IEnumerable<DeclaredObject> ServicesAddedBy(Declaration target)
+    {
+        var known = OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
+        return target.OfKind(Kinds.Service).Where(service => !service.IsAlias && !known.Contains(service.Name));
+    }
+
+    public Declaration With(IEnumerable<DeclaredObject> added) => new([.. Objects, .. added]);
 }
