@@ -93,6 +93,22 @@ public sealed class OutsideChangeTests
         _cache.AssertFindings(Scaled, "RI4933 Failing Warn cache-0");
     }
 
+    [Theory]
+    [InlineData(0, 0, "RI4933 Failing Warn Deployment proxy")]
+    [InlineData(2, 1, "RI4933 AtRisk Warn Deployment proxy")]
+    [InlineData(2, 2, "")]
+    public void Evaluate_AutoscaledDeployment_NeedsItsOwnSizeAndAtLeastOnePod(int size, int pods, string finding)
+    {
+        var labels = TestDeployment.Labels("proxy");
+        _cache.Declare(new DeclaredObject(Kinds.Deployment, "proxy") { Selector = labels });
+        _cache.ScaleByHand(size, Kinds.Deployment);
+        var proxy = new ObservedPod("", "uid", labels) { Workload = "proxy", IsReady = true };
+        for (var index = 0; index < pods; index++)
+            _cache.AddPod(proxy with { Name = $"proxy-{index}" });
+
+        _cache.AssertFindings(finding);
+    }
+
     [Fact]
     public void Evaluate_PodsHaveNoStatefulSet_IsAtRiskAndReverted()
     {

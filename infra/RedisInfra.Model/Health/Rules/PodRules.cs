@@ -20,19 +20,24 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     private IEnumerable<Finding> Check(DeclaredObject workload)
     {
         var pods = roster.PodsOf(workload).ToList();
+        var size = workload.Replicas ?? SizeOfAutoscaled(workload);
         // A Deployment replaces a terminating pod at once, under another name.
-        if (workload.Kind == Kinds.Deployment && pods.Count(pod => pod.IsReady) >= workload.Replicas)
+        if (workload.Kind == Kinds.Deployment && pods.Count(pod => pod.IsReady) >= size)
             pods.RemoveAll(pod => pod.IsTerminating);
 
-        var findings = pods.Select(CauseOf).OfType<Finding>().Concat(MissingPods(workload, pods));
+        var findings = pods.Select(CauseOf).OfType<Finding>().Concat(MissingPods(workload, size, pods));
         var isDown = !pods.Any(pod => pod.IsReady) && !ObjectRules.IsForMonitoring(workload);
         return isDown ? findings.Select(finding => finding with { Level = HealthLevel.Failing }) : findings;
     }
 
-    private static IEnumerable<Finding> MissingPods(DeclaredObject workload, List<ObservedPod> pods)
+    /// <summary>An autoscaler may choose the size, but without any pod nothing serves the clients.</summary>
+    private int SizeOfAutoscaled(DeclaredObject workload) =>
+        Math.Max(1, observation.Find(workload.Kind, workload.Name)?.Replicas ?? 0);
+
+    private static IEnumerable<Finding> MissingPods(DeclaredObject workload, int size, List<ObservedPod> pods)
     {
         var missing = workload.PodNames.Except(pods.Select(pod => pod.Name));
-        if (workload.Kind == Kinds.Deployment && pods.Count < workload.Replicas)
+        if (workload.Kind == Kinds.Deployment && pods.Count < size)
             missing = [$"{workload}"];
         return missing.Select(name => Finding.About(name, HealthLevel.AtRisk, HealthErrors.PodMissing));
     }
