@@ -62,6 +62,20 @@ public sealed class CauseTests
         _cache.AssertFindings(finding);
     }
 
+    [Theory]
+    [InlineData(31, "")]
+    [InlineData(29, "RI4941 AtRisk Warn Secret tls")]
+    public void Evaluate_OldCa_IsOnlyAtRiskInItsLastMonth(int daysLeft, string finding)
+    {
+        var now = TestDeployment.Now;
+        _cache.Seen = _cache.Seen with
+        {
+            Certificates = [new("tls", "ca.crt", now.AddYears(-15), now.AddDays(daysLeft))],
+        };
+
+        _cache.AssertFindings(finding);
+    }
+
     [Fact]
     public void Evaluate_TwoZookeeperLeaders_IsFailing()
     {

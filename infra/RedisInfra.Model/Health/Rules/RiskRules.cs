@@ -10,6 +10,9 @@ namespace RedisInfra.Model.Health.Rules;
 /// <summary>What works now, but wouldn't survive the next restart, or the next weeks.</summary>
 internal sealed class RiskRules(Declaration declaration, Observation observation, PodRoster roster)
 {
+    /// <summary>The last third of a company's CA lasts for years, and the deployment isn't at risk all along.</summary>
+    private static readonly TimeSpan s_maxExpiryNotice = TimeSpan.FromDays(30);
+
     public IEnumerable<Finding> Check() =>
     [
         .. roster.Declared.SelectMany(DeletedVolumes),
@@ -67,7 +70,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     {
         var left = certificate.NotAfter - observation.Time;
         var lifetime = certificate.NotAfter - certificate.NotBefore;
-        if (left < TimeSpan.Zero || left > lifetime / 3)
+        if (left < TimeSpan.Zero || left > lifetime / 3 || left > s_maxExpiryNotice)
             return null;
         return Finding.About(
             $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateExpires,
