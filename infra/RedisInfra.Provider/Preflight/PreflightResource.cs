@@ -97,6 +97,9 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         if (await ForeignObjects.FindAsync(environment, old, needs, cancellationToken) is [_, ..] conflicts)
             throw new DiagnosticException([.. conflicts]);
 
+        // An adopted deployment has no last declaration, so it is compared with the new one.
+        if (LostState.IsPossible(old?.Kubernetes, settings) && LostState.IsAdopted(settings))
+            await RefuseLossesAsync(change.Urn, change.Inputs.Bag, change.Inputs.Bag, cancellationToken);
         if (change.OldInputs is { } oldInputs && change.Inputs.Bag.ContainsKey(ForcedUpdate.Name))
             await RefuseLossesAsync(change.Urn, oldInputs.Bag, change.Inputs.Bag, cancellationToken);
         if (needs.OwnPods is { } selector && change.Inputs.Find<string[]>(UnreadyName) is [_, ..] unready)
@@ -106,7 +109,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
         new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
 
-    /// <summary>Check forces an update if it can't read the objects, so the update needs an answer.</summary>
+    /// <summary>Unlike a check, an update needs an answer, because the next steps revert what differs.</summary>
     private async Task RefuseLossesAsync(
         Urn urn, PropertyBag oldInputs, PropertyBag newInputs, CancellationToken cancellationToken)
     {

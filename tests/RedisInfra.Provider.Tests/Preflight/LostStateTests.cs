@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Preflight;
@@ -90,6 +92,27 @@ public sealed class LostStateTests
         Deploy("a");
 
         Assert.Empty(await CheckAsync([], Declared("a=2 b=2", "claims")));
+    }
+
+    [Fact]
+    public async Task Create_AdoptedServiceLeadsElsewhere_NeedsConsent()
+    {
+        var cluster = new FakeObjects
+        {
+            Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "discovery.k8s.io/v1/EndpointSlice" },
+            Pods = new FakePods(),
+        };
+        cluster.Add("Secret", $"{Adopted}-generated", Adopted);
+        cluster.Add("Service", Adopted, Adopted)["spec"] =
+            JsonNode.Parse("""{ "type": "ExternalName", "externalName": "successor.example" }""");
+        var declaration = new Declaration([new(Kinds.Service, Adopted)]);
+        var inputs = Bags.Preflight(Adopted).SetItem(Declaration.InputName, InputValues.Write(declaration));
+        var request = new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: false);
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+            () => cluster.Provider(new()).Create(request, default));
+
+        Assert.StartsWith("RI4923", refused.Message);
     }
 
     [Fact]
