@@ -109,6 +109,19 @@ public sealed class OutsideChangeTests
         _cache.AssertFindings(finding);
     }
 
+    [Theory]
+    [InlineData("whenScaled", "Retain", "")]
+    [InlineData("whenScaled", "Delete", "RI4906 AtRisk Warn StatefulSet cache")]
+    [InlineData("whenDeleted", "Delete", "RI4906 AtRisk Warn StatefulSet cache")]
+    public void Evaluate_RetentionPolicyWasAdded_IsAtRiskIfItDeletesPvcs(string field, string value, string finding)
+    {
+        var content = Parse(
+            $$"""{ "spec": { "persistentVolumeClaimRetentionPolicy": { "{{field}}": "{{value}}" } } }""");
+        _cache.Change(Kinds.StatefulSet, found => found with { Content = content });
+
+        _cache.AssertFindings(finding);
+    }
+
     [Fact]
     public void Evaluate_PodsHaveNoStatefulSet_IsAtRiskAndReverted()
     {

@@ -9,6 +9,8 @@ namespace RedisInfra.Model.Health.Rules;
 /// <summary>Every declared object exists, and is as it was declared.</summary>
 internal static class ObjectRules
 {
+    private const string PvcPolicy = "persistentVolumeClaimRetentionPolicy";
+
     /// <summary>The fields of a workload that can't change, so that Pulumi would delete it with its pods.</summary>
     private static readonly string[] s_immutableFields =
         ["spec.selector", "spec.serviceName", "spec.volumeClaimTemplates", "spec.podManagementPolicy"];
@@ -79,6 +81,8 @@ internal static class ObjectRules
             yield return Edited(found);
         if (found.IsSuspended)
             yield return Suspended(found);
+        if (DeletesPvcs(found))
+            yield return RetentionChanged(found);
         if (declared.Applied is { } applied && ChangeSince(applied, declared, found) is { } change)
             yield return change;
     }
@@ -132,6 +136,18 @@ internal static class ObjectRules
             $"{found}", HealthLevel.AtRisk, HealthErrors.Suspended, $"It was suspended{By(found)}.");
         return suspended with { Action = UpAction.Revert };
     }
+
+    /// <summary>The policy is never declared, and added fields aren't compared, but this one deletes data.</summary>
+    private static bool DeletesPvcs(ObservedObject found)
+    {
+        var policy = found.Content["spec"]?[PvcPolicy];
+        return (string?)policy?["whenScaled"] == "Delete" || (string?)policy?["whenDeleted"] == "Delete";
+    }
+
+    private static Finding RetentionChanged(ObservedObject found) => Finding.About(
+        $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged,
+        $"Its spec.{PvcPolicy} lets Kubernetes delete PVCs with data.",
+        remedy: $"Set both values of the policy to Retain with {Kubectl("edit", found)}.");
 
     private static Finding? ChangeSince(AppliedObject applied, DeclaredObject declared, ObservedObject found)
     {
