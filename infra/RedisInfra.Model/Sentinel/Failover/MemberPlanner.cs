@@ -43,12 +43,13 @@ public static class MemberPlanner
         var self = input.Self;
         if (self.IsSwitchingOver)
             return input.After(5, "it switches over", new(MemberStep.AbortSwitchover, "the replica isn't promoted"));
-        if (self is { IsLeaving: true, IsPromotable: true })
+        var isLastSuccessor = IsLastSuccessor(input);
+        if (self is { IsLeaving: true, IsPromotable: true } && !isLastSuccessor)
             return new(MemberStep.Decline, "its pod stops");
 
         var decision = PlanRole(input);
         var isIdle = decision.Step is MemberStep.Stay or MemberStep.Wait;
-        if (!self.IsLeaving || !isIdle || IsNeeded(input))
+        if (!self.IsLeaving || !isIdle || isLastSuccessor || IsNeeded(input))
             return decision;
 
         // During this delay, proxies notice the new role, and a switchover to this member that is under way ends. The
@@ -82,6 +83,23 @@ public static class MemberPlanner
             || input.Others.Any(member => member.Upstream == self.Host)
             || input.Set.Sentinels.Any(sentinel => sentinel.Term.Master == self.Host);
         return countsAsMaster && input.Set.Members.Any(member => !member.IsLeaving);
+    }
+
+    /// <summary>
+    /// Whether this replica is the only one that could replace the master without a loss, while another replica is
+    /// still connecting. If it left now and the master ended, Sentinels would promote the replica that is behind.
+    /// </summary>
+    private static bool IsLastSuccessor(MemberInput input)
+    {
+        if (input.Self is not { IsMaster: false, IsPromotable: true } self)
+            return false;
+        var staying = input.Others.Where(member => member is { IsMaster: false, IsLeaving: false }).ToList();
+        return staying.Any(replica => replica.IsPromotable) && !staying.Any(IsCurrent);
+
+        // While a master takes writes, an equal offset only lasts until the next write.
+        bool IsCurrent(MemberReport replica) => self.IsLinkUp
+            ? replica.IsLinkUp && replica.Upstream == self.Upstream
+            : replica.ReplicationId != self.ReplicationId || replica.Offset >= self.Offset;
     }
 
     private static MemberDecision PlanMaster(MemberInput input)

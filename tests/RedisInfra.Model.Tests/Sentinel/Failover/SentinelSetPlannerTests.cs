@@ -127,6 +127,25 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(MemberStep.Detach, StepAfterWaiting(master, set, 0));
     }
 
+    [Theory]
+    [InlineData(true, MemberStep.Decline)]
+    [InlineData(false, MemberStep.Stay)]
+    public void Member_ThatLeaves_StaysPromotableUntilAnotherReplicaHasItsLink(bool isOtherLinked, MemberStep step)
+    {
+        var master = s_master with { HasJoined = true, Contents = Contents.Keys };
+        var replica = Replica("m0", s_second) with
+        {
+            Upstream = "m1",
+            UpstreamPort = Port,
+            HasJoined = true,
+            IsPromotable = true,
+        };
+        var leaving = replica with { IsLeaving = true, IsLinkUp = true };
+        var set = Set(s_sentinel, leaving, master, replica with { Host = "m2", IsLinkUp = isOtherLinked });
+
+        Assert.Equal(step, StepAfterWaiting(leaving, set, 10));
+    }
+
     private static MemberReport Replica(string host, Term term) =>
         new(host, MemberPhase.Running, term) { Contents = Contents.Keys, ReplicationId = term.ReplicationId };
 
