@@ -161,7 +161,7 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor CertificateExpires = new(
         "RI4941",
-        Text: "A certificate is in the last third of its validity, and expires within 30 days.",
+        Text: "A certificate is in the last third of its validity. For a CA, at most half a year counts.",
         Cause: "",
         Remedy: "Renew the certificate: see docs/how-to/tls.md. `redisinfra up` renews the certificates that it has "
             + "generated.");

@@ -63,9 +63,9 @@ public sealed class CauseTests
     }
 
     [Theory]
-    [InlineData(31, "")]
-    [InlineData(29, "RI4941 AtRisk Warn Secret tls")]
-    public void Evaluate_OldCa_IsOnlyAtRiskInItsLastMonth(int daysLeft, string finding)
+    [InlineData(181, "")]
+    [InlineData(179, "RI4941 AtRisk Warn Secret tls")]
+    public void Evaluate_OldCa_IsOnlyAtRiskInItsLastHalfYear(int daysLeft, string finding)
     {
         var now = TestDeployment.Now;
         _cache.Seen = _cache.Seen with

@@ -11,7 +11,7 @@ namespace RedisInfra.Model.Health.Rules;
 internal sealed class RiskRules(Declaration declaration, Observation observation, PodRoster roster)
 {
     /// <summary>The last third of a company's CA lasts for years, and the deployment isn't at risk all along.</summary>
-    private static readonly TimeSpan s_maxExpiryNotice = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_maxCaNotice = TimeSpan.FromDays(180);
 
     public IEnumerable<Finding> Check() =>
     [
@@ -70,7 +70,8 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     {
         var left = certificate.NotAfter - observation.Time;
         var lifetime = certificate.NotAfter - certificate.NotBefore;
-        if (left < TimeSpan.Zero || left > lifetime / 3 || left > s_maxExpiryNotice)
+        var isDistantCa = certificate.Key == "ca.crt" && left > s_maxCaNotice;
+        if (left < TimeSpan.Zero || left > lifetime / 3 || isDistantCa)
             return null;
         return Finding.About(
             $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateExpires,
