@@ -31,10 +31,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         foreach (var warning in drift.Warnings)
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
-        // Only ready pods must answer. A broken pod must not stop the refresh, which may find the missing object that
-        // broke it.
-        if (ServerDrift.UncheckedPods(answers.Where(answer => answer.IsReady)).FirstOrDefault() is { } notChecked)
-            throw new DiagnosticException(notChecked.At(request.Urn) with { Severity = Severity.Error });
+        // A pod that doesn't answer must not stop the refresh, which may find the missing object that broke it.
         return await base.ReadAsync(request, cancellationToken);
     }
 

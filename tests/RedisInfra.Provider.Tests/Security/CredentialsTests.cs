@@ -252,7 +252,7 @@ public sealed partial class CredentialsTests
     }
 
     [Fact]
-    public async Task Drift_NoRightToCallAgents_IsAChange_AndRefreshAndUpFail()
+    public async Task Drift_NoRightToCallAgents_IsAChange_AndUpFails()
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
@@ -263,8 +263,9 @@ public sealed partial class CredentialsTests
         Assert.Matches(
             @"^RI4690 cache-access: .* cache-0, cache-1: forbidden\. .* \[effect: unknown\]$",
             Assert.Single(Warnings));
-        await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Read(
-            new ReadRequest(s_urn, $"prod/{Secret}", Inputs("1"), Inputs("1")), CancellationToken.None));
+        var read = await _provider.Read(
+            new ReadRequest(s_urn, $"prod/{Secret}", Inputs("1"), Inputs("1")), CancellationToken.None);
+        Assert.NotEqual("", read.Id);
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "1"));
     }
 
