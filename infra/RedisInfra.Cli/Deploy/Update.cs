@@ -59,8 +59,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// </summary>
     private bool AsksItself => Confirm is not null && !IsUnattended && !IsPreviewOnly && !WantsDetails;
 
-    /// <summary>Whether the user has neither decided about a refresh, nor limited the update or its review.</summary>
-    internal bool MayAddRefresh => !SkipsPreview && !Has("--target", "-t", "--target-replace")
+    /// <summary>Whether the user has neither decided about a refresh, nor limited the update.</summary>
+    internal bool MayAddRefresh => !Has("--target", "-t", "--target-replace")
         && !options.Any(word => word.Split('=')[0] is "--refresh" or "-r");
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
@@ -90,11 +90,14 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         for (var previews = 1; previews <= MaxPreviews; previews++)
         {
             var objects = hasCluster ? await ReviewObjectsAsync(stack, state, cancellationToken) : ObjectReview.None;
+            var refresh = AddRefresh(objects);
             if (verb == "refresh" || SkipsPreview)
-                return await RunPulumiAsync(run, yes && !IsPreviewOnly ? ["--yes"] : [], cancellationToken);
+            {
+                string[] answer = yes && !IsPreviewOnly ? ["--yes"] : [];
+                return await RunPulumiAsync(run, [.. refresh, .. answer], cancellationToken);
+            }
 
             // An update with a refresh must run even without changes, because a preview doesn't write the state.
-            var refresh = AddRefresh(objects);
             var isApplied = refresh.Length == 0 && receipt is not null && receipt.Matches(state);
             if (await ReviewAsync(run, refresh, objects, isApplied, cancellationToken) is { } earlyExit)
                 return earlyExit;

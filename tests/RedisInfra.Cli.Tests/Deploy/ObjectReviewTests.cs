@@ -81,7 +81,7 @@ public sealed class ObjectReviewTests
     [InlineData(false, "--refresh")]
     [InlineData(false, "--refresh=false")]
     [InlineData(false, "--target", "urn")]
-    [InlineData(false, "--skip-preview")]
+    [InlineData(true, "--skip-preview")]
     public void MayAddRefresh_Options_Decide(bool expected, params string[] options)
     {
         var guard = new ClusterGuard(new ClusterProbe(Terminal.Plain(TextWriter.Null)));
