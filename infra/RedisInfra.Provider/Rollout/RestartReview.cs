@@ -84,6 +84,9 @@ internal sealed class RestartReview(
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
+            // For the new server, files in another folder are as lost as the files of an emptyDir.
+            if (IsReverted(pod) && TemplateEdits.HasOtherDataFolder(inputs.Pod.TypedSpec, pod))
+                data = data with { IsEphemeral = true };
             var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
             var memoryLimit = (long)PodResources.MemoryLimit(pod.Spec);
             return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
