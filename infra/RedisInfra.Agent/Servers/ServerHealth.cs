@@ -64,11 +64,25 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         var now = _pod.Time.GetUtcNow();
         return report with
         {
+            HasLostFiles = volume is { Disk: not null } && HasLostFiles(info),
             Disk = volume.Disk,
             DiskError = volume.DiskError,
             RecentFullSyncs = _fullSyncs.Count(info.Number(FullSyncs), now),
             RecentBufferDisconnections = _bufferDisconnections.Count(info.Number(BufferDisconnections), now),
         };
+    }
+
+    /// <summary>Whether files that the server has written were deleted. It keeps running without noticing.</summary>
+    private bool HasLostFiles(InfoText info)
+    {
+        if (info.Number("aof_enabled") == 1)
+        {
+            var isRewriting = info.Number("aof_rewrite_in_progress") + info.Number("aof_rewrite_scheduled") > 0;
+            return !isRewriting && !info.IsLoading && !files.Data.List().HasAof;
+        }
+
+        var hasSaved = info.Number("rdb_saves") > 0 && info.Number("rdb_bgsave_in_progress") == 0;
+        return hasSaved && files.DeclaredValue("save", "") != "" && !files.Data.List().HasSnapshot;
     }
 
     /// <summary>Reads over the agent's own connection, which also works when the server refuses new clients.</summary>
@@ -103,7 +117,10 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
             // With MISCONF, a server refuses PING but serves reads. That it loads is in its INFO.
             if (pong is { IsError: true, ErrorCode: not ("MISCONF" or "LOADING") })
                 return report with { ClientError = pong.Text };
-            if (InfoText.Parse(report.Info).Text("role") != "master")
+            var info = InfoText.Parse(report.Info);
+            if (info.Text("role") == "slave" && files.Kind == ServerKind.Server)
+                return report with { WriteError = $"it was made a replica of {info.Text("master_host")}" };
+            if (info.Text("role") != "master")
                 return report;
             return report with { WriteError = await ProbeWriteAsync(client, cancellationToken) };
         }
@@ -131,8 +148,8 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         }
         catch (OperationCanceledException)
         {
-            // The server has just answered PING, so only writes wait: a switchover or a backup has paused them.
-            return null;
+            // The server has just answered PING, so only writes wait. Switchovers and backups rarely pause this long.
+            return "writes are paused, as by CLIENT PAUSE";
         }
     }
 

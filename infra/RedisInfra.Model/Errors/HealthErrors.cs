@@ -221,6 +221,12 @@ public static class HealthErrors
         Cause: "Each time, its clients have lost their connections.",
         Remedy: "Declare more memory for the proxies, and look for clients that don't read their replies.");
 
+    public static readonly DiagnosticDescriptor FilesLost = new(
+        "RI4951",
+        Text: "The files of the server were deleted while it runs.",
+        Cause: "A crash would lose all its keys.",
+        Remedy: "Make the server write them again: run BGREWRITEAOF, or BGSAVE if it has no AOF.");
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

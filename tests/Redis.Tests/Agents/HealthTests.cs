@@ -49,12 +49,33 @@ public sealed class HealthTests : AgentTest
     }
 
     [Fact]
-    public async Task CheckHealth_WritesArePaused_HasNoError()
+    public async Task CheckHealth_WritesArePaused_SaysSo()
     {
         await StartAsync();
         await AskAsync("CLIENT", "PAUSE", "10000", "WRITE");
 
-        Assert.True(await CheckAsync() is { ClientError: null, WriteError: null, Info: not "" });
+        Assert.True(await CheckAsync() is { ClientError: null, WriteError: not null, Info: not "" });
+    }
+
+    [Fact]
+    public async Task CheckHealth_StandaloneServerWasMadeAReplica_RefusesWrites()
+    {
+        await StartAsync();
+        await AskAsync("REPLICAOF", "127.0.0.1", "1");
+
+        Assert.Contains("replica of 127.0.0.1", (await CheckAsync()).WriteError);
+    }
+
+    [Fact]
+    public async Task CheckHealth_AofWasDeleted_HasLostItsFiles()
+    {
+        await StartAsync();
+        await AskAsync("SET", "key", "1");
+        Assert.False((await CheckAsync()).HasLostFiles);
+
+        Directory.Delete(Pod.PathOf("/data/appendonlydir"), recursive: true);
+
+        Assert.True((await CheckAsync()).HasLostFiles);
     }
 
     [Fact]

@@ -95,7 +95,9 @@ internal static class ServerRules
             yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.TooManyClients, text);
         }
 
-        if (HasFailedToSave(info))
+        if (health.HasLostFiles)
+            yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.FilesLost);
+        else if (HasFailedToSave(info))
             yield return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.SaveFailed);
         if (FullMemory.Check(pod, info) is { } memory)
             yield return new(memory.Is(ServerErrors.MemoryFull) ? HealthLevel.Failing : HealthLevel.AtRisk, memory);
@@ -153,7 +155,8 @@ internal static class ServerRules
         }
 
         return Finding.About(
-            pod, HealthLevel.Failing, HealthErrors.RefusesWrites, $"The master refuses writes.{Quote(error)}");
+            pod, HealthLevel.Failing, HealthErrors.RefusesWrites,
+            $"The server refuses writes: {error.TrimEnd('.')}.");
     }
 
     private static bool HasFailedToSave(InfoText info)
