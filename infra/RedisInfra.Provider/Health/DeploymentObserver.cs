@@ -22,9 +22,21 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
         return await reader.ReadAsync(declaration, cancellationToken);
     }
 
-    /// <summary>Also asks the agents, and the servers of the given topologies.</summary>
-    public async Task<Observation> ObserveAsync(
-        Declaration declaration, IEnumerable<TopologyLogin> topologies, CancellationToken cancellationToken)
+    /// <summary>
+    /// Also asks the agents for the health of their servers. This is enough before an update, in which the resources
+    /// Credentials and Topology compare the servers' settings and roles.
+    /// </summary>
+    public Task<Observation> ObserveWithAgentsAsync(Declaration declaration, CancellationToken cancellationToken) =>
+        ReadAsync(declaration, topologies: [], findsDrift: false, cancellationToken);
+
+    /// <summary>Observes everything: also the servers' users and settings, and the given topologies.</summary>
+    public Task<Observation> ObserveAsync(
+        Declaration declaration, IEnumerable<TopologyLogin> topologies, CancellationToken cancellationToken) =>
+        ReadAsync(declaration, topologies, findsDrift: true, cancellationToken);
+
+    private async Task<Observation> ReadAsync(
+        Declaration declaration, IEnumerable<TopologyLogin> topologies, bool findsDrift,
+        CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
         var reader = new ObjectReader(objects, settings.Namespace, environment.Time);
@@ -40,7 +52,7 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
             .ToDictionary(pod => pod.Name());
 
         var pods = Concurrently.SelectAsync(observation.Pods, pod => withAgent.TryGetValue(pod.Name, out var model)
-            ? servers.AskAgentAsync(pod, model, cancellationToken)
+            ? servers.AskAgentAsync(pod, model, findsDrift, cancellationToken)
             : Task.FromResult(pod));
         var views = Concurrently.SelectAsync(topologies, topology => servers.ReadAsync(topology, cancellationToken));
         await Task.WhenAll(pods, views);

@@ -35,7 +35,8 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
 
         var target = newInputs.Read<Declaration>(Declaration.InputName) ?? last;
         var observer = new DeploymentObserver(environment, settings);
-        var observation = await observer.ObserveAsync(last.With(last.ServicesAddedBy(target)), [], cancellationToken);
+        var observed = last.With(last.ServicesAddedBy(target));
+        var observation = await observer.ObserveWithAgentsAsync(observed, cancellationToken);
         var health = DeploymentHealth.EvaluateBeforeUpdate(last, target, observation);
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();

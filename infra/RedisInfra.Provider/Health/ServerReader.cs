@@ -27,20 +27,25 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the pod with the answer of its agent, or with the reason why there is none.</summary>
-    public async Task<ObservedPod> AskAgentAsync(ObservedPod pod, V1Pod model, CancellationToken cancellationToken)
+    /// <param name="findsDrift">Whether to ask for users and settings that were changed by hand, too.</param>
+    public async Task<ObservedPod> AskAgentAsync(
+        ObservedPod pod, V1Pod model, bool findsDrift, CancellationToken cancellationToken)
     {
         var agent = PodAgent.From(model);
         if (PodAgent.CredentialIn(objects.Find<V1Secret>(agent.Secret)) is not { } credential)
             return Failed($"the Secret {agent.Secret} with the password of its agent can't be read");
         try
         {
-            await using var tunnel = await connector.ConnectAsync(
-                new Member(pod.Name, 0, 0, pod.Name, PodLayout.CallPort), cancellationToken);
-            using var timeout = new CancellationTokenSource(Timeout, time);
-            using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-            var request = new AgentRequest(credential, new AgentCall.CheckHealth());
-            var reply = await PodAgent.SendAsync(tunnel, request, deadline.Token);
-            return reply.Health is null ? Failed($"its agent says: {reply.Message}") : pod with { Agent = reply };
+            var reply = await CallAsync(pod.Name, new(credential, new AgentCall.CheckHealth()), cancellationToken);
+            if (reply.Health is null)
+                return Failed($"its agent says: {reply.Message}");
+
+            pod = pod with { Agent = reply };
+            var hasSettings = pod is { IsReady: true, Container: ServerContainers.Redis or ServerContainers.Sentinel };
+            if (!findsDrift || !hasSettings || reply.Health.ClientError is not null)
+                return pod;
+            var drift = await CallAsync(pod.Name, new(credential, new AgentCall.FindDrift()), cancellationToken);
+            return drift.Drift is { } changes ? pod with { ManualChanges = changes } : Failed(drift.Message);
         }
         catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
@@ -71,6 +76,15 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             EnsembleSpec ensemble => ReadEnsembleAsync(ensemble, cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(topology)),
         };
+    }
+
+    private async Task<AgentReply> CallAsync(string pod, AgentRequest request, CancellationToken cancellationToken)
+    {
+        await using var tunnel = await connector.ConnectAsync(
+            new Member(pod, 0, 0, pod, PodLayout.CallPort), cancellationToken);
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        return await PodAgent.SendAsync(tunnel, request, deadline.Token);
     }
 
     private static async Task<ObservedTopology> ReadClusterAsync(

@@ -1,5 +1,4 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -14,7 +13,7 @@ internal static class ServerDrift
         var podsByChange = answers
             .SelectMany(answer => answer.Reply.Drift ?? [], (answer, change) => (answer.Pod, Change: change))
             .GroupBy(entry => entry.Change, entry => entry.Pod);
-        var warnings = podsByChange.Select(pods => Warning(Amounts.List(pods), pods.Key)).ToList();
+        var warnings = podsByChange.Select(pods => pods.Key.Warning(Amounts.List(pods))).ToList();
         var notChecked = UncheckedPods(answers).ToList();
         var mustRevert = warnings.Any(warning => warning.Is(SecurityErrors.ManualChange));
         return new Drift(notChecked.Count > 0 || mustRevert, [.. warnings]) { Unchecked = [.. notChecked] };
@@ -24,12 +23,4 @@ internal static class ServerDrift
     public static IEnumerable<Unchecked> UncheckedPods(IEnumerable<PodAnswer> answers) => Unchecked.Create(
         "the users and settings",
         answers.Where(answer => !answer.IsDone).Select(answer => (answer.Pod, answer.Why)));
-
-    private static Diagnostic Warning(string pods, ManualChange change)
-    {
-        var changed = $"The {(change.IsUser ? "user" : "setting")} {change.Name} was changed by hand";
-        return change.UnsafeValue is { } value
-            ? SecurityErrors.ManualChangeKept.At(pods, $"{changed}, from {value}.")
-            : SecurityErrors.ManualChange.At(pods, $"{changed}.");
-    }
 }

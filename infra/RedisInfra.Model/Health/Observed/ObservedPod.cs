@@ -25,7 +25,7 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     public bool IsTerminating { get; init; }
 
-    /// <summary>What Kubernetes says about a pod that isn't ready: "Pending", or "no node takes the pod: …".</summary>
+    /// <summary>What Kubernetes says about a pod that isn't ready, such as "Pending".</summary>
     public string State { get; init; } = "";
 
     /// <summary>The names of all PVCs that the pod mounts.</summary>
@@ -42,6 +42,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     /// <summary>The agent's answer to <see cref="AgentCall.CheckHealth"/>; null if it wasn't asked.</summary>
     public AgentReply? Agent { get; init; }
+
+    /// <summary>The users and settings that were changed in the running server; empty if it wasn't asked.</summary>
+    public IReadOnlyList<ManualChange> ManualChanges { get; init; } = [];
 
     /// <summary>The reason why the agent was asked in vain; null if it has answered, or wasn't asked.</summary>
     public AgentFailure? AgentFailure { get; init; }

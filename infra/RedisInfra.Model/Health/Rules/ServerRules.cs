@@ -55,6 +55,9 @@ internal static class ServerRules
         if (pod.Agent?.Health is not { } health)
             yield break;
 
+        foreach (var change in pod.ManualChanges)
+            yield return new(HealthLevel.AtRisk, change.Warning(pods: "")) { Subjects = [pod.Name] };
+
         var info = pod.ReadInfo();
         if (health.Disk is { } disk && IsNearlyFull(disk, info))
         {
