@@ -258,7 +258,11 @@ internal sealed class ShardMember : SimulatedPod
         var unreachableFor = Now - _heardAt;
         var isValid = _hasHadLink && unreachableFor < 10 * _world.NodeTimeout;
         var isAllowed = Settings.GetValueOrDefault("cluster-replica-no-failover") != "yes";
-        return unreachableFor > _world.NodeTimeout && isValid && isAllowed && _world.OneIn(4);
+
+        // As in cluster.c, a replica waits for up to half a second, and for a second for each replica that is ahead.
+        var rank = _world.Members.Count(other => other.IsRunning && !other.IsMaster && other._offset > _offset);
+        var overdue = unreachableFor - _world.NodeTimeout - (1_000 * rank);
+        return overdue > 0 && isValid && isAllowed && (overdue > 500 || _world.OneIn(2));
     }
 
     private void Copy(ShardMember master)

@@ -106,7 +106,8 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
     /// <summary>Only the snapshots of the replicas have all writes then.</summary>
     private static void CrashMasterWhileReplicasRestart(ShardWorld world)
     {
-        world.QuietUntil = world.Now + 10_000;
+        // The quiet time includes the moment of the crash, because no replica could have a write of that moment.
+        world.QuietUntil = world.Now + 10_001;
         world.Pass(10_000);
         var master = world.Master!;
         foreach (var replica in world.Members.Except([master]))
