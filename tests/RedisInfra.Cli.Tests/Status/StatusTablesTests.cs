@@ -43,12 +43,20 @@ public sealed class StatusTablesTests
             [new("cache-sentinel-0", "s0.n:26379")], 2);
         var sentinel = new ObservedSentinel("s0.n:26379")
         {
-            Id = "s0", IsWatching = true, Master = "cache-0.n:6379", MasterFlags = ["master"], Quorum = 2,
+            Id = "s0",
+            IsWatching = true,
+            Master = "cache-0.n:6379",
+            MasterFlags = ["master"],
+            Quorum = 2,
             Replicas = [new KnownInstance("cache-1.n:6379", "b", ["slave"])],
         };
         var master = new ObservedServer("cache-0.n:6379")
         {
-            RunId = "a", IsMaster = true, ReplicationId = "h", Offset = 9, Keys = 7,
+            RunId = "a",
+            IsMaster = true,
+            ReplicationId = "h",
+            Offset = 9,
+            Keys = 7,
         };
         var replica = new ObservedServer("cache-1.n:6379") { Problem = "no connection" };
         var set = new ObservedTopology.SentinelSet(declared, new ObservedSet("cache", [sentinel], [master, replica]));
