@@ -1,6 +1,5 @@
 using Pulumi;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
@@ -71,32 +70,14 @@ internal sealed class TakeoverSteps
         if (_scope.Aliases.Count == 0)
             return lastSteps;
 
-        var routes = Routes().Apply(declared => declared with { AllowDataLoss = AllowedLoss() });
         // A rehearsal switches nothing, and an alias in another namespace is only a DNS name without endpoints.
         var isRehearsal = _scope.Args.TakeOver is { Rehearse: true };
         foreach (var alias in _scope.Aliases.Where(alias => !isRehearsal && !alias.Contains('/')))
             _scope.Inventory.Add(new DeclaredObject(Kinds.Service, alias) { IsAlias = true });
 
+        var routes = Routes().Apply(declared => declared with { AllowDataLoss = _scope.AllowDataLoss });
         var args = new SpecArgs<AliasRoutes>(routes) { Kubernetes = _scope.Kubernetes };
         return [new Aliases(_scope.ChildName("aliases"), args, _scope.Child(lastSteps))];
-    }
-
-    private string? AllowedLoss() => _scope.Args switch
-    {
-        RedisServerArgs server => server.AllowDataLoss,
-        TwemproxyPoolArgs twemproxy => AllowedLossOf(twemproxy.Pools),
-        _ => null,
-    };
-
-    /// <summary>An alias leads to all pools, so a pool that is a cache can't allow every loss for the others.</summary>
-    private static string? AllowedLossOf(IReadOnlyList<TwemproxyRingArgs> pools)
-    {
-        var wordsOfPools = pools
-            .Select(pool => (pool.AllowDataLoss ?? "").Split(',', StringSplitOptions.TrimEntries)).ToList();
-        var areAllCaches = wordsOfPools.All(words => words.Contains(Consent.Always));
-        var allowed = wordsOfPools.SelectMany(words => words)
-            .Where(word => word != "" && (areAllCaches || word != Consent.Always)).ToList();
-        return allowed.Count == 0 ? null : string.Join(',', allowed);
     }
 
     private DataImport.Args ImportArgs(RedisTakeOverArgs source)
