@@ -20,7 +20,7 @@ internal sealed class IdleBench(TimeSpan time)
     /// <summary>Whether the cluster's only node is this machine.</summary>
     public static async Task<bool> IsHereAsync(CancellationToken cancellationToken) =>
         File.Exists(BootId) && (await File.ReadAllTextAsync(BootId, cancellationToken)).Trim() == await KubectlAsync(
-            ["get", "nodes", "-o", "jsonpath={.items[*].status.nodeInfo.bootID}"], cancellationToken);
+            ["get", "nodes", "-o", "jsonpath={.items[0].status.nodeInfo.bootID}"], cancellationToken);
 
     public async Task<IdleCost> MeasureAsync(IdleKind kind, CancellationToken cancellationToken)
     {
