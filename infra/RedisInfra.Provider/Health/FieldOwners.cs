@@ -1,7 +1,9 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Provider.Health;
 
@@ -32,6 +34,17 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
             return Editors.Where(entry => entry.Time >= writtenAt).SelectMany(ContentOf).Except(ownFields).Any();
         }
     }
+
+    /// <summary>
+    /// What each manager that has written a workload's declared pod template still owns of it, in the format FieldsV1;
+    /// null for nothing. That is Pulumi, or the tool that has restored the workload, so such a manager is known by the
+    /// template's digest, and not by its name.
+    /// </summary>
+    public IEnumerable<JsonNode?> DeclaredTemplateFields => entries
+        .Select(entry => entry.FieldsV1).OfType<JsonElement>()
+        .Select(fields => JsonNode.Parse(fields.GetRawText()))
+        .Where(fields => fields?["f:metadata"]?["f:annotations"]?[$"f:{TemplateAnnotation.Key}"] is not null)
+        .Select(fields => fields?["f:spec"]?["f:template"]);
 
     private IEnumerable<V1ManagedFieldsEntry> Editors =>
         entries.Where(entry => !IsPulumi(entry) && entry.Manager != s_providerManager && ContentOf(entry).Any());

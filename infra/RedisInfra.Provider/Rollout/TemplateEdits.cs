@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Health;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -41,11 +41,7 @@ internal static partial class TemplateEdits
     /// <summary>Whether a pod or a template lacks the declared value of a field that our manager has lost.</summary>
     public static bool HasEditedValue(DeclaredPod declared, JsonObject workload, JsonNode? actual)
     {
-        var ourFields = DeclaredPod.Items(workload["metadata"]?["managedFields"])
-            .Select(entry => entry["fieldsV1"])
-            .Where(fields => fields?["f:metadata"]?["f:annotations"]?[$"f:{TemplateAnnotation.Key}"] is not null)
-            .Select(fields => fields?["f:spec"]?["f:template"])
-            .ToList();
+        var ourFields = OwnersOf(workload).DeclaredTemplateFields.ToList();
         var template = new JsonObject
         {
             ["metadata"] = new JsonObject
@@ -57,6 +53,8 @@ internal static partial class TemplateEdits
         };
         return ourFields.Count > 0 && ourFields.All(owned => Differs(template, actual, owned));
     }
+
+    private static FieldOwners OwnersOf(JsonObject workload) => new(workload.Metadata().ManagedFields ?? []);
 
     /// <param name="declared">The declared value of a field.</param>
     /// <param name="actual">The value in the cluster; null if the field is missing.</param>
