@@ -67,6 +67,8 @@ internal sealed class RestartReview(
         if (restarting.Count == 0)
             return new(inputs, old, []) { HasNoPods = allPods.Count == 0 };
 
+        var last = (old ?? inputs).Pod;
+        var moving = restarting.Where(pod => DataLocation.IsReverted(pod, inputs.Pod, last, WorkloadOf(pod))).ToList();
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
         var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
         return new(inputs, old, restarting)
@@ -79,14 +81,13 @@ internal sealed class RestartReview(
 
         JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
 
-        bool IsReverted(V1Pod pod) => environment.RevertedPods.Restarts(pod.Uid()) is true;
+        bool IsReverted(V1Pod pod) => moving.Contains(pod) || environment.RevertedPods.Restarts(pod.Uid()) is true;
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
-            // For the new server, files in another folder are as lost as the files of an emptyDir.
-            if (IsReverted(pod) && TemplateEdits.HasOtherDataFolder(inputs.Pod.TypedSpec, pod))
-                data = data with { IsEphemeral = true };
+            if (moving.Contains(pod) && !data.IsEphemeral)
+                data = WithFilesLeftBehind(data);
             var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
             var memoryLimit = (long)PodResources.MemoryLimit(pod.Spec);
             return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
@@ -209,6 +210,17 @@ internal sealed class RestartReview(
         var restarts = RestartRule.RestartsOnRevert(pod, inputs.Pod, workload, set);
         environment.RevertedPods.Record(pod.Uid(), restarts);
         return restarts;
+    }
+
+    /// <summary>
+    /// For the new server, files in another folder are as lost as the files of an emptyDir. But a server that has
+    /// crashed still has these files, so it counts as a server that doesn't say what it holds.
+    /// </summary>
+    private static PodData WithFilesLeftBehind(PodData data)
+    {
+        if (data is { Server: ServerData.Stopped, WasReady: true })
+            data = data with { Server = new ServerData.Unreachable("its server doesn't run") };
+        return data with { IsEphemeral = true };
     }
 
     private static bool Owns(string workload, V1Pod pod) =>

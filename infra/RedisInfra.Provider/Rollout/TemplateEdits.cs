@@ -21,21 +21,12 @@ internal static partial class TemplateEdits
     public static bool IsEdited(DeclaredPod declared, JsonObject workload) =>
         HasEditedValue(declared, workload, workload["spec"]?["template"]);
 
-    /// <summary>Whether the pod's server has its data in another PVC or folder than the declared one.</summary>
-    public static bool HasOtherDataFolder(V1PodSpec declared, V1Pod pod) =>
-        !DataFolders(declared, pod.Name()).SequenceEqual(DataFolders(pod.Spec, pod.Name()));
-
-    /// <summary>The PVC and the path within it, for each data volume that the server's container mounts.</summary>
-    private static IEnumerable<string> DataFolders(V1PodSpec spec, string pod)
+    /// <summary>Whether only Pulumi has written the workload, with what transformations and webhooks change.</summary>
+    public static bool IsUntouched(DeclaredPod declared, JsonObject workload)
     {
-        var mounts = PodResources.ServerOf(spec)?.VolumeMounts ?? [];
-        foreach (var mount in mounts.Where(mount => mount.MountPath is "/data" or "/log").OrderBy(mount => mount.Name))
-        {
-            // A template doesn't list the volumes that its StatefulSet adds, whose PVCs are named after the pod.
-            var volume = spec.Volumes?.FirstOrDefault(volume => volume.Name == mount.Name);
-            var pvc = volume is null ? $"{mount.Name}-{pod}" : volume.PersistentVolumeClaim?.ClaimName;
-            yield return $"{pvc}/{mount.SubPath}{mount.SubPathExpr}";
-        }
+        // Whoever only removes a field owns nothing, and so isn't an editor.
+        var owners = OwnersOf(workload);
+        return owners.HasPulumi && owners.LastEditor is null && !IsEdited(declared, workload);
     }
 
     /// <summary>Whether a pod or a template lacks the declared value of a field that our manager has lost.</summary>

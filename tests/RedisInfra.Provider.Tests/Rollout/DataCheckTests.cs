@@ -202,6 +202,25 @@ public sealed class DataCheckTests
         Assert.Equal(isRefused, refusals.Any(refusal => refusal.StartsWith("RI4801 ", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_PodHasAnotherFolderAndTheTemplateChanges_NeedsConsent(bool isRunning)
+    {
+        var pod = _cluster.Standing["Pod prod/cache-0"];
+        pod["spec"]!["containers"]![0]!["volumeMounts"] =
+            JsonNode.Parse("""[{ "name": "data", "mountPath": "/data", "subPath": "other" }]""");
+        if (!isRunning)
+        {
+            pod["status"] = JsonNode.Parse("""
+                { "phase": "Running", "startTime": "2026-01-01T10:00:00Z",
+                  "conditions": [{ "type": "Ready", "status": "False", "lastTransitionTime": "2026-01-01T11:00:00Z" }] }
+                """);
+        }
+
+        Assert.StartsWith("RI4801 ", Assert.Single(await RefusalsAsync(Inputs())));
+    }
+
     [Fact]
     public async Task Check_PodsAndVolumesAreGone_SaysThatItStartsEmpty()
     {

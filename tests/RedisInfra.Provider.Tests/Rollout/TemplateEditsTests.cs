@@ -1,32 +1,10 @@
 using System.Text.Json.Nodes;
-using k8s.Models;
 using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 
 public sealed class TemplateEditsTests
 {
-    [Theory]
-    [InlineData("cache-data", "cache-0", false)]
-    [InlineData("other", "cache-0", true)]
-    [InlineData("cache-data", "other", true)]
-    public void HasOtherDataFolder_PvcOrSubPath_MustBeTheDeclaredOne(string pvc, string subPath, bool expected)
-    {
-        var pod = new V1Pod { Metadata = new() { Name = "cache-0" }, Spec = SpecWith(pvc, subPath) };
-
-        Assert.Equal(expected, TemplateEdits.HasOtherDataFolder(SpecWith("cache-data", "cache-0"), pod));
-
-        static V1PodSpec SpecWith(string pvc, string subPath)
-        {
-            var mount = new V1VolumeMount { Name = "data", MountPath = "/data", SubPath = subPath };
-            return new()
-            {
-                Containers = [new() { Name = "redis", VolumeMounts = [mount] }],
-                Volumes = [new() { Name = "data", PersistentVolumeClaim = new() { ClaimName = pvc } }],
-            };
-        }
-    }
-
     /// <summary>The manager that has created an object still owns a map when it has lost all of its entries.</summary>
     [Theory]
     [InlineData("""{ "f:memory": {} }""", """{ "memory": "2Gi" }""", false)]
