@@ -62,6 +62,7 @@ internal static class ObservedModels
             Container = container,
             IsRunning = PodDiagnosis.IsRunning(pod, container),
             IsReady = PodDiagnosis.IsServing(pod),
+            WasReady = PodDiagnosis.WasReady(pod),
             IsTerminating = pod.IsTerminating(),
             State = reason ?? PodDiagnosis.Describe(pod),
             Pvcs = [.. pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>()],

@@ -58,6 +58,17 @@ public sealed class OutsideChangeTests
         _cache.AssertFindings(Scaled, SurplusServer);
     }
 
+    [Theory]
+    [InlineData(true, "RI4921 AtRisk RevertWithConsent cache-1")]
+    [InlineData(false, "RI4920 AtRisk Revert cache-1")]
+    public void Evaluate_SecondServerDoesNotRun_NeedsConsentIfItHasHadClients(bool wasReady, string finding)
+    {
+        _cache.ScaleByHand(2);
+        _cache.AddPod(_cache.Pod(1) with { IsRunning = false, IsReady = false, WasReady = wasReady });
+
+        _cache.AssertFindings(Scaled, finding);
+    }
+
     [Fact]
     public void Evaluate_DeploymentIsScaled_EitherServerNeedsConsent()
     {

@@ -23,6 +23,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>Whether Services send clients to the pod.</summary>
     public bool IsReady { get; init; }
 
+    /// <summary>Whether the pod has ever been ready, so that clients may have written to it.</summary>
+    public bool WasReady { get; init; }
+
     public bool IsTerminating { get; init; }
 
     /// <summary>What Kubernetes says about a pod that isn't ready, such as "Pending".</summary>

@@ -80,12 +80,18 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
     /// <summary>Whether the pod may have data that no declared server has. A server that doesn't say counts.</summary>
     private static bool MayHaveOwnWrites(ObservedPod pod)
     {
-        if (!pod.IsDataServer || !pod.IsRunning)
+        if (!pod.IsDataServer)
             return false;
 
         // An empty master that is ready can get writes between this observation and its removal.
         if (pod.ReadInfo() is { } info)
             return info.Text("role") == "master" && (info.Contents.HasData || pod.IsReady);
+
+        // A server that has crashed may have left writes in its files.
+        if (pod.WasReady)
+            return true;
+        if (!pod.IsRunning)
+            return false;
 
         // An agent that answers, but has neither INFO nor an error of its server, hasn't started a server.
         var hasNoServer = pod.Agent?.Health is { ClientError: null };
