@@ -24,6 +24,12 @@ internal sealed record ObjectReview(
 {
     public static ObjectReview None { get; } = new([], [], []);
 
+    /// <summary>
+    /// The deployments in which reverting a change may lose writes, or for which that couldn't be checked. Only their
+    /// Preflight can decide that, and ask for consent.
+    /// </summary>
+    public IReadOnlyList<string> NeedPreflight { get; init; } = [];
+
     /// <summary>Observes all deployments at the same time.</summary>
     public static async Task<ObjectReview> ObserveAsync(
         IEnumerable<DeployedComponent> deployments, CancellationToken cancellationToken)
@@ -32,7 +38,10 @@ internal sealed record ObjectReview(
             deployments, deployment => ObserveOneAsync(deployment, cancellationToken));
         return new(
             [.. reviews.SelectMany(review => review.Refusals)], [.. reviews.SelectMany(review => review.Outdated)],
-            [.. reviews.SelectMany(review => review.Effects)]);
+            [.. reviews.SelectMany(review => review.Effects)])
+        {
+            NeedPreflight = [.. reviews.SelectMany(review => review.NeedPreflight)],
+        };
     }
 
     public static ObjectReview From(string deployment, Declaration declaration, Observation observation)
@@ -45,9 +54,14 @@ internal sealed record ObjectReview(
             .Where(declared => declared.Applied is not null || Kinds.IsOptional(declared.Kind))
             .Select(declared => declared.ToString());
         var changes = findings.Where(finding => finding.Message.Is(HealthErrors.ObjectChanged));
+        var mayLoseWrites = findings.Any(finding => finding.Action == UpAction.RevertWithConsent);
+        var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return new(
             [.. refusals.Select(finding => finding.ToDiagnostic())], [.. refreshable.Intersect(toRevert)],
-            [.. changes.Select(change => new PreviewEffect(EffectKind.Drift, deployment, change.ToString()))]);
+            [.. changes.Select(change => new PreviewEffect(EffectKind.Drift, deployment, change.ToString()))])
+        {
+            NeedPreflight = mayLoseWrites || !isComplete ? [deployment] : [],
+        };
     }
 
     private static async Task<ObjectReview> ObserveOneAsync(
@@ -65,7 +79,7 @@ internal sealed record ObjectReview(
             when (failure is DiagnosticException || ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
         {
             // The provider makes the same observation in the preview, and reports why it fails.
-            return None;
+            return None with { NeedPreflight = [deployment.Name] };
         }
     }
 }

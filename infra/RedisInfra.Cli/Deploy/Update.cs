@@ -26,6 +26,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private static readonly string[] s_notForEffects =
         ["--continue-on-error", "--expect-no-changes", "--remove", "--show-full-output", "--diff"];
 
+    /// <summary>Options that limit an update to some of the resources.</summary>
+    private static readonly string[] s_limits = ["--target", "-t", "--target-replace", "--exclude"];
+
     private static readonly string[] s_details =
         ["--diff", "--show-sames", "--show-config", "--show-reads", "--show-replacement-steps"];
 
@@ -131,7 +134,26 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         var review = await ObjectReview.ObserveAsync(DeployedComponent.AllIn(resources), cancellationToken);
         if (review.Refusals.Count > 0)
             throw new DiagnosticException(review.Refusals);
+        RefuseUncheckedRevert(review);
         return review;
+    }
+
+    /// <summary>
+    /// Pulumi doesn't check the resources that an update leaves out, so it could revert a change without the Preflight.
+    /// That doesn't need a refresh: any update of an object reverts its declared fields.
+    /// </summary>
+    /// <exception cref="DiagnosticException">The update is limited, and a deployment needs its Preflight.</exception>
+    internal void RefuseUncheckedRevert(ObjectReview review)
+    {
+        var limit = s_limits.FirstOrDefault(option => Has(option));
+        if (limit is null || review.NeedPreflight.Count == 0)
+            return;
+
+        throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
+            limit,
+            $"This option can skip the check of changes by hand. In {Amounts.List(review.NeedPreflight)}, reverting "
+            + "such a change may lose writes, or that couldn't be checked.",
+            remedy: "Run the command without this option: it says what would be lost, and asks for your consent."));
     }
 
     /// <summary>The option with which Pulumi sees what others have changed; empty if it isn't added.</summary>

@@ -14,9 +14,6 @@ namespace RedisInfra.Provider.Health;
 /// </summary>
 internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog log)
 {
-    /// <summary>The kinds without which it isn't known whether the update loses writes.</summary>
-    private static readonly string[] s_decisiveKinds = [Kinds.Pod, Kinds.StatefulSet, Kinds.Deployment, Kinds.Service];
-
     /// <summary>Reports the findings as effects.</summary>
     /// <returns>The reasons to refuse the update; null if they aren't known.</returns>
     public Task<IReadOnlyList<Diagnostic>?> ReviewAsync(
@@ -44,7 +41,7 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
             await log.WarnAsync(urn, losses.Contains(finding) ? EffectKind.DataLoss : EffectOf(finding), $"{finding}");
 
         List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
-        var isComplete = s_decisiveKinds.All(kind => observation.Knows(kind));
+        var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return isComplete || refusals.Count > 0 ? refusals : null;
     }
 

@@ -5,6 +5,7 @@ using RedisInfra.Cli.Tests.Secrets;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Deploy;
 
@@ -82,17 +83,37 @@ public sealed class ObjectReviewTests
     [InlineData(false, "--refresh=false")]
     [InlineData(false, "--target", "urn")]
     [InlineData(true, "--skip-preview")]
-    public void MayAddRefresh_Options_Decide(bool expected, params string[] options)
+    public void MayAddRefresh_Options_Decide(bool expected, params string[] options) =>
+        Assert.Equal(expected, Up(options).MayAddRefresh);
+
+    [Theory]
+    [InlineData(false, "--refresh")]
+    [InlineData(true, "--target", "urn", "--refresh")]
+    [InlineData(true, "--exclude=urn")]
+    public void RefuseUncheckedRevert_ServiceLeadsElsewhere_RefusesALimitedUp(bool isRefused, params string[] options)
+    {
+        var review = Review(
+            new DeclaredObject(Kinds.Service, "cache"),
+            """{ "spec": { "type": "ExternalName", "externalName": "other" } }""");
+
+        var refusal = Record.Exception(() => Up(options).RefuseUncheckedRevert(review));
+
+        Assert.Equal(isRefused, refusal is DiagnosticException);
+    }
+
+    [Fact]
+    public void From_RevertLosesNothing_NeedsNoPreflight() =>
+        Assert.Empty(Review(s_applied, Manifest.Replace("1", "2")).NeedPreflight);
+
+    private static Update Up(string[] options)
     {
         var guard = new ClusterGuard(new ClusterProbe(Terminal.Plain(TextWriter.Null)));
-        var update = new Update("up", options, yes: true, guard)
+        return new Update("up", options, yes: true, guard)
         {
             Review = (_, _) => throw new NotSupportedException(),
             NeedsReview = false,
             Confirm = null,
         };
-
-        Assert.Equal(expected, update.MayAddRefresh);
     }
 
     private static ObjectReview Review(DeclaredObject declared, string? live)

@@ -16,6 +16,9 @@ public static class Kinds
     public const string Job = "Job";
     public const string EndpointSlice = "EndpointSlice";
 
+    /// <summary>The kinds without which it isn't known whether an update loses writes.</summary>
+    public static IReadOnlyList<string> Decisive { get; } = [Pod, StatefulSet, Deployment, Service];
+
     /// <summary>The group and version in which a kind is read.</summary>
     public static string ApiVersionOf(string kind) => kind switch
     {
