@@ -9,6 +9,7 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Health;
 
@@ -40,8 +41,9 @@ internal static class ObservedModels
             Kinds.Deployment when json.As<V1Deployment>().Spec is { } spec =>
                 WithPods(found, spec.Replicas, spec.Selector, spec.Template) with { IsSuspended = spec.Paused is true },
             Kinds.Service when json.As<V1Service>().Spec?.Selector is { Count: > 0 } labels =>
-                found with { Selector = TermsOf(new V1LabelSelector { MatchLabels = labels }) },
-            Kinds.Budget => found with { Selector = TermsOf(json.As<V1PodDisruptionBudget>().Spec?.Selector) },
+                found with { Selector = SelectorTerms.FromLabels(labels) },
+            Kinds.Budget when json.As<V1PodDisruptionBudget>().Spec?.Selector is { } selector =>
+                found with { Selector = SelectorTerms.From(selector) },
             Kinds.CronJob when json.As<V1CronJob>().Spec is { } spec => found with
             {
                 IsSuspended = spec.Suspend is true,
@@ -136,20 +138,9 @@ internal static class ObservedModels
         workload with
         {
             Replicas = replicas ?? 1,
-            Selector = TermsOf(selector),
+            Selector = selector is null ? null : SelectorTerms.From(selector),
             MountedSecrets = SecretsIn(template?.Spec),
         };
-
-    private static ImmutableArray<LabelRequirement>? TermsOf(V1LabelSelector? selector)
-    {
-        if (selector is null)
-            return null;
-        var labels = selector.MatchLabels.OrEmpty()
-            .Select(label => new LabelRequirement(label.Key, "In", [label.Value]));
-        var expressions = (selector.MatchExpressions ?? [])
-            .Select(term => new LabelRequirement(term.Key, term.OperatorProperty, [.. term.Values ?? []]));
-        return [.. labels, .. expressions];
-    }
 
     private static ImmutableArray<string> SecretsIn(V1PodSpec? spec)
     {

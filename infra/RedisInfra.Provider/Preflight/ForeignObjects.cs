@@ -62,20 +62,13 @@ internal static class ForeignObjects
         new(item.Kind, item.Name(), item.Labels().OrEmpty());
 
     private static LabelledObject FromService(V1Service service) =>
-        From(service) with { Selector = [.. Require(service.Spec?.Selector)] };
+        From(service) with { Selector = [.. SelectorTerms.FromLabels(service.Spec?.Selector)] };
 
     private static LabelledObject FromWorkload(
-        IKubernetesObject<V1ObjectMeta> workload, V1LabelSelector? selector, V1PodTemplateSpec? template)
-    {
-        var expressions = (selector?.MatchExpressions ?? [])
-            .Select(term => new LabelRequirement(term.Key, term.OperatorProperty, [.. term.Values ?? []]));
-        return From(workload) with
+        IKubernetesObject<V1ObjectMeta> workload, V1LabelSelector? selector, V1PodTemplateSpec? template) =>
+        From(workload) with
         {
             PodLabels = (template?.Metadata?.Labels).OrEmpty(),
-            Selector = [.. Require(selector?.MatchLabels), .. expressions],
+            Selector = [.. SelectorTerms.From(selector)],
         };
-    }
-
-    private static IEnumerable<LabelRequirement> Require(IDictionary<string, string>? labels) =>
-        labels.OrEmpty().Select(label => new LabelRequirement(label.Key, "In", [label.Value]));
 }
