@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Cli.Deployed;
 
@@ -10,8 +11,6 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
 {
     /// <summary>The output with the identity of the resource's cluster.</summary>
     public const string IdentityName = "clusterIdentity";
-
-    private const string SecretMarker = "4dabf18193072939515e22adb298388d";
 
     /// <summary>Its outputs; empty while an operation on it is pending, because they may be outdated.</summary>
     public JsonObject Outputs { get; init; } = [];
@@ -71,7 +70,7 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     /// </summary>
     private static JsonNode? Reveal(JsonNode? node) => node switch
     {
-        JsonObject secret when secret.ContainsKey(SecretMarker) && (string?)secret["plaintext"] is { } json =>
+        JsonObject secret when secret.ContainsKey(PulumiSecret.Marker) && (string?)secret["plaintext"] is { } json =>
             Reveal(JsonNode.Parse(json)),
         JsonObject map => new JsonObject(map.Select(entry => KeyValuePair.Create(entry.Key, Reveal(entry.Value)))),
         JsonArray list => new JsonArray([.. list.Select(Reveal)]),
@@ -79,5 +78,5 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
     };
 
     private static bool HasSecret(JsonNode? node) =>
-        node is not null && node.ToJsonString().Contains(SecretMarker, StringComparison.Ordinal);
+        node is not null && node.ToJsonString().Contains(PulumiSecret.Marker, StringComparison.Ordinal);
 }

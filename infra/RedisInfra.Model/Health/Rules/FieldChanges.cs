@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Health.Rules;
 
@@ -9,9 +10,6 @@ namespace RedisInfra.Model.Health.Rules;
 /// </summary>
 internal sealed class FieldChanges
 {
-    /// <summary>The key by which Pulumi marks a secret in its state.</summary>
-    private const string SecretMarker = "4dabf18193072939515e22adb298388d";
-
     private readonly List<string> _paths = [];
 
     public FieldChanges(AppliedObject applied, JsonObject live)
@@ -79,5 +77,5 @@ internal sealed class FieldChanges
 
     private static string? NameOf(JsonNode? item) => ((item as JsonObject)?["name"] as JsonValue)?.ToString();
 
-    private static bool IsEncrypted(JsonNode? node) => node is JsonObject map && map.ContainsKey(SecretMarker);
+    private static bool IsEncrypted(JsonNode? node) => node is JsonObject map && map.ContainsKey(PulumiSecret.Marker);
 }
