@@ -4,6 +4,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Health;
@@ -33,15 +34,14 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
         if (IsUnreachable(node))
             throw new IOException($"its node {node} is unreachable");
 
-        using var timeout = new CancellationTokenSource(ServerReader.Timeout, time);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        using var limit = new TimeLimit(ServerReader.Timeout, time, cancellationToken);
         try
         {
-            var stream = await tunnels.ConnectAsync(member, deadline.Token);
+            var stream = await tunnels.ConnectAsync(member, limit.Token);
             _isReachable[node] = true;
             return stream;
         }
-        catch (OperationCanceledException exception) when (timeout.IsCancellationRequested)
+        catch (OperationCanceledException exception) when (limit.HasExpired)
         {
             _isReachable.TryAdd(node, false);
             throw new IOException($"no tunnel has opened within {Amounts.Time(ServerReader.Timeout)}", exception);

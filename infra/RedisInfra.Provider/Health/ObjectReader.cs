@@ -165,11 +165,10 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     private async Task RequestAsync(
         string kind, string? name, Func<CancellationToken, Task> request, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(Timeouts.Read, time);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
+        using var limit = new TimeLimit(Timeouts.Read, time, cancellationToken);
         try
         {
-            await request(deadline.Token);
+            await request(limit.Token);
         }
         catch (KubeException exception) when (exception.IsMissingPermission)
         {
@@ -182,7 +181,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         }
         catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
-            var reason = timeout.IsCancellationRequested
+            var reason = limit.HasExpired
                 ? $"it gave no answer within {Amounts.Time(Timeouts.Read)}"
                 : exception.GetBaseException().Message;
             _gaps.Add(new Gap(kind, name, reason));

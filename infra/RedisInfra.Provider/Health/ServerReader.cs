@@ -82,9 +82,8 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     {
         await using var tunnel = await connector.ConnectAsync(
             new Member(pod, 0, 0, pod, PodLayout.CallPort), cancellationToken);
-        using var timeout = new CancellationTokenSource(Timeout, time);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-        return await PodAgent.SendAsync(tunnel, request, deadline.Token);
+        using var limit = new TimeLimit(Timeout, time, cancellationToken);
+        return await PodAgent.SendAsync(tunnel, request, limit.Token);
     }
 
     private static async Task<ObservedTopology> ReadClusterAsync(

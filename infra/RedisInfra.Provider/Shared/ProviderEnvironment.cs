@@ -40,15 +40,14 @@ internal sealed record ProviderEnvironment(
         TimeSpan timeout, Func<CancellationToken, Task<T>> query, Func<FailureReason, Task> onUnreachable,
         CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(timeout, Time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        using var limit = new TimeLimit(timeout, Time, cancellationToken);
         try
         {
-            return await query(either.Token);
+            return await query(limit.Token);
         }
         catch (Exception exception) when (GaveNoAnswer(exception, cancellationToken))
         {
-            var reason = deadline.IsCancellationRequested
+            var reason = limit.HasExpired
                 ? new FailureReason($"it gave no answer within {timeout.TotalSeconds} s")
                 : FailureReason.From(exception);
             await onUnreachable(reason);

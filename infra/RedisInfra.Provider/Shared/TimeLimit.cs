@@ -1,0 +1,25 @@
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>Cancels a request when its time is over, or when its caller cancels it.</summary>
+internal sealed class TimeLimit : IDisposable
+{
+    private readonly CancellationTokenSource _timer;
+    private readonly CancellationTokenSource _timerOrCaller;
+
+    public TimeLimit(TimeSpan timeout, TimeProvider time, CancellationToken cancellationToken)
+    {
+        _timer = new CancellationTokenSource(timeout, time);
+        _timerOrCaller = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _timer.Token);
+    }
+
+    public CancellationToken Token => _timerOrCaller.Token;
+
+    /// <summary>Whether the time is over. A cancellation by the caller doesn't count.</summary>
+    public bool HasExpired => _timer.IsCancellationRequested;
+
+    public void Dispose()
+    {
+        _timerOrCaller.Dispose();
+        _timer.Dispose();
+    }
+}
