@@ -150,6 +150,17 @@ public sealed class CauseTests
         _cache.AssertFindings("RI4931 Unknown Warn cache-2");
     }
 
+    [Theory]
+    [InlineData(false, "RI4930")]
+    [InlineData(true, "RI4931")]
+    public void Evaluate_DeadNodeHasAZone_NamesTheZone(bool isReady, string code)
+    {
+        _cache.ChangePod(2, pod => pod with { AgentFailure = new("no tunnel", IsNodeUnreachable: true) });
+        _cache.Seen = _cache.Seen with { Nodes = [new ObservedNode("node-2", isReady) { Zone = "west" }] };
+
+        Assert.StartsWith($"{code} node node-2 (zone west): cache-2: ", $"{_cache.Evaluate().Findings[0]}");
+    }
+
     /// <summary>One of the node's pods has no agent.</summary>
     [Fact]
     public void Evaluate_NodesMayNotBeRead_StillNamesTheDeadNodeOnce()

@@ -48,10 +48,10 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
 
     private Finding? NodeDown(ObservedPod pod)
     {
-        if (observation.Nodes.FirstOrDefault(node => node.Name == pod.Node) is not { IsReady: false } node)
+        if (NodeOf(pod) is not { IsReady: false } node)
             return null;
         var since = node.Since is { } time ? $" since {Format(time)}" : "";
-        var message = HealthErrors.NodeNotReady.At($"node {node.Name}", $"The node hasn't been ready{since}.");
+        var message = HealthErrors.NodeNotReady.At(DescribeNodeOf(pod), $"The node hasn't been ready{since}.");
         return new Finding(HealthLevel.AtRisk, message) { Subjects = [pod.Name] };
     }
 
@@ -63,9 +63,15 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         var hasTunnelFailed = onNode.Any(other => other.AgentFailure is { IsNodeUnreachable: true });
         if (!hasTunnelFailed || onNode.Any(other => other.Agent is not null))
             return null;
-        var message = HealthErrors.NodeUnreachable.At($"node {pod.Node}");
+        var message = HealthErrors.NodeUnreachable.At(DescribeNodeOf(pod));
         return new Finding(HealthLevel.Unknown, message) { Subjects = [pod.Name] };
     }
+
+    private ObservedNode? NodeOf(ObservedPod pod) => observation.Nodes.FirstOrDefault(node => node.Name == pod.Node);
+
+    /// <summary>The zone shows whether several dead nodes have a common cause.</summary>
+    private string DescribeNodeOf(ObservedPod pod) =>
+        NodeOf(pod)?.Zone is { Length: > 0 } zone ? $"node {pod.Node} (zone {zone})" : $"node {pod.Node}";
 
     private Finding? CertificateInvalid(ObservedPod pod)
     {
