@@ -161,6 +161,16 @@ public sealed class CauseTests
         Assert.StartsWith($"{code} node node-2 (zone west): cache-2: ", $"{_cache.Evaluate().Findings[0]}");
     }
 
+    [Theory]
+    [InlineData(Kinds.StatefulSet)]
+    [InlineData(Kinds.Deployment)]
+    public void Evaluate_WorkloadThatOthersScaleHasNoPod_IsFailing(string kind)
+    {
+        _cache.Declare(new DeclaredObject(kind, "scaled") { Selector = TestDeployment.Labels("scaled") });
+
+        _cache.AssertFindings($"RI4933 Failing Warn {kind} scaled");
+    }
+
     /// <summary>One of the node's pods has no agent.</summary>
     [Fact]
     public void Evaluate_NodesMayNotBeRead_StillNamesTheDeadNodeOnce()

@@ -32,7 +32,10 @@ public sealed record DeclaredObject(string Kind, string Name)
     [JsonIgnore]
     public AppliedObject? Applied { get; init; }
 
-    /// <summary>The names of the pods of a StatefulSet; empty for other kinds.</summary>
+    /// <summary>Whether the object is a StatefulSet with a declared size, which gives the names of its pods.</summary>
+    internal bool HasFixedPodNames => Kind == Kinds.StatefulSet && Replicas is not null;
+
+    /// <summary>The names of the pods of a StatefulSet with a declared size; otherwise empty.</summary>
     public IEnumerable<string> PodNames =>
         Kind == Kinds.StatefulSet ? Enumerable.Range(0, Replicas ?? 0).Select(ordinal => $"{Name}-{ordinal}") : [];
 

@@ -44,11 +44,8 @@ public sealed class PodRoster
         Declared.Where(pod => ReferenceEquals(_workloadByPod[pod.Name], workload));
 
     /// <summary>The pod of a StatefulSet is known by its name, so it also counts while it has no owner.</summary>
-    private static bool IsDeclaredBy(DeclaredObject workload, ObservedPod pod)
-    {
-        var hasFixedNames = workload is { Kind: Kinds.StatefulSet, Replicas: not null };
-        return hasFixedNames ? workload.PodNames.Contains(pod.Name) : pod.Workload == workload.Name;
-    }
+    private static bool IsDeclaredBy(DeclaredObject workload, ObservedPod pod) =>
+        workload.HasFixedPodNames ? workload.PodNames.Contains(pod.Name) : pod.Workload == workload.Name;
 
     private static bool IsBehindAService(Declaration declaration, ObservedPod pod) =>
         declaration.OfKind(Kinds.Service).Any(service => service.Selects(pod.Labels));

@@ -37,7 +37,7 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
     private static IEnumerable<Finding> MissingPods(DeclaredObject workload, int size, List<ObservedPod> pods)
     {
         var missing = workload.PodNames.Except(pods.Select(pod => pod.Name));
-        if (workload.Kind == Kinds.Deployment && pods.Count < size)
+        if (!workload.HasFixedPodNames && pods.Count < size)
             missing = [$"{workload}"];
         return missing.Select(name => Finding.About(name, HealthLevel.AtRisk, HealthErrors.PodMissing));
     }
