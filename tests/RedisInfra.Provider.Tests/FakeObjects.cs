@@ -68,6 +68,9 @@ internal sealed class FakeObjects : IKubernetesObjects
         return Forbidden.Contains(value.Kind) ? throw NotAllowed : Standing.GetValueOrDefault(value.DisplayName);
     }
 
+    public Task<JsonObject?> GetMetadataAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
+        GetAsync(value, cancellationToken);
+
     public async Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken)
     {

@@ -8,6 +8,13 @@ public sealed partial class KubeClient
 {
     private const int PageSize = 500;
 
+    /// <summary>
+    /// Asks for the metadata of an object, or else for the whole object. See
+    /// https://kubernetes.io/docs/reference/using-api/api-concepts/#metadata-only-fetches.
+    /// </summary>
+    private const string AcceptMetadata =
+        "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1, application/json";
+
     /// <summary>An object; null when it doesn't exist.</summary>
     /// <param name="apiVersion">Group and version, for example <c>apps/v1</c>.</param>
     /// <param name="namespace">Its namespace; null: the client's own (ignored for cluster-wide kinds).</param>
@@ -17,6 +24,27 @@ public sealed partial class KubeClient
     {
         var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
         return await TryGetPathAsync(resource.Path(ResolveNamespace(@namespace), name), cancellationToken);
+    }
+
+    /// <summary>
+    /// An object with only its field <c>metadata</c>; null when it doesn't exist. This needs the same RBAC permission
+    /// as reading the whole object.
+    /// </summary>
+    /// <exception cref="KubeException">The server refused.</exception>
+    public async Task<JsonObject?> GetMetadataAsync(
+        string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken)
+    {
+        var resource = await ResolveAsync(apiVersion, kind, cancellationToken);
+        var path = resource.Path(ResolveNamespace(@namespace), name);
+        try
+        {
+            return await SendAsync(
+                HttpMethod.Get, path, null, isIdempotent: true, cancellationToken, accept: AcceptMetadata);
+        }
+        catch (KubeException exception) when (exception.IsNotFound)
+        {
+            return null;
+        }
     }
 
     /// <summary>The selected objects of a kind, read page by page.</summary>

@@ -183,9 +183,10 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     private async Task<JsonObject> SendAsync(
         HttpMethod method, string path, JsonObject? body, bool isIdempotent, CancellationToken cancellationToken,
-        string mediaType = MediaTypeNames.Application.Json, Action<string>? warned = null)
+        string mediaType = MediaTypeNames.Application.Json, Action<string>? warned = null,
+        string accept = MediaTypeNames.Application.Json)
     {
-        using var response = await OpenAsync(method, path, body, isIdempotent, cancellationToken, mediaType);
+        using var response = await OpenAsync(method, path, body, isIdempotent, cancellationToken, mediaType, accept);
         foreach (var warning in response.Headers.Warning)
         {
             warned?.Invoke(Regex.Replace(warning.Text[1..^1], @"\\(.)", "$1")); // it is quoted
@@ -218,7 +219,7 @@ public sealed partial class KubeClient : IAsyncDisposable
     /// <summary>Sends a request, and returns the response with its body unread. Throws for an error status.</summary>
     private async Task<HttpResponseMessage> OpenAsync(
         HttpMethod method, string path, JsonObject? body, bool isIdempotent, CancellationToken cancellationToken,
-        string mediaType = MediaTypeNames.Application.Json)
+        string mediaType = MediaTypeNames.Application.Json, string accept = MediaTypeNames.Application.Json)
     {
         ObjectDisposedException.ThrowIf(_disposed != 0, this);
         var bytes = body is null ? null : Encoding.UTF8.GetBytes(body.ToJsonString());
@@ -227,7 +228,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         {
             response = await WithDeadlineAsync(
                 deadline => _retry.SendAsync(
-                    attempt => _http.SendAsync(Request(method, path, bytes, mediaType), attempt),
+                    attempt => _http.SendAsync(Request(method, path, bytes, mediaType, accept), attempt),
                     isIdempotent, deadline),
                 cancellationToken);
         }
@@ -272,11 +273,12 @@ public sealed partial class KubeClient : IAsyncDisposable
         return KubeErrors.OneLine(exception.Message);
     }
 
-    private HttpRequestMessage Request(HttpMethod method, string path, byte[]? body, string mediaType)
+    private HttpRequestMessage Request(
+        HttpMethod method, string path, byte[]? body, string mediaType, string accept = MediaTypeNames.Application.Json)
     {
         // HTTP/2 where the server has it: watches and requests then share a connection.
         var request = new HttpRequestMessage(method, new Uri(_server, path)) { Version = HttpVersion.Version20 };
-        request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue(MediaTypeNames.Application.Json));
+        request.Headers.Accept.ParseAdd(accept);
         if (body is not null)
         {
             request.Content = new ByteArrayContent(body);

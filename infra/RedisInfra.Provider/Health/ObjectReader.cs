@@ -4,11 +4,13 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -157,10 +159,19 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
                 }
 
                 var address = new KubeObjectRef(version, kind, otherNamespace ?? @namespace, name, "");
-                if (await objects.GetAsync(address, deadline) is { } item)
+                var item = kind == Kinds.Secret && IsAgentProgram(name)
+                    ? await objects.GetMetadataAsync(address, deadline)
+                    : await objects.GetAsync(address, deadline);
+                if (item is not null)
                     _found[(kind, name)] = item;
             },
             cancellationToken);
+
+    /// <summary>The Secret with the agent's program is large, and the rules only use its metadata.</summary>
+    private bool IsAgentProgram(string secret) => Pods
+        .Where(pod => PodAgent.ContainerIn(pod.Spec) is not null)
+        .SelectMany(pod => pod.Volumes())
+        .Any(volume => volume.Name == PodLayout.Agent && volume.Secret?.SecretName == secret);
 
     private async Task RequestAsync(
         string kind, string? name, Func<CancellationToken, Task> request, CancellationToken cancellationToken)

@@ -12,6 +12,9 @@ internal interface IKubernetesObjects : IAsyncDisposable
     /// <summary>The object; null when it doesn't exist.</summary>
     Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken);
 
+    /// <summary>The object without its content, which may be large; null when it doesn't exist.</summary>
+    Task<JsonObject?> GetMetadataAsync(KubeObjectRef value, CancellationToken cancellationToken);
+
     /// <summary>
     /// The namespace's objects of a kind that match the label selector; all of them if the selector is null.
     /// </summary>

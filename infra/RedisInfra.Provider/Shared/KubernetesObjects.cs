@@ -28,6 +28,9 @@ internal sealed class KubernetesObjects : IKubernetesObjects
     public Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
         _client.GetAsync(value.ApiVersion, value.Kind, value.Namespace, value.Name, cancellationToken);
 
+    public Task<JsonObject?> GetMetadataAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
+        _client.GetMetadataAsync(value.ApiVersion, value.Kind, value.Namespace, value.Name, cancellationToken);
+
     public async Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken) =>
         (await _client.ListAsync(apiVersion, kind, null, new KubeSelector(labels), cancellationToken)).Items;

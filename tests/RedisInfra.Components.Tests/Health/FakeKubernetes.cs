@@ -99,6 +99,9 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
         return Task.FromResult(isThere ? found : null);
     }
 
+    public Task<JsonObject?> GetMetadataAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
+        GetAsync(value, cancellationToken);
+
     public Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<JsonObject>>([.. OfKind(kind).Where(value => value.Namespace() == @namespace)]);

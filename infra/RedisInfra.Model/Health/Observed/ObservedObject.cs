@@ -5,7 +5,10 @@ using RedisInfra.Model.Rollout;
 namespace RedisInfra.Model.Health.Observed;
 
 /// <summary>A Kubernetes object that exists.</summary>
-/// <param name="Content">The whole object, for a comparison with its manifest. It may contain passwords.</param>
+/// <param name="Content">
+/// The whole object, for a comparison with its manifest. It may contain passwords. The Secret with the agent's program
+/// may only have its metadata.
+/// </param>
 public sealed record ObservedObject(string Kind, string Name, string Uid, JsonObject Content)
 {
     /// <summary>Whether the object is marked for deletion.</summary>
