@@ -22,7 +22,7 @@ internal sealed class Inventory
     private static readonly ConditionalWeakTable<Resource, Inventory> s_byComponent = [];
 
     private readonly List<ResourceTransformationArgs> _children = [];
-    private readonly List<DeclaredObject> _ofOwnProvider = [];
+    private readonly List<DeclaredObject> _providerObjects = [];
     private readonly Dictionary<string, int> _sizes = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
 
@@ -33,7 +33,7 @@ internal sealed class Inventory
 
     public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
 
-    /// <summary>The transformation that adds a child.</summary>
+    /// <summary>Records a child. It is registered as a transformation, but changes nothing.</summary>
     public ResourceTransformationResult? Add(ResourceTransformationArgs child)
     {
         _children.Add(child);
@@ -41,9 +41,9 @@ internal sealed class Inventory
     }
 
     /// <summary>Adds an object that a resource of our provider creates.</summary>
-    public void Add(DeclaredObject declared) => _ofOwnProvider.Add(declared);
+    public void Add(DeclaredObject declared) => _providerObjects.Add(declared);
 
-    /// <summary>Sets the size of a StatefulSet whose input is the output of a drain.</summary>
+    /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>
     public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
 
     /// <summary>Says that all children are declared.</summary>
@@ -64,7 +64,7 @@ internal sealed class Inventory
     private async Task<Declaration> ReadAsync()
     {
         var ownNamespace = await _namespace.Task.ConfigureAwait(false);
-        var objects = new List<DeclaredObject>(_ofOwnProvider);
+        var objects = new List<DeclaredObject>(_providerObjects);
         foreach (var child in _children)
         {
             // A Service that the deployment only keeps for its successor may lead anywhere.
@@ -74,7 +74,7 @@ internal sealed class Inventory
             {
                 var isElsewhere = id.Namespace.Length > 0 && id.Namespace != ownNamespace;
                 var declared = new DeclaredObject(id.Kind, id.Name) { Namespace = isElsewhere ? id.Namespace : null };
-                objects.Add(await WithPodsAsync(declared, child).ConfigureAwait(false));
+                objects.Add(await WithSelectorAndSizeAsync(declared, child).ConfigureAwait(false));
             }
         }
 
@@ -89,7 +89,8 @@ internal sealed class Inventory
         return await Inputs.KnownValueAsync<ImmutableArray<ObjectId>>(ids).ConfigureAwait(false) ?? [];
     }
 
-    private async Task<DeclaredObject> WithPodsAsync(DeclaredObject declared, ResourceTransformationArgs child)
+    private async Task<DeclaredObject> WithSelectorAndSizeAsync(
+        DeclaredObject declared, ResourceTransformationArgs child)
     {
         var labels = child.Args switch
         {

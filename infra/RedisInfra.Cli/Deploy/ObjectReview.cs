@@ -67,7 +67,7 @@ internal sealed record ObjectReview(
     private static async Task<ObjectReview> ObserveOneAsync(
         DeployedComponent deployment, CancellationToken cancellationToken)
     {
-        // Without the identity, the objects of another cluster could be taken for those of the deployment.
+        // Without the identity, objects in another cluster could be mistaken for the deployment's objects.
         if (deployment is not { Location: { Identity: not null } location, Declaration: { } declaration })
             return None;
         try

@@ -11,7 +11,7 @@ namespace RedisInfra.Cli.Deployed;
 /// <summary>The backups of a deployment, or of one of its pools, in a stack's state.</summary>
 /// <param name="CronJob">The name of the CronJob that takes them.</param>
 /// <param name="Target">The backup storage.</param>
-/// <param name="Pods">Its cluster and namespace.</param>
+/// <param name="Pods">The cluster and the namespace of the CronJob.</param>
 internal sealed record DeployedBackups(string CronJob, string Target, PodLocation Pods)
 {
     private const string ResourceType = "redisinfra:index:BackupCheck";
@@ -19,7 +19,7 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
     /// <summary>The name of the deployment, or "name-pool".</summary>
     public string Name => CronJob[..CronJob.LastIndexOf('-')];
 
-    /// <summary>Null for other resources.</summary>
+    /// <summary>Reads the backups from a BackupCheck resource; null for other resources.</summary>
     public static DeployedBackups? From(StateResource resource)
     {
         if (resource.Type != ResourceType || PodLocation.Read(resource.Inputs["kubernetes"]) is not { } location)
@@ -29,7 +29,7 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
     }
 
     /// <summary>The CronJob of the backups, or the CronJob of their test restores.</summary>
-    /// <exception cref="DiagnosticException">It doesn't exist.</exception>
+    /// <exception cref="DiagnosticException">The CronJob doesn't exist.</exception>
     public async Task<JsonObject> GetAsync(KubeClient client, bool isTest, CancellationToken cancellationToken) =>
         await client.GetAsync(
             BackupJob.ApiVersion, "CronJob", null, isTest ? BackupLayout.TestOf(CronJob) : CronJob, cancellationToken)

@@ -29,7 +29,7 @@ internal sealed class DeployedComponent
     private readonly StateResource _component;
     private readonly ILookup<string, StateResource> _byParent;
 
-    /// <summary>All resources below the component, including those of nested components.</summary>
+    /// <summary>All resources below the component, including the resources of nested components.</summary>
     private readonly List<StateResource> _resources;
 
     private DeployedComponent(StateResource component, ILookup<string, StateResource> byParent)
@@ -47,7 +47,7 @@ internal sealed class DeployedComponent
     /// <summary>Null until the preflight of the first update has passed.</summary>
     public PodLocation? Location { get; }
 
-    /// <summary>The objects, each as Pulumi has applied it. Null like <see cref="Location"/>.</summary>
+    /// <summary>The objects, each as Pulumi has applied it. Null until the first preflight has passed.</summary>
     public Declaration? Declaration { get; }
 
     public bool IsStandalone => _component.Type == StandaloneType;
@@ -85,7 +85,7 @@ internal sealed class DeployedComponent
         return component.Type == StandaloneType ? types.Intersect(s_workloadTypes).Any() : types.Contains(TopologyType);
     }
 
-    /// <summary>Not every resource has the identity and the CA, so they come from the first that has them.</summary>
+    /// <summary>The preflight may lack the cluster identity and the CA, so other children supply them.</summary>
     private PodLocation? ReadLocation(StateResource? preflight)
     {
         if (PodLocation.Read(preflight?.Inputs["kubernetes"]) is not { } location)
@@ -123,8 +123,9 @@ internal sealed class DeployedComponent
     {
         // The items of a list have no apiVersion and kind, and the status isn't declared.
         "apiVersion" or "kind" or "status" => false,
-        // It is compared as the API server has stored it.
+        // The API server stores stringData as data, so the comparison needs that output.
         "stringData" => outputs["data"] is not null,
+        // Inputs that begin with two underscores are Pulumi's own, and no fields of the object.
         _ => !input.StartsWith("__", StringComparison.Ordinal),
     };
 

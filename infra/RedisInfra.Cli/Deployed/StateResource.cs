@@ -31,19 +31,18 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
         return [.. current.Select(entry => Read(entry, pending.Contains((string?)entry["urn"])))];
     }
 
-    /// <summary>Whether two exports have the same resources and operations. Their manifests may differ.</summary>
+    /// <summary>Whether two exports have the same resources and operations. Their timestamps may differ.</summary>
     public static bool AreSameIn(JsonNode state, JsonNode other)
     {
         string[] parts = ["resources", "pending_operations"];
         return parts.All(part => JsonNode.DeepEquals(state["deployment"]?[part], other["deployment"]?[part]));
     }
 
-    /// <summary>Adds the output <see cref="IdentityName"/> to the input <c>kubernetes</c>, where it is read.</summary>
-    public StateResource In(JsonNode? identity)
+    /// <summary>Copies a cluster identity into the input <c>kubernetes</c>, for <see cref="PodLocation"/>.</summary>
+    public void SetIdentity(JsonNode? identity)
     {
         if (identity is not null && Inputs["kubernetes"] is JsonObject kubernetes)
             kubernetes[IdentityName] = identity.DeepClone();
-        return this;
     }
 
     /// <summary>Hides the inputs and outputs, because they include passwords.</summary>
@@ -62,7 +61,8 @@ internal sealed record StateResource(string Urn, string Type, string Parent, Jso
         {
             Outputs = isOutdated ? new JsonObject() : outputs,
         };
-        return resource.In(outputs[IdentityName]);
+        resource.SetIdentity(outputs[IdentityName]);
+        return resource;
     }
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace RedisInfra.Cli.Status;
 internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments)
 {
     /// <summary>The pods of all deployments with Redis.</summary>
-    public ImmutableArray<DeployedPods> Groups { get; init; } = [];
+    public ImmutableArray<DeployedPods> RedisPods { get; init; } = [];
 
     public ImmutableArray<DeployedBackups> Backups { get; init; } = [];
 
@@ -17,7 +17,7 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
     /// <summary>
     /// Whether any deployment names no kubeconfig and no context, and so uses the user's current context.
     /// </summary>
-    public bool UseCurrentContext =>
+    public bool UsesCurrentContext =>
         Deployments.Any(deployment => deployment.Location is { Kubeconfig: null, Context: null });
 
     /// <summary>Finds the deployments among a state's resources.</summary>
@@ -25,7 +25,7 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
     {
         return new(DeployedComponent.AllIn(resources))
         {
-            Groups = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
+            RedisPods = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
             Locations = LocationsIn(resources).GroupBy(WithoutDetails).Select(PreferWithIdentity),
             Backups = [.. resources.Select(DeployedBackups.From).OfType<DeployedBackups>()],
         };

@@ -27,10 +27,10 @@ internal static class StateReader
     public static async Task FindClusterAsync(
         IAnsiConsole console, StackRecords records, CancellationToken cancellationToken)
     {
-        if (!records.UseCurrentContext)
+        if (!records.UsesCurrentContext)
             return;
 
-        // Messages don't go to the output, which is one document with --json.
+        // Messages go to stderr, because with --json, stdout must be a single document.
         await new ClusterGuard(new ClusterProbe(console)).EnsureAsync(
             new ClusterRequest("status", null, null, Yes: false, MayAsk: false, Console.Error.WriteLine),
             cancellationToken);

@@ -46,7 +46,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         _ => throw new ArgumentOutOfRangeException(nameof(topology)),
     };
 
-    /// <summary>Also has the pods that shouldn't exist, because clients reach them, too.</summary>
+    /// <summary>The table also lists pods that shouldn't exist, because clients reach them, too.</summary>
     private StatusTable StandaloneTable(string name, PodLocation location, Declaration declaration)
     {
         var existing = new PodRoster(declaration, observation.Pods).All.Where(pod => pod.IsDataServer);
@@ -145,8 +145,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
     {
         var spec = pool.Declared;
         var selector = spec.Proxies.Split(',');
-        var proxies = observation.Pods
-            .Where(pod => !selector.Except(pod.Labels.Select(label => $"{label.Key}={label.Value}")).Any()).ToList();
+        var proxies = observation.Pods.Where(pod => HasLabels(pod, selector)).ToList();
         var openness = pool.Fence is { IsClosed: true } ? "closed" : "open";
         var fenceText = pool.Fence is { } fence
             ? $"generation {fence.Generation} is {openness}"
@@ -158,6 +157,13 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
             .ToDictionary(pair => pair.First.Name, pair => pair.Second);
         var rows = spec.Ring.Servers.Zip(pool.Shards, (shard, answer) => ShardRow(shard, shares[shard.Name], answer));
         return new("pool", spec.Name, summary, [.. rows]);
+    }
+
+    /// <param name="labels">Each label as "key=value".</param>
+    private static bool HasLabels(ObservedPod pod, IEnumerable<string> labels)
+    {
+        var own = pod.Labels.Select(label => $"{label.Key}={label.Value}").ToHashSet();
+        return own.IsSupersetOf(labels);
     }
 
     private StatusCell[] ShardRow(RingServer shard, double share, ShardAnswer answer)

@@ -19,7 +19,7 @@ internal static class DamagedServers
     {
         List<DamagedServer> damaged = [];
         List<Diagnostic> others = [];
-        foreach (var (location, selector) in records.Groups)
+        foreach (var (location, selector) in records.RedisPods)
         {
             await using var client = await location.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync<V1Pod>(location.Namespace, selector, cancellationToken);

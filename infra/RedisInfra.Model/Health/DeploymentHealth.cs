@@ -9,9 +9,9 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Health;
 
 /// <summary>
-/// The comparison of a deployment with its declaration, which <c>status</c>, the preview and <c>up</c> share. It is
-/// closed: a deployment is only ok if everything that is declared exists and works, nothing else serves its clients or
-/// uses its volumes, and all of that could be checked. Pure.
+/// The comparison of a deployment with its declaration, which <c>status</c>, the preview and <c>up</c> share. A
+/// deployment is only ok if everything that is declared exists and works, nothing else serves its clients or uses its
+/// volumes, and all of that could be checked. Pure.
 /// </summary>
 /// <param name="Findings">The findings, each cause before its consequences.</param>
 public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
@@ -35,7 +35,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         return Evaluate(last.WithoutServicesGivenUpBy(target).With(existing), observation);
     }
 
-    /// <summary>Merges equal findings, also from several deployments, and puts those about nodes first.</summary>
+    /// <summary>Merges equal findings, also from several deployments. Dead nodes come first, and notes last.</summary>
     public static DeploymentHealth Combine(IEnumerable<Finding> findings) => new(
     [
         .. Finding.Merge(findings).OrderBy(finding => !IsAboutADeadNode(finding))
@@ -43,7 +43,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     ]);
 
     /// <summary>The reasons why <c>up</c> must not begin.</summary>
-    /// <param name="target">What is declared now. Servers that it has adopted aren't removed.</param>
+    /// <param name="target">What is declared now. A surplus server that it declares isn't removed.</param>
     /// <param name="allowDataLoss">The codes with which the user has given consent.</param>
     public IEnumerable<Diagnostic> Refusals(Declaration target, string allowDataLoss)
     {
@@ -89,7 +89,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             return Finding.About(subject, HealthLevel.Unknown, HealthErrors.ObjectsUnchecked, text);
         }
 
-        // Many users only have permissions in their namespace, and the pods show most of what these objects would.
+        // Many users only have permissions in their namespace, and pods show most faults of nodes and volumes.
         var level = Kinds.IsClusterWide(gap.Kind) ? HealthLevel.Ok : HealthLevel.Unknown;
         return Finding.About(
             subject, level, HealthErrors.PermissionMissing, $"Reading this needs the RBAC permission {permission}.");

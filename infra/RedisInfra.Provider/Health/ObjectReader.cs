@@ -18,8 +18,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Provider.Health;
 
 /// <summary>
-/// Reads the Kubernetes objects of one observation, in two rounds of concurrent requests: first the objects that the
-/// declaration names, and then the objects that their pods name. A request that fails becomes a <see cref="Gap"/>.
+/// Reads the Kubernetes objects of one observation: first the pods and the declared objects, then the PVCs, and at last
+/// the Secrets, nodes and volumes that the pods use. A request that fails becomes a <see cref="Gap"/>.
 /// </summary>
 internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace, TimeProvider time)
 {

@@ -113,7 +113,7 @@ internal static class ObservedModels
             .Select(validity => new ObservedCertificate(secret.Name(), key, validity.NotBefore, validity.NotAfter));
     }
 
-    /// <summary>Text that isn't a certificate gives nothing. The servers then refuse it, and say so.</summary>
+    /// <summary>The validity of each certificate. Malformed PEM gives none, because the servers report it.</summary>
     private static List<(DateTime NotBefore, DateTime NotAfter)> ReadPem(string pem)
     {
         var certificates = new X509Certificate2Collection();

@@ -66,7 +66,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             secure = new SecureConnector(connector, TlsSettings.FromSecret(files));
         }
 
-        // The connector has its own limit for the tunnel, which must end first to mark the node as unreachable.
+        // The connector's own time limit must expire first, so that the connector marks the node as unreachable.
         var access = topology.Access with { ConnectTimeout = 2 * Timeout, CommandTimeout = Timeout };
         return topology.Spec switch
         {

@@ -32,7 +32,7 @@ public sealed class DeployedComponentTests
 
         Assert.Equal(
             new PodLocation("default", null, null) { CaSecret = "ca", Identity = "the-identity" }, Deployment.Location);
-        Assert.True(new StackRecords(_state.Deployments).UseCurrentContext);
+        Assert.True(new StackRecords(_state.Deployments).UsesCurrentContext);
     }
 
     [Fact]

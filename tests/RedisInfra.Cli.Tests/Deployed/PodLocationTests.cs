@@ -17,7 +17,8 @@ public sealed class PodLocationTests
         {
             var kubernetes = new JsonObject { ["namespace"] = "default", ["kubeconfig"] = server.Kubeconfig };
             var resource = new StateResource("urn", "type", "", new JsonObject { ["kubernetes"] = kubernetes });
-            return PodLocation.Read(resource.In(identity).Inputs["kubernetes"])!;
+            resource.SetIdentity(identity);
+            return PodLocation.Read(resource.Inputs["kubernetes"])!;
         }
 
         await using var client = await Recorded("the-identity").ConnectAsync(deadline.Token);

@@ -39,7 +39,7 @@ public sealed class UncheckedTests
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
         var records =
-            StackRecords.From([]) with { Groups = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
+            StackRecords.From([]) with { RedisPods = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
         var output = new StringWriter();
 
         var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, null, yes: true, default);

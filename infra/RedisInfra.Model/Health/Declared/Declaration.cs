@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Health.Declared;
 /// <summary>The Kubernetes objects of a deployment, including the objects of its nested components.</summary>
 public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
 {
-    /// <summary>The name of the input of Preflight and HealthCheck that holds the declaration.</summary>
+    /// <summary>The name of the input of the Preflight that holds the declaration.</summary>
     public const string InputName = "declaration";
 
     /// <summary>The StatefulSets and Deployments.</summary>

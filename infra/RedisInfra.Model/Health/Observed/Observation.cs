@@ -11,8 +11,8 @@ namespace RedisInfra.Model.Health.Observed;
 public sealed record Observation(DateTimeOffset Time)
 {
     /// <summary>
-    /// The declared objects that exist, the Secrets that the deployment's pods mount, and all workloads, Services and
-    /// PodDisruptionBudgets of the namespace.
+    /// The declared objects that exist, the Secrets that the deployment's pods mount, and all workloads, CronJobs,
+    /// Services and PodDisruptionBudgets of the namespace, as far as the deployment has objects of that kind itself.
     /// </summary>
     public ImmutableArray<ObservedObject> Objects { get; init; } = [];
 
@@ -40,7 +40,7 @@ public sealed record Observation(DateTimeOffset Time)
     public ObservedObject? Find(string kind, string name) =>
         Objects.FirstOrDefault(found => found.Kind == kind && found.Name == name);
 
-    /// <summary>Whether the objects of a kind could be read, or at least the one with this name.</summary>
+    /// <summary>Whether the named object could be read; without a name, whether the kind could be read.</summary>
     public bool Knows(string kind, string? name = null) =>
         !Gaps.Any(gap => gap.Kind == kind && (gap.Name is null || gap.Name == name));
 }

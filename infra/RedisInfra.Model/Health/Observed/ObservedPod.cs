@@ -43,13 +43,13 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The Secrets without which the pod can't start.</summary>
     public ImmutableArray<string> MountedSecrets { get; init; } = [];
 
-    /// <summary>The agent's answer to <see cref="AgentCall.CheckHealth"/>; null if it wasn't asked.</summary>
+    /// <summary>The agent's answer to <see cref="AgentCall.CheckHealth"/>; null if there is none.</summary>
     public AgentReply? Agent { get; init; }
 
     /// <summary>The users and settings that were changed in the running server; empty if it wasn't asked.</summary>
     public IReadOnlyList<ManualChange> ManualChanges { get; init; } = [];
 
-    /// <summary>The reason why the agent was asked in vain; null if it has answered, or wasn't asked.</summary>
+    /// <summary>The reason why a call to the agent has failed; null if none has failed.</summary>
     public AgentFailure? AgentFailure { get; init; }
 
     /// <summary>Whether the pod's server can have data, unlike a Sentinel or a proxy.</summary>

@@ -77,7 +77,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         };
     }
 
-    /// <summary>Whether the pod may have data that no declared server has. A server that doesn't say counts.</summary>
+    /// <summary>Whether the pod may have data that no declared server has, or its server doesn't answer.</summary>
     private static bool MayHaveOwnWrites(ObservedPod pod)
     {
         if (!pod.IsDataServer)
@@ -125,7 +125,8 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
 
     /// <summary>
     /// The selector also counts, and not only the endpoints: an old server that isn't ready now may have taken writes,
-    /// and the endpoints may be unreadable.
+    /// and the endpoints may be unreadable. The consent to switch an alias isn't based on this list, but on the
+    /// provider's AliasServices, which also knows the routes of the last update, and aliases in other namespaces.
     /// </summary>
     private List<(string Name, string Uid)> ForeignTargets(ObservedObject service)
     {

@@ -5,8 +5,8 @@ namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>One cause for which a deployment isn't ok, or a note.</summary>
 /// <param name="Message">
-/// The message without the names of <see cref="Subjects"/>, so that the findings of many pods can be merged. Its place
-/// is "" if the subjects are the place.
+/// The message without the names of <see cref="Subjects"/>, so that the findings of many pods can be merged. If its
+/// <c>Where</c> is "", the subjects are filled in there.
 /// </param>
 public sealed record Finding(HealthLevel Level, Diagnostic Message)
 {
@@ -33,7 +33,7 @@ public sealed record Finding(HealthLevel Level, Diagnostic Message)
     /// <inheritdoc/>
     public override string ToString() => ToDiagnostic().ToString();
 
-    /// <summary>Merges the findings that have the same message. Each stays in the place of the first.</summary>
+    /// <summary>Merges the findings that have the same message. The messages keep their order.</summary>
     public static IEnumerable<Finding> Merge(IEnumerable<Finding> findings)
     {
         foreach (var same in findings.GroupBy(finding => (finding.Message, finding.Action, finding.Loss)))

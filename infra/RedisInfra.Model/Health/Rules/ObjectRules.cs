@@ -117,7 +117,7 @@ internal static class ObjectRules
         return changed with { Action = UpAction.Fail, Message = changed.Message with { Remedy = remedy } };
     }
 
-    /// <summary>The resource that keeps the object compares its content, and reverts the change.</summary>
+    /// <summary>This finding needs no action: the resource that has written the object reverts the change.</summary>
     public static Finding Edited(ObservedObject found) => Finding.About(
         $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, $"Its content was changed{By(found)}.",
         remedy: "Run `redisinfra up`, which reverts that. Remove keys or fields that were added with kubectl edit.");
@@ -152,7 +152,7 @@ internal static class ObjectRules
     private static Finding? ChangeSince(AppliedObject applied, DeclaredObject declared, ObservedObject found)
     {
         var changes = new FieldChanges(applied, found.Content);
-        var paths = changes.Paths.Where(path => !HasOwnRule(declared, path)).ToList();
+        var paths = changes.Paths.Where(path => !IsExempt(declared, path)).ToList();
         if (paths.Find(path => IsImmutable(found.Kind, path)) is { } immutable)
             return NeedsReplacement(found, immutable);
         if (paths.Count > 0)
@@ -175,7 +175,8 @@ internal static class ObjectRules
         return Finding.About($"{found}", level, HealthErrors.StateOutdated) with { Action = UpAction.Revert };
     }
 
-    private static bool HasOwnRule(DeclaredObject declared, string path) =>
+    /// <summary>Whether another rule reports a change of the field, or the field is allowed to change.</summary>
+    private static bool IsExempt(DeclaredObject declared, string path) =>
         path is "spec.replicas" or "spec.suspend" or "spec.paused"
         || (declared.Selector is not null && path.StartsWith("spec.selector", StringComparison.Ordinal))
         // Kubernetes and storage drivers change the size and the binding of volumes.

@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Health.Rules;
 /// <summary>What works now, but wouldn't survive the next restart, or the next weeks.</summary>
 internal sealed class RiskRules(Declaration declaration, Observation observation, PodRoster roster)
 {
-    /// <summary>The last third of a company's CA lasts for years, and the deployment isn't at risk all along.</summary>
+    /// <summary>A certificate is a risk in the last third of its lifetime, but for a CA that can be years.</summary>
     private static readonly TimeSpan s_maxCaNotice = TimeSpan.FromDays(180);
 
     public IEnumerable<Finding> Check() =>
@@ -80,7 +80,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
 
     private Finding? FailingBackups(JobHistory history)
     {
-        // A suspended CronJob has its own finding, which is the cause of this one.
+        // A suspended CronJob has its own finding, which names the cause.
         if (observation.Find(Kinds.CronJob, history.Name) is { IsSuspended: true })
             return null;
         var isTest = declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.TestOf(other.Name) == history.Name);

@@ -17,6 +17,7 @@ internal static class ServerRules
     /// <summary>A disk with less room can't take the next rewrite of a small AOF.</summary>
     private const long MinFreeBytes = 1 << 20;
 
+    /// <summary>A disk with less room is nearly full if it is also above <see cref="NearlyFullPercent"/>.</summary>
     private const long AmpleFreeBytes = 2L << 30;
 
     /// <summary>A replica that works is only behind by the writes that are on their way.</summary>
@@ -82,14 +83,14 @@ internal static class ServerRules
 
         if (info is null)
             yield break;
-        foreach (var finding in FindRisks(pod.Name, health, info))
+        foreach (var finding in FindRisksInInfo(pod.Name, health, info))
             yield return finding;
 
         Finding Risk(DiagnosticDescriptor error, string text) =>
             Finding.About(pod.Name, HealthLevel.AtRisk, error, text);
     }
 
-    private static IEnumerable<Finding> FindRisks(string pod, HealthReport health, InfoText info)
+    private static IEnumerable<Finding> FindRisksInInfo(string pod, HealthReport health, InfoText info)
     {
         var connections = info.Number("connected_clients") + info.Number("cluster_connections");
         if (IsNearlyFull(connections, info.Number("maxclients")))
