@@ -53,7 +53,8 @@ internal sealed record ObjectReview(
         var refreshable = declaration.Objects
             .Where(declared => declared.Applied is not null || Kinds.IsOptional(declared.Kind))
             .Select(declared => declared.ToString());
-        var changes = findings.Where(finding => finding.Message.Is(HealthErrors.ObjectChanged));
+        var changes = findings.Where(
+            finding => finding.Message.Is(HealthErrors.ObjectChanged) || finding.Message.Is(HealthErrors.FieldsAdded));
         var mayLoseWrites = findings.Any(finding => finding.Action == UpAction.RevertWithConsent);
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return new(

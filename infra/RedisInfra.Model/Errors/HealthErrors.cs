@@ -82,6 +82,13 @@ public static class HealthErrors
         Cause: "The following errors say why.",
         Remedy: "Correct them, and run up again. Plain pulumi only repairs objects with --refresh.");
 
+    public static readonly DiagnosticDescriptor FieldsAdded = new(
+        "RI4913",
+        Text: "Somebody has added fields to an object that aren't declared.",
+        Cause: "`up` doesn't remove such fields.",
+        Remedy: "Declare them, or remove them with kubectl edit. Before you edit a workload, read "
+            + "docs/explanation/health.md, because that can restart its pods without a check of their data.");
+
     public static readonly DiagnosticDescriptor SurplusPod = new(
         "RI4920",
         Text: "The pod isn't declared: its workload was scaled by hand.",

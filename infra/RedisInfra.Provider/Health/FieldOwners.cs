@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Provider.Health;
@@ -14,6 +15,11 @@ namespace RedisInfra.Provider.Health;
 internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
 {
     private static readonly string s_providerManager = new ApplyOptions().FieldManager;
+
+    /// <summary>
+    /// A manager that has written a whole object owns the map of its labels ("."), or a label that no edit adds.
+    /// </summary>
+    private static readonly string[] s_labelsOfWholeObjects = [".", "f:app.kubernetes.io/instance", "f:helm.sh/chart"];
 
     public bool HasPulumi => entries.Any(IsPulumi);
 
@@ -46,11 +52,27 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
         .Where(fields => fields?["f:metadata"]?["f:annotations"]?[$"f:{TemplateAnnotation.Key}"] is not null)
         .Select(fields => fields?["f:spec"]?["f:template"]);
 
+    /// <summary>The managers other than Pulumi and our provider that own fields in the spec.</summary>
+    public IEnumerable<ObservedEditor> SpecEditors => Editors.Select(ReadSpecEditor).OfType<ObservedEditor>();
+
     private IEnumerable<V1ManagedFieldsEntry> Editors =>
         entries.Where(entry => !IsPulumi(entry) && entry.Manager != s_providerManager && ContentOf(entry).Any());
 
     /// <param name="path">The path of a field in the spec: "spec.replicas".</param>
     public bool IsOwnedByPulumi(string path) => entries.Where(IsPulumi).SelectMany(ContentOf).Contains(path);
+
+    private static ObservedEditor? ReadSpecEditor(V1ManagedFieldsEntry entry)
+    {
+        var fields = entry.FieldsV1 is JsonElement json ? JsonNode.Parse(json.GetRawText()) : null;
+        if (fields?["f:spec"] is not JsonObject spec)
+            return null;
+
+        var labels = fields["f:metadata"]?["f:labels"];
+        return new ObservedEditor(entry.Manager ?? "", spec)
+        {
+            WroteWholeObject = s_labelsOfWholeObjects.Any(label => labels?[label] is not null),
+        };
+    }
 
     /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
     private static bool IsPulumi(V1ManagedFieldsEntry entry) =>

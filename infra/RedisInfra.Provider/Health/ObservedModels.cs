@@ -33,6 +33,7 @@ internal static class ObservedModels
             IsScaledByPulumi = owners.IsOwnedByPulumi("spec.replicas"),
             IsEditedAfterProvider = owners.IsEditedAfterProvider,
             ChangedBy = owners.LastEditor,
+            Editors = [.. owners.SpecEditors],
         };
         return kind switch
         {

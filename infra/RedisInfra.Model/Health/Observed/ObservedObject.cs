@@ -45,6 +45,9 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
     /// <summary>The field manager that has last changed the content, such as "kubectl-edit"; null if unknown.</summary>
     public string? ChangedBy { get; init; }
 
+    /// <summary>The other managers that own fields in the spec.</summary>
+    public ImmutableArray<ObservedEditor> Editors { get; init; } = [];
+
     /// <summary>Whether a pod with these labels matches the selector.</summary>
     public bool Selects(IReadOnlyDictionary<string, string> labels) =>
         Selector is { } terms && terms.All(term => term.IsMetBy(labels));

@@ -5,8 +5,8 @@ using RedisInfra.Model.Shared;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>
-/// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added don't
-/// count, because an apply doesn't remove them, except in selectors.
+/// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added are left
+/// to <see cref="AddedFields"/>, because an apply doesn't remove them, except in selectors.
 /// </summary>
 internal sealed class FieldChanges
 {
@@ -77,5 +77,5 @@ internal sealed class FieldChanges
 
     private static string? NameOf(JsonNode? item) => ((item as JsonObject)?["name"] as JsonValue)?.ToString();
 
-    private static bool IsEncrypted(JsonNode? node) => node is JsonObject map && map.ContainsKey(PulumiSecret.Marker);
+    public static bool IsEncrypted(JsonNode? node) => node is JsonObject map && map.ContainsKey(PulumiSecret.Marker);
 }

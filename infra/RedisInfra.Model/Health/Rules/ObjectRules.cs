@@ -83,8 +83,27 @@ internal static class ObjectRules
             yield return Suspended(found);
         if (DeletesPvcs(found))
             yield return RetentionChanged(found);
-        if (declared.Applied is { } applied && ChangeSince(applied, declared, found) is { } change)
+        if (declared.Applied is not { } applied)
+            yield break;
+
+        if (ChangeSince(applied, declared, found) is { } change)
             yield return change;
+        foreach (var addition in Additions(applied, found))
+            yield return addition;
+    }
+
+    /// <summary>Only a person can remove these fields, but they may be intended, so the update doesn't fail.</summary>
+    private static IEnumerable<Finding> Additions(AppliedObject applied, ObservedObject found)
+    {
+        foreach (var editor in found.Editors)
+        {
+            var paths = AddedFields.Find(applied, found, editor).ToList();
+            if (paths.Count == 0)
+                continue;
+
+            var text = $"These fields aren't declared, and were added by {editor.Manager}: {Amounts.List(paths)}.";
+            yield return Finding.About($"{found}", HealthLevel.AtRisk, HealthErrors.FieldsAdded, text);
+        }
     }
 
     private static Finding Scaled(ObservedObject found, int replicas)
@@ -137,7 +156,7 @@ internal static class ObjectRules
         return suspended with { Action = UpAction.Revert };
     }
 
-    /// <summary>The policy is never declared, and added fields aren't compared, but this one deletes data.</summary>
+    /// <summary>The policy deletes data, so it also counts without the manifest, and whoever has set it.</summary>
     private static bool DeletesPvcs(ObservedObject found)
     {
         var policy = found.Content["spec"]?[PvcPolicy];
