@@ -234,6 +234,13 @@ public static class HealthErrors
         Cause: "A crash would lose all its keys.",
         Remedy: "Make the server write them again: run BGREWRITEAOF, or BGSAVE if it has no AOF.");
 
+    public static readonly DiagnosticDescriptor CertificateRefused = new(
+        "RI4952",
+        Text: "The certificate of the servers is for other names, or from another CA than the one that clients get.",
+        Cause: "Clients that verify it can't connect.",
+        Remedy: "If the certificate is your own or from an issuer, see docs/how-to/tls.md. Otherwise run "
+            + "`redisinfra up`, which restores the generated certificate.");
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

@@ -73,6 +73,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         return
         [
             .. causes,
+            .. new CertificateRules(observation, roster).Check(),
             .. new ExclusivityRules(declaration, observation, roster).Check(),
             .. observation.Topologies.SelectMany(new TopologyRules(faultyPods, uncheckedPods).Check),
             .. roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).SelectMany(ServerRules.FindRisks),

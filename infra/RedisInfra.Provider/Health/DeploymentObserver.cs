@@ -47,9 +47,12 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
         await using var tunnels = await environment.OpenKubernetes(settings, cancellationToken);
         var connector = new NodeAwareConnector(new PodConnector(tunnels), observation, environment.Time);
         var servers = new ServerReader(connector, reader, environment.Time);
-        var own = new PodRoster(declaration, observation.Pods).All.Select(pod => pod.Name).ToHashSet();
+        var roster = new PodRoster(declaration, observation.Pods);
+        var own = roster.All.Select(pod => pod.Name).ToHashSet();
         var withAgent = reader.Pods.Where(pod => own.Contains(pod.Name()) && HasRunningAgent(pod))
             .ToDictionary(pod => pod.Name());
+        var declaredPods = reader.Pods.IntersectBy(roster.Declared.Select(pod => pod.Name), pod => pod.Name());
+        observation = ServedCertificates.AddTo(observation, declaration, declaredPods);
 
         var pods = Concurrently.SelectAsync(observation.Pods, pod => withAgent.TryGetValue(pod.Name, out var model)
             ? servers.AskAgentAsync(pod, model, findsDrift, cancellationToken)

@@ -28,6 +28,12 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The certificates in the Secrets that the deployment's pods mount.</summary>
     public ImmutableArray<ObservedCertificate> Certificates { get; init; } = [];
 
+    /// <summary>The certificates that the pods present to clients; empty if only the objects were read.</summary>
+    public ImmutableArray<ServedCertificate> ServedCertificates { get; init; } = [];
+
+    /// <summary>The hosts to which the bindings send clients with TLS: "orders.prod.svc".</summary>
+    public ImmutableArray<string> BindingHosts { get; init; } = [];
+
     /// <summary>The Jobs of each declared CronJob.</summary>
     public ImmutableArray<JobHistory> Backups { get; init; } = [];
 
