@@ -190,7 +190,8 @@ public static class HealthErrors
         Text: "A server has 90 % or more of the connections that maxclients allows.",
         Cause: "",
         Remedy: "Find the application that keeps its connections open, or raise maxclients in config and run "
-            + "`redisinfra up`.");
+            + "`redisinfra up`. A server at its limit can't be checked completely, so leave out --refresh and "
+            + "--fail-on then.");
 
     public static readonly DiagnosticDescriptor RefusesClients = new(
         "RI4945",
