@@ -31,6 +31,11 @@ internal static class ZookeeperAlerts
                 + $"each other. Look at kubectl -n {ns} get pods -l app.kubernetes.io/instance={name} and at the "
                 + "servers' logs. If all pods are ready, Prometheus can't read their metrics."),
         new(
+            "ZookeeperSeveralLeaders", $"count(leader_uptime{series} > 0) > 1", "2m", AlertSeverity.Critical,
+            $"The ensemble {name} has more than one leader",
+            "Its servers have split into separate ensembles, so clients see different data. Run redisinfra status, "
+                + "which names the leaders. Don't empty a server: each side may have writes that the other lacks."),
+        new(
             "ZookeeperServersMissing", $"(count(quorum_size{series}) or vector(0)) < {servers}", "5m",
             AlertSeverity.Critical,
             $"Fewer than {servers} servers of the ensemble {name} are working",

@@ -35,6 +35,11 @@ public sealed class ZookeeperAlertsTests
     }
 
     [Fact]
+    public void Create_Ensemble_AlertsOnSeveralLeaders() => Assert.Contains(
+        ZookeeperAlerts.Create("zk", "prod", Series, 3),
+        rule => rule.Expression == $"count(leader_uptime{Series} > 0) > 1");
+
+    [Fact]
     public Task PrometheusRule_Ensemble_IsReadByPrometheus() =>
         PromQl.ReadByPrometheusAsync(ZookeeperAlerts.Create("zk", "prod", Series, 3));
 }
