@@ -16,6 +16,7 @@ internal sealed class DeployedComponent
     private const string StandaloneType = "redisinfra:index:RedisStandalone";
     private const string PreflightType = "redisinfra:index:Preflight";
     private const string TopologyType = "redisinfra:index:Topology";
+    private const string DrainType = "redisinfra:index:Drain";
 
     private static readonly string[] s_componentTypes =
     [
@@ -59,6 +60,10 @@ internal sealed class DeployedComponent
     public IEnumerable<string> UnfinishedParts =>
         _resources.Where(resource => IsComponent(resource) && !HasServers(resource)).Select(part => part.Name);
 
+    /// <summary>Whether an update has begun to add or remove servers, and hasn't reached its Topology.</summary>
+    public bool HasUnfinishedResize =>
+        _resources.Where(resource => resource.Type == TopologyType).Any(IsBehindItsDrain);
+
     public IEnumerable<DeployedBackups> Backups => _resources.Select(DeployedBackups.From).OfType<DeployedBackups>();
 
     public static IReadOnlyList<DeployedComponent> AllIn(IReadOnlyCollection<StateResource> resources)
@@ -84,6 +89,24 @@ internal sealed class DeployedComponent
         var types = _byParent[component.Urn].Select(child => child.Type);
         return component.Type == StandaloneType ? types.Intersect(s_workloadTypes).Any() : types.Contains(TopologyType);
     }
+
+    /// <summary>An update gives the new servers to NAME-drain before the pods, and to NAME-topology after.</summary>
+    private bool IsBehindItsDrain(StateResource topology)
+    {
+        var drainName = $"{topology.Name[..(topology.Name.LastIndexOf('-') + 1)]}drain";
+        var drain = _byParent[topology.Parent].FirstOrDefault(
+            sibling => sibling.Type == DrainType && sibling.Name == drainName);
+        return drain is not null && !ServersOf(drain).ToHashSet().SetEquals(ServersOf(topology));
+    }
+
+    private static IEnumerable<string> ServersOf(StateResource resource) => ReadLogin(resource).Spec switch
+    {
+        ClusterSpec cluster => cluster.Pods,
+        DeclaredSet set => set.Pods,
+        PoolSpec pool => pool.Pods,
+        EnsembleSpec ensemble => ensemble.Pods,
+        _ => throw new ArgumentOutOfRangeException(nameof(resource)),
+    };
 
     /// <summary>The preflight may lack the cluster identity and the CA, so other children supply them.</summary>
     private PodLocation? ReadLocation(StateResource? preflight)

@@ -44,6 +44,13 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     {
         var unfinished = deployment.UnfinishedParts
             .Select(part => new Finding(HealthLevel.Unknown, CommandLineErrors.FirstUpdateUnfinished.At(part)));
+        if (deployment.HasUnfinishedResize)
+        {
+            var resize = HealthErrors.UpdateUnfinished.At(
+                deployment.Name, "An update has begun to add or remove servers, and hasn't finished.");
+            unfinished = unfinished.Append(new Finding(HealthLevel.AtRisk, resize));
+        }
+
         var health = DeploymentHealth.Combine(
             unfinished.Concat(DeploymentHealth.Evaluate(declaration, observation).Findings));
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration));

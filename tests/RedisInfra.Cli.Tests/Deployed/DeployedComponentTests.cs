@@ -132,6 +132,31 @@ public sealed class DeployedComponentTests
         Assert.DoesNotContain("sesame", login.ToString());
     }
 
+    [Theory]
+    [InlineData("cache-0", false)]
+    [InlineData("cache-0 cache-1", true)]
+    public void HasUnfinishedResize_ServersOfTheDrain_MustMatchItsTopology(string pods, bool isUnfinished)
+    {
+        _state.Add("redisinfra:index:Drain", "cache-other-drain", "cache", InputsWith("other-0"));
+        _state.Add("redisinfra:index:Drain", "cache-drain", "cache", InputsWith(pods));
+        _state.Add(Topology, "cache-topology", "cache", InputsWith("cache-0"));
+
+        Assert.Equal(isUnfinished, Deployment.HasUnfinishedResize);
+
+        static string InputsWith(string names)
+        {
+            var members = names.Split(' ').Select(pod => $$"""{ "name": "{{pod}}", "endpoint": "{{pod}}.n:6379" }""");
+            return $$"""
+                {
+                  "kind": "sentinel", "domain": "data.svc",
+                  "spec": {
+                    "masterName": "cache", "quorum": 2, "sentinels": [], "members": [{{string.Join(',', members)}}]
+                  }
+                }
+                """;
+        }
+    }
+
     [Fact]
     public void ReadLogins_SetWithTls_HasItsMembersAndItsCa()
     {
