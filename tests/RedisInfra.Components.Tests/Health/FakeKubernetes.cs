@@ -22,6 +22,9 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
 
     public IReadOnlyList<JsonObject> All => [.. _objects.Values];
 
+    /// <summary>Runs before each request with the kind that is read, and may delay or refuse the request.</summary>
+    public Func<string, Task> BeforeRead { get; set; } = _ => Task.CompletedTask;
+
     /// <summary>A copy of the cluster, a minute later.</summary>
     public FakeKubernetes Later() => new(@namespace, now.AddMinutes(1)) { _objects = new(_objects) };
 
@@ -92,19 +95,23 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
     public Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         Task.FromResult(true);
 
-    public Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken)
+    public async Task<JsonObject?> GetAsync(KubeObjectRef value, CancellationToken cancellationToken)
     {
+        await BeforeRead(value.Kind);
         var found = Find(value.Kind, value.Name);
         var isThere = Kinds.IsClusterWide(value.Kind) || found?.Namespace() == value.Namespace;
-        return Task.FromResult(isThere ? found : null);
+        return isThere ? found : null;
     }
 
     public Task<JsonObject?> GetMetadataAsync(KubeObjectRef value, CancellationToken cancellationToken) =>
         GetAsync(value, cancellationToken);
 
-    public Task<IReadOnlyList<JsonObject>> ListAsync(
-        string apiVersion, string kind, string? labels, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<JsonObject>>([.. OfKind(kind).Where(value => value.Namespace() == @namespace)]);
+    public async Task<IReadOnlyList<JsonObject>> ListAsync(
+        string apiVersion, string kind, string? labels, CancellationToken cancellationToken)
+    {
+        await BeforeRead(kind);
+        return [.. OfKind(kind).Where(value => value.Namespace() == @namespace)];
+    }
 
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) => throw new NotSupportedException();
 

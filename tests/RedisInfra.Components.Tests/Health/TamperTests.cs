@@ -130,7 +130,7 @@ public sealed class TamperTests
         return observation with { Pods = [.. pods] };
     }
 
-    private static async Task<DeployedVariant> DeployAsync(string topologyAndVariant)
+    internal static async Task<DeployedVariant> DeployAsync(string topologyAndVariant)
     {
         var words = topologyAndVariant.Split(' ');
         var variant = words[1];
