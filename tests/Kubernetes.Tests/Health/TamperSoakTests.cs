@@ -64,7 +64,7 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
 
     private async Task RunCaseAsync(DeclaredObject target, Tamper tamper, bool needsFinding)
     {
-        var original = AsManifest((await Project.GetAsync(target.Kind, target.Name, Kinds.ApiVersionOf(target.Kind)))!);
+        var original = await ObjectBackup.ExportAsync(Project, target.Kind, target.Name);
         await TamperAsync(target, tamper, original);
 
         var status = await StatusAnswer.ReadAsync(Project);
@@ -72,12 +72,17 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
         await Poll.UntilAsync(HasNoticedAsync, Poll.Healing, () => $"{tamper} {target}: {status.Command.Output}");
 
         var preview = await Project.RunAsync("preview");
-        var up = await Project.UpAsync();
-        // The pod of a scaled workload may start between two commands, so only a refusal is certain to remain.
-        var refusals = s_refusals.Where(code => status.Findings.Any(finding => finding.Code == code)).ToArray();
+        // Only status decrypts the state, so the preview shows an edited Secret as a plain update.
+        var isEditedSecret = tamper == Tamper.ChangeField && target.Kind == Kinds.Secret;
+        if (needsFinding && !isEditedSecret)
+            preview.Says(subject);
+        var refusals = await LastingRefusalsAsync(status);
         if (refusals.Length > 0)
             preview.Failed(refusals);
-        if (preview.Exit != 0)
+
+        var up = await Project.UpAsync();
+        var mayHaveSeenAStartingPod = tamper == Tamper.ScaleUp && refusals.Length == 0;
+        if (preview.Exit != 0 && !mayHaveSeenAStartingPod)
             up.Failed();
         if (tamper == Tamper.Duplicate)
             await Project.KubectlAsync("delete", target.Kind, subject, "--cascade=foreground");
@@ -97,6 +102,19 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
         }
     }
 
+    /// <summary>
+    /// The refusals that status still reports. A surplus pod that starts counts as a server with data until its agent
+    /// answers, so a refusal may end by itself.
+    /// </summary>
+    private async Task<string[]> LastingRefusalsAsync(StatusAnswer earlier)
+    {
+        var refusals = s_refusals.Intersect(earlier.Findings.Select(finding => finding.Code)).ToList();
+        if (refusals.Count == 0)
+            return [];
+        var status = await StatusAnswer.ReadAsync(Project);
+        return [.. refusals.Intersect(status.Findings.Select(finding => finding.Code))];
+    }
+
     private async Task TamperAsync(DeclaredObject target, Tamper tamper, JsonObject original)
     {
         var keepsPods = tamper == Tamper.DeleteWithOrphans || Tampers.Replaces(tamper, target.Kind);
@@ -105,7 +123,7 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
         if (tamper is Tamper.Delete or Tamper.DeleteWithOrphans)
             return;
 
-        await Project.ApplyAsync(Tampers.Edit(tamper, target.Kind, original).ToJsonString());
+        await ObjectBackup.RestoreAsync(Project, Tampers.Edit(tamper, target.Kind, original));
         if (tamper == Tamper.MarkForDeletion)
             await Project.KubectlAsync("delete", target.Kind, target.Name, "--wait=false");
     }
@@ -123,26 +141,11 @@ public sealed class TamperSoakTests(ITestOutputHelper output) : ProjectFixture
         }
         else if (tamper != Tamper.Duplicate)
         {
-            await Project.ApplyAsync(original.ToJsonString());
+            await ObjectBackup.RestoreAsync(Project, original);
         }
     }
 
     private static string Cascade(bool keepsPods) => keepsPods ? "--cascade=orphan" : "--cascade=background";
-
-    /// <summary>Removes what the API server has added, as a restore of objects does.</summary>
-    private static JsonObject AsManifest(JsonObject live)
-    {
-        live.Remove("status");
-        foreach (var field in new[] { "uid", "resourceVersion", "generation", "creationTimestamp", "managedFields" })
-            live["metadata"]!.AsObject().Remove(field);
-        if (live["spec"] is JsonObject spec && (string?)spec["clusterIP"] != "None")
-        {
-            spec.Remove("clusterIP");
-            spec.Remove("clusterIPs");
-        }
-
-        return live;
-    }
 
     private async Task WriteKeysAsync(string topology)
     {
