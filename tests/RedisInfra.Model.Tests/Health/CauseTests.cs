@@ -35,6 +35,11 @@ public sealed class CauseTests
         new HealthReport { Info = "role:master", RecentFullSyncs = 3 }, "RI4948 AtRisk", "3 full syncs");
 
     [Fact]
+    public void Evaluate_ReplicaIsFarBehind_IsAtRisk() => AssertReport(
+        new HealthReport { Info = "role:master\nmaster_repl_offset:90000000\nslave0:port=6379,state=online,offset=1" },
+        "RI4949 AtRisk", "behind this master");
+
+    [Fact]
     public void Evaluate_ProxyWasKilled_IsAtRisk() => AssertReport(
         new HealthReport { RecentKills = 1, LastKill = "was killed for lack of memory" }, "RI4950 AtRisk", "memory");
 
