@@ -137,17 +137,21 @@ public sealed class ControlTests
         var owner = await cluster.OwnerAsync(KeySlot.Compute(tag));
         var weights = Enumerable.Range(0, 4).Select(shard => shard == owner.Shard ? 0 : 1).ToList();
         var nodes = cluster.Watch();
+        var batches = 0;
         nodes.After = async (batch, replies) =>
         {
-            if (batch is [var only] && only.Is("PING"))
+            // The first batch is as slow as a PING. Otherwise, a fast machine has moved all keys before a PING is late.
+            var isFirstBatch = batch.Any(MovesTag) && ++batches == 1;
+            if (isFirstBatch || (batch is [var only] && only.Is("PING")))
                 await Task.Delay(30, cluster.Token);
             return replies;
         };
         await cluster.MoveAsync(new(cluster.Desired(4).WithWeights(weights)),
             new MoveOptions { LatencyLimit = limit, MaxSources = 1 }, nodes);
-        var keys = nodes.Sent.Where(sent => sent.Is("MIGRATE") && sent.Words[^1].Contains($"{{{tag}}}"))
-            .Select(sent => sent.Words.Length).Order().ToList();
+        var keys = nodes.Sent.Where(MovesTag).Select(sent => sent.Words.Length).Order().ToList();
         return keys[keys.Count / 2];
+
+        bool MovesTag(SentCommand sent) => sent.Is("MIGRATE") && sent.Words[^1].Contains($"{{{tag}}}");
     }
 
     /// <summary>A process with connections of its own, which go with it, and with them what was only begun.</summary>
