@@ -56,7 +56,23 @@ internal static class MembershipChecks
                 input.Where,
                 $"All members of shard {shard.Index} ({Names(shard.Members)}) are replicas, so none of them can take "
                     + "slots.",
-                remedy: AdviseUnmixing(input, shard) ?? AdviseStartOver(input, shard)));
+                remedy: AdviseSwitchover(input, shard) ?? AdviseUnmixing(input, shard)
+                    ?? AdviseStartOver(input, shard)));
+    }
+
+    /// <summary>
+    /// Explains how a shard gets its master back after a leaving member was elected in it; null if that isn't the case.
+    /// </summary>
+    private static string? AdviseSwitchover(RebalanceInput input, Shard shard)
+    {
+        var leavingOwners = input.Live.Where(view => input.Request.Leaving.Contains(view.Member))
+            .Where(view => !view.Self.Slots.IsEmpty).Select(view => view.Self.Id).ToList();
+        var replica = input.Live.Where(view => view.Member.Shard == shard.Index && view.IsMasterLinkUp)
+            .FirstOrDefault(view => view.Self.Master is { } master && leavingOwners.Contains(master));
+        return replica is null
+            ? null
+            : $"Run CLUSTER FAILOVER at {replica.Member.Name}, so that it replaces its master, which is leaving. That "
+                + "loses no key. Then run the command again.";
     }
 
     private static string AdviseStartOver(RebalanceInput input, Shard shard)

@@ -104,8 +104,19 @@ internal sealed record RemovalInput(ObservedCluster Observed, RemovalRequest Req
         Staying.Where(other => other.Self.Master == view.Self.Id);
 
     /// <summary>Whether a leaving member owns slots of a staying shard, so that a replica must be promoted.</summary>
-    public bool NeedsSwitchover(NodeView.Live view) => !view.Self.Slots.IsEmpty && StaysAsShard(view.Member.Shard)
-        && !HasStayingOwner(view.Member.Shard);
+    public bool NeedsSwitchover(NodeView.Live view)
+    {
+        if (view.Self.Slots.IsEmpty)
+            return false;
+        if (StaysAsShard(view.Member.Shard))
+            return !HasStayingOwner(view.Member.Shard);
+
+        // A member that has given up its last slot may follow the new owner, and then be elected in that shard.
+        return StayingReplicasOf(view).Any(replica => HasOnlyReplicas(replica.Member.Shard));
+    }
+
+    /// <summary>Whether no member of the shard is a master.</summary>
+    public bool HasOnlyReplicas(int shard) => !Observed.Live.Any(view => view.Self.IsMaster && ShardOf(view) == shard);
 
     /// <summary>Whether a record may belong to a leaving member that doesn't answer.</summary>
     public bool MayBeUnreachable(NodeRecord record) => Unreachable.Any(

@@ -57,6 +57,9 @@ internal static class RemovalStepBuilder
     private static ImmutableArray<Member> Candidates(RemovalInput input, NodeView.Live master)
     {
         var linked = LinkedReplicas(input, master);
+        var wasElectedInAnotherShard = !input.StaysAsShard(master.Member.Shard);
+        if (wasElectedInAnotherShard)
+            return [.. linked.Where(replica => input.HasOnlyReplicas(replica.Shard))];
         if (!linked.IsEmpty)
             return linked;
 

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Admin.Tests.Simulation.Bus;
 using RedisInfra.Admin.Tests.Simulation.Clients;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Admin.Tests.Simulation.Data;
@@ -87,6 +88,7 @@ internal sealed class SimulationRun
             if (attempt.Message.Contains("RI3255", StringComparison.Ordinal))
                 KillLeftClients();
             ResetForgottenOwners(attempt.Message);
+            SwitchOverFromLeavingMasters(attempt.Message);
         }
         if (isBalanced && Scenario.Kind == ScenarioKind.Drain)
             StartAgain();
@@ -151,6 +153,22 @@ internal sealed class SimulationRun
             var words = new CommandWords();
             words.Read(RespCommand.Create("CLUSTER", "RESET", "HARD"));
             CommandTable.Execute(node, words, _ => { });
+        }
+    }
+
+    /// <summary>
+    /// What the refusal says: a replica replaces its leaving master. Only a rebalance needs a person for that, because
+    /// it changes no roles. A drain does it by itself.
+    /// </summary>
+    private void SwitchOverFromLeavingMasters(string message)
+    {
+        if (Scenario.Kind == ScenarioKind.Drain)
+            return;
+        foreach (var node in _world.Nodes.Where(node => message.Contains($"at {node}, so that it replaces its master")))
+        {
+            _world.Count("switchover by hand, as a refusal says");
+            node.Receive(() => Elections.Ask(node, force: false, takeover: false));
+            _world.Pass(TimeSpan.FromSeconds(5));
         }
     }
 

@@ -38,6 +38,23 @@ public sealed class RemovalPlanTests
         Assert.Equal(("b-0", "b-2"), (hand.From.Name, Assert.Single(hand.Candidates).Name));
     }
 
+    /// <summary>d-0 gave up its slots, followed c-0, and was then elected in its place.</summary>
+    [Fact]
+    public void Plan_ALeavingMemberWasElectedInAnotherShard_SwitchesOverToThatShard()
+    {
+        var cluster = StandingCluster.Even(4, 1);
+        cluster["d-0"].Slots = cluster["d-0"].Slots.Union(cluster["c-0"].Slots);
+        cluster["c-0"].Slots = SlotSet.Empty;
+        foreach (var replica in new[] { "b-1", "c-0", "c-1" })
+            cluster[replica].Master = cluster["d-0"].Id;
+
+        var switchover = Assert.IsType<RemovalStep.Switchover>(Steps(cluster, "d-0", "d-1").Next.Single());
+        var rebalance = StandingCluster.Text(cluster.Plan(cluster.Request("d-0", "d-1")));
+
+        Assert.Equal(["c-0", "c-1"], switchover.Candidates.Select(member => member.Name));
+        Assert.Contains("Run CLUSTER FAILOVER at c-0", rebalance);
+    }
+
     [Fact]
     public void Plan_AReplicaLeaves_NoSlotMoves()
     {
