@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
@@ -110,27 +108,11 @@ internal static class ObservedModels
         if (CertificatesIn("ca.crt").MaxBy(certificate => certificate.NotAfter) is { } ca)
             yield return ca;
 
-        IEnumerable<ObservedCertificate> CertificatesIn(string key) => ReadPem(files.GetValueOrDefault(key, ""))
-            .Select(validity => new ObservedCertificate(secret.Name(), key, validity.NotBefore, validity.NotAfter));
-    }
-
-    /// <summary>The validity of each certificate. Malformed PEM gives none, because the servers report it.</summary>
-    private static List<(DateTime NotBefore, DateTime NotAfter)> ReadPem(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        try
+        List<ObservedCertificate> CertificatesIn(string key)
         {
-            certificates.ImportFromPem(pem);
-            return [.. certificates.Select(certificate => (certificate.NotBefore, certificate.NotAfter))];
-        }
-        catch (CryptographicException)
-        {
-            return [];
-        }
-        finally
-        {
-            foreach (var certificate in certificates)
-                certificate.Dispose();
+            using var file = new PemCertificates(files.GetValueOrDefault(key, ""));
+            return file.All.Select(one => new ObservedCertificate(secret.Name(), key, one.NotBefore, one.NotAfter))
+                .ToList();
         }
     }
 

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Health;
 
@@ -52,8 +52,8 @@ internal static class ServedCertificates
     private static ServedCertificate? Read(Source source, Observation observation, List<ObservedObject> bindings)
     {
         var secret = observation.Find(Kinds.Secret, source.Secret)?.Content;
-        var chain = ReadPem(secret.SecretText(source.Key) ?? "");
-        if (chain.Count == 0)
+        using var chain = new PemCertificates(secret.SecretText(source.Key) ?? "");
+        if (chain.All.Count == 0)
             return null;
 
         // The keys of twemproxy's certificate and CA have the same prefix.
@@ -61,18 +61,14 @@ internal static class ServedCertificates
         var caBySecret = bindings.ToDictionary(
             binding => binding.Name, binding => binding.Content.SecretText("certificates"));
         caBySecret[source.Secret] = secret.SecretText(caKey);
-        try
+
+        // The time doesn't count here, because an expired certificate has its own finding.
+        var others = caBySecret
+            .Where(entry => entry.Value is { Length: > 0 } ca && !chain.IsSignedBy(ca, validAt: null));
+        return new ServedCertificate(source.Secret, DnsNamesOf(chain.All[0]))
         {
-            var others = caBySecret.Where(entry => entry.Value is { Length: > 0 } ca && !IsSignedBy(chain, ca));
-            return new ServedCertificate(source.Secret, DnsNamesOf(chain[0]))
-            {
-                SecretsWithOtherCa = [.. others.Select(entry => entry.Key)],
-            };
-        }
-        finally
-        {
-            Release(chain);
-        }
+            SecretsWithOtherCa = [.. others.Select(entry => entry.Key)],
+        };
     }
 
     /// <summary>Clients only use the common name of a certificate without alternative names.</summary>
@@ -81,53 +77,6 @@ internal static class ServedCertificates
         var names = certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
             .SelectMany(extension => extension.EnumerateDnsNames());
         return [.. names.DefaultIfEmpty(certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false))];
-    }
-
-    /// <summary>The time doesn't count here, because an expired certificate has its own finding.</summary>
-    /// <param name="certificates">The server's certificate, followed by intermediate certificates.</param>
-    /// <param name="caPem">The CAs that are trusted.</param>
-    private static bool IsSignedBy(X509Certificate2Collection certificates, string caPem)
-    {
-        var trusted = ReadPem(caPem);
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.VerificationFlags = X509VerificationFlags.IgnoreNotTimeValid;
-        chain.ChainPolicy.DisableCertificateDownloads = true;
-        chain.ChainPolicy.CustomTrustStore.AddRange(trusted);
-        chain.ChainPolicy.ExtraStore.AddRange(certificates);
-        try
-        {
-            return chain.Build(certificates[0]);
-        }
-        catch (CryptographicException)
-        {
-            return false;
-        }
-        finally
-        {
-            Release(trusted);
-        }
-    }
-
-    private static X509Certificate2Collection ReadPem(string pem)
-    {
-        var certificates = new X509Certificate2Collection();
-        try
-        {
-            certificates.ImportFromPem(pem);
-            return certificates;
-        }
-        catch (CryptographicException)
-        {
-            return [];
-        }
-    }
-
-    private static void Release(X509Certificate2Collection certificates)
-    {
-        foreach (var certificate in certificates)
-            certificate.Dispose();
     }
 
     /// <summary>The Secret and the key from which a pod mounts its certificate.</summary>

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Security;
 
@@ -56,14 +57,8 @@ internal sealed record CertificateFact(string Secret, ImmutableDictionary<string
                 "Add these names to it; a wildcard is enough for the pods.");
         }
 
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.VerificationTime = now.UtcDateTime;
-        chain.ChainPolicy.CustomTrustStore.ImportFromPem(Files![CaFile]);
-        // tls.crt may also contain intermediate certificates.
-        chain.ChainPolicy.ExtraStore.ImportFromPem(Files[Certificate]);
-        return chain.Build(certificate)
+        using var chain = new PemCertificates(Files![Certificate]);
+        return chain.IsSignedBy(Files[CaFile], validAt: now)
             ? null
             : ($"the certificate isn't signed by {CaFile}", $"Put the certificate of its CA into {CaFile}.");
     }
