@@ -34,8 +34,9 @@ public static class PodDiagnosis
     public static TimeSpan GracePeriod(V1Pod pod) =>
         TimeSpan.FromSeconds(pod.Spec?.TerminationGracePeriodSeconds ?? DefaultGraceSeconds);
 
-    /// <summary>Whether a volume with data is deleted with the pod.</summary>
-    public static bool IsEphemeral(V1Pod pod) => DataVolumes(pod.Spec).Any(volume => volume.EmptyDir is not null);
+    /// <summary>Whether some or all of the server's files are lost with the pod.</summary>
+    public static bool IsEphemeral(V1Pod pod) =>
+        DataVolumes(pod.Spec).Any(volume => volume.EmptyDir is not null) || DataLocation.IsBoundToPod(pod.Spec);
 
     /// <summary>The volumes "data" and "log".</summary>
     public static IEnumerable<V1Volume> DataVolumes(V1PodSpec? spec) =>

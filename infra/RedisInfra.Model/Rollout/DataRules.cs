@@ -133,7 +133,8 @@ public static class DataRules
 
     private static Risk? CheckEmptyRestart(string subject, DeclaredServers declared, IEnumerable<RunningServer> emptied)
     {
-        var pods = emptied.Select(server => server.Pod).Where(MayHaveData).ToList();
+        var losing = emptied.Where(server => MayHaveData(server.Pod)).ToList();
+        var pods = losing.ConvertAll(server => server.Pod);
         if (pods.Count == 0)
             return null;
         var amount = pods.All(pod => pod.Server is RedisServer { IsLoading: false })
@@ -146,7 +147,15 @@ public static class DataRules
         var cause = "The server fails to save its keys, or is unreachable.";
         var remedy = "Make sure that the server is reachable, and that its volume has room.";
         var isEphemeral = pods.Any(pod => pod.IsEphemeral);
-        if (isEphemeral || !declared.IsOnVolume)
+        var isMisplaced = losing.Any(server => server is { Durability: Durability.Volume, Pod.IsEphemeral: true });
+        if (isMisplaced && declared.IsOnVolume)
+        {
+            cause = "The server's files are in another place than the next pod reads. The pod has another mount, "
+                + "subPath or file option than is declared.";
+            remedy = "Leave the pod running until you have a backup or a copy of its keys. A rollback doesn't move the "
+                + "files, so any restart can lose them.";
+        }
+        else if (isEphemeral || !declared.IsOnVolume)
         {
             cause = isEphemeral
                 ? "Neither a volume nor a replica has these keys."

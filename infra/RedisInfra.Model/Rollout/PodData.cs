@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Rollout;
 
 /// <summary>What a pod of a workload with data holds now.</summary>
 /// <param name="Name">The name of the pod.</param>
-/// <param name="IsEphemeral">Whether the pod's files are deleted with it.</param>
+/// <param name="IsEphemeral">Whether some or all of the pod's files are lost with it.</param>
 /// <param name="WasReady">Whether the pod is ready or has ever been, so that clients could write to it.</param>
 /// <param name="Server">What the pod's server has in memory.</param>
 public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, ServerData Server)
@@ -12,6 +12,9 @@ public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, Serve
 
     /// <summary>The time that its server gets to stop before it is killed; 30 s unless set, as in Kubernetes.</summary>
     public TimeSpan GracePeriod { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>Whether the pod's StatefulSet has no other pod, so that no replica can ever have a copy.</summary>
+    public bool IsOnlyMember { get; init; }
 
     /// <summary>Whether the user has accepted that this change loses the keys which only the pod has.</summary>
     public bool IsLossAllowed { get; init; }

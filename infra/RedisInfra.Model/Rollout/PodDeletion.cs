@@ -25,6 +25,8 @@ public static class PodDeletion
         (declared == Durability.None && IsDisposable(pod)) || pod.Server switch
         {
             RedisServer { IsEmpty: true, IsLoading: false } => true,
+            // An edit has put the files beside the declared volume, and the user has accepted their loss.
+            _ when pod is { IsEphemeral: true, IsOnlyMember: true, IsReady: true, IsLossAllowed: true } => true,
             RedisServer { IsLoading: true } when !pod.IsEphemeral => true,
             RedisServer { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
             RedisServer { IsLoading: false } server =>

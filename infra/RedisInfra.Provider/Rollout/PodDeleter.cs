@@ -31,7 +31,16 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         }
 
         var declared = DurabilityAnnotation.Parse(set.GetAnnotation(DurabilityAnnotation.Key)) ?? Durability.Volume;
-        var data = await ReadAsync(environment, pods, pod, cancellationToken) with { IsLossAllowed = IsLossAllowed };
+        var data = await ReadAsync(environment, pods, pod, cancellationToken) with
+        {
+            IsLossAllowed = IsLossAllowed,
+            IsOnlyMember = set.Spec?.Replicas == 1,
+        };
+        // Files that the next pod doesn't read can't replace a copy. Without replicas, the data check has judged that.
+        var movesFiles = set.Spec?.Template?.Spec is { } next && DataLocation.Differs(next, pod);
+        if (movesFiles && data is { IsOnlyMember: false, Server: ServerData.RedisServer })
+            data = data with { IsEphemeral = true };
+
         var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
         if (needsCopy && !await HasCopyAsync(declared, data, pod, cancellationToken))
         {

@@ -68,7 +68,8 @@ internal sealed class RestartReview(
             return new(inputs, old, []) { HasNoPods = allPods.Count == 0 };
 
         var last = (old ?? inputs).Pod;
-        var moving = restarting.Where(pod => DataLocation.IsReverted(pod, inputs.Pod, last, WorkloadOf(pod))).ToList();
+        var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
+            .ToList();
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
         var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
         return new(inputs, old, restarting)
@@ -86,9 +87,11 @@ internal sealed class RestartReview(
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
-            if (moving.Contains(pod) && !data.IsEphemeral)
-                data = WithFilesLeftBehind(data);
             var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
+            var expectsVolume = inputs.Servers.IsOnVolume && (durability is null or Durability.Volume);
+            var leavesFilesBehind = data.IsEphemeral ? expectsVolume : moving.Contains(pod);
+            if (leavesFilesBehind)
+                data = WithFilesLeftBehind(data);
             var memoryLimit = (long)PodResources.MemoryLimit(pod.Spec);
             return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
             {

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Provider.Health;
 
 namespace RedisInfra.Provider.Rollout;
@@ -43,6 +44,24 @@ internal static partial class TemplateEdits
             ["spec"] = declared.Spec.DeepClone(),
         };
         return ourFields.Count > 0 && ourFields.All(owned => Differs(template, actual, owned));
+    }
+
+    /// <summary>Whether a restart takes a server away from files that a change by hand has given it.</summary>
+    /// <param name="pod">A pod that restarts.</param>
+    /// <param name="declared">The declared pod template.</param>
+    /// <param name="last">The template of the last update; the declared template if that isn't known.</param>
+    /// <param name="workload">The pod's workload; null if it was deleted.</param>
+    public static bool MovesFiles(V1Pod pod, DeclaredPod declared, DeclaredPod last, JsonObject? workload)
+    {
+        // A pod that is as it was last declared only moves by a declared change of storage, which has its own checks.
+        if (!DataLocation.Differs(declared.TypedSpec, pod) || !DataLocation.Differs(last.TypedSpec, pod))
+            return false;
+        if (workload is null || !IsUntouched(last, workload))
+            return true;
+
+        // What a transformation or a webhook has changed in the workload, it changes again for the next pod.
+        var applied = workload["spec"]?["template"]?["spec"]?.As<V1PodSpec>();
+        return applied is null || DataLocation.Differs(applied, pod);
     }
 
     private static FieldOwners OwnersOf(JsonObject workload) => new(workload.Metadata().ManagedFields ?? []);

@@ -32,6 +32,23 @@ public sealed class PodDeletionTests
     };
 
     [Theory]
+    [InlineData(true, true, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    public void IsAllowed_FilesBesideTheDeclaredVolume_NeedsConsentOrACopy(bool isAlone, bool hasConsent, bool may)
+    {
+        var server = s_master with { IsSaved = true };
+        var pod = new PodData("a-0", IsEphemeral: true, WasReady: true, server)
+        {
+            IsReady = true,
+            IsOnlyMember = isAlone,
+            IsLossAllowed = hasConsent,
+        };
+
+        Assert.Equal(may, PodDeletion.IsAllowed(Durability.Volume, pod, []));
+    }
+
+    [Theory]
     [InlineData(false, "replica")]
     [InlineData(true, "replica", "master")]
     [InlineData(true, "replica", "promoted replica")]

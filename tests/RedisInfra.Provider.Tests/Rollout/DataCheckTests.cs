@@ -218,6 +218,20 @@ public sealed class DataCheckTests
                 """);
         }
 
+        var refusal = Assert.Single(await RefusalsAsync(Inputs()));
+
+        Assert.StartsWith("RI4801 ", refusal);
+        Assert.Contains("in another place than the next pod reads", refusal);
+    }
+
+    [Fact]
+    public async Task Check_AofIsOnAnAddedEmptyDir_NeedsConsent()
+    {
+        var spec = _cluster.Standing["Pod prod/cache-0"]["spec"]!;
+        spec["volumes"] = JsonNode.Parse("""[{ "name": "aof", "emptyDir": {} }]""");
+        spec["containers"]![0]!["volumeMounts"] =
+            JsonNode.Parse("""[{ "name": "aof", "mountPath": "/data/appendonlydir" }]""");
+
         Assert.StartsWith("RI4801 ", Assert.Single(await RefusalsAsync(Inputs())));
     }
 

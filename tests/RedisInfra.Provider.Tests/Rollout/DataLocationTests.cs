@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;
@@ -31,6 +32,36 @@ public sealed class DataLocationTests
         Assert.Equal(expected, DataLocation.Differs(Template(Spec).TypedSpec, pod));
     }
 
+    [Theory]
+    [InlineData("/data/appendonlydir", "emptyDir", true, true)]
+    [InlineData("/data/", "ephemeral", true, true)]
+    [InlineData("/data/appendonlydir", "hostPath", true, true)]
+    [InlineData("/data/appendonlydir", "persistentVolumeClaim", true, false)]
+    [InlineData("/database", "emptyDir", false, false)]
+    [InlineData("/log", "emptyDir", false, false)] // Only ZooKeeper has data there.
+    [InlineData("/vault/secrets", "emptyDir", false, false)]
+    public void Pod_WithAnAddedMount_OnlyCountsInADataFolder(string path, string kind, bool differs, bool isEphemeral)
+    {
+        var pod = Pod(Spec);
+        var volume = new JsonObject { ["name"] = "added", [kind] = new JsonObject() };
+        pod.Spec.Volumes.Add(volume.As<V1Volume>());
+        pod.Spec.Containers[0].VolumeMounts.Add(new V1VolumeMount { Name = "added", MountPath = path });
+
+        Assert.Equal(differs, DataLocation.Differs(Template(Spec).TypedSpec, pod));
+        Assert.Equal(isEphemeral, PodDiagnosis.IsEphemeral(pod));
+    }
+
+    [Theory]
+    [InlineData("/tmp", true)]
+    [InlineData("/data/other", false)]
+    public void IsEphemeral_OptionDir_IsTrueOutsideTheVolume(string folder, bool expected)
+    {
+        var pod = Pod(Spec);
+        pod.Spec.Containers[0].Args = ["--dir", folder];
+
+        Assert.Equal(expected, PodDiagnosis.IsEphemeral(pod));
+    }
+
     [Fact]
     public void Differs_VolumeComesFromThePvcTemplate_IsTheSame()
     {
@@ -41,22 +72,22 @@ public sealed class DataLocationTests
     }
 
     [Fact]
-    public void IsReverted_StorageIsDeclaredAnew_IsLeftToOtherChecks() =>
-        Assert.False(DataLocation.IsReverted(Pod(Spec), Template(s_moved), Template(Spec), workload: null));
+    public void MovesFiles_StorageIsDeclaredAnew_IsLeftToOtherChecks() =>
+        Assert.False(TemplateEdits.MovesFiles(Pod(Spec), Template(s_moved), Template(Spec), workload: null));
 
     [Fact]
-    public void IsReverted_EditIsDeclaredNow_KeepsTheFiles() =>
-        Assert.False(DataLocation.IsReverted(Pod(s_moved), Template(s_moved), Template(Spec), workload: null));
+    public void MovesFiles_EditIsDeclaredNow_KeepsTheFiles() =>
+        Assert.False(TemplateEdits.MovesFiles(Pod(s_moved), Template(s_moved), Template(Spec), workload: null));
 
     [Fact]
-    public void IsReverted_EditedPodIsAnOrphan_IsTrue() =>
-        Assert.True(DataLocation.IsReverted(Pod(s_moved), Template(Spec), Template(Spec), workload: null));
+    public void MovesFiles_EditedPodIsAnOrphan_IsTrue() =>
+        Assert.True(TemplateEdits.MovesFiles(Pod(s_moved), Template(Spec), Template(Spec), workload: null));
 
     [Theory]
     [InlineData("pulumi-redisinfra", true, false)] // A webhook has changed the template.
     [InlineData("pulumi-redisinfra", false, true)] // Only the pod still has the edit.
     [InlineData("kubectl-create", true, true)]
-    public void IsReverted_PodHasAnotherPvc_UnlessPulumiHasAppliedIt(string manager, bool isInWorkload, bool expected)
+    public void MovesFiles_PodHasAnotherPvc_UnlessPulumiHasAppliedIt(string manager, bool isInWorkload, bool expected)
     {
         var applied = isInWorkload ? s_moved : Spec;
         var workload = JsonNode.Parse($$"""
@@ -64,7 +95,7 @@ public sealed class DataLocationTests
               "spec": { "template": { "spec": {{applied}} } } }
             """)!.AsObject();
 
-        Assert.Equal(expected, DataLocation.IsReverted(Pod(s_moved), Template(Spec), Template(Spec), workload));
+        Assert.Equal(expected, TemplateEdits.MovesFiles(Pod(s_moved), Template(Spec), Template(Spec), workload));
     }
 
     private static DeclaredPod Template(string spec) =>
