@@ -86,8 +86,16 @@ public static class HealthErrors
         "RI4913",
         Text: "Somebody has added fields to an object that aren't declared.",
         Cause: "`up` doesn't remove such fields.",
-        Remedy: "Declare them, or remove them with kubectl edit. Before you edit a workload, read "
-            + "docs/explanation/health.md, because that can restart its pods without a check of their data.");
+        Remedy: "Declare them, or remove them with kubectl edit. Before you edit a workload, take a backup or copy the "
+            + "keys: its pods can restart without a check of their data, and after a change of a mount, a volume or "
+            + "a subPath they don't find their files. See docs/explanation/health.md.");
+
+    public static readonly DiagnosticDescriptor FilesMisplaced = new(
+        "RI4914",
+        Text: "The server's files are in another place than its next pod reads.",
+        Cause: "After a restart, the server only has what a replica gives it back.",
+        Remedy: "Leave the pod running, and don't drain its node, until you have a backup or a copy of its data. If "
+            + "you have undone an edit of a mount, put that edit back. See docs/explanation/health.md.");
 
     public static readonly DiagnosticDescriptor SurplusPod = new(
         "RI4920",

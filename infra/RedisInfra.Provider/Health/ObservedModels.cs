@@ -68,6 +68,8 @@ internal static class ObservedModels
             State = reason ?? PodDiagnosis.Describe(pod),
             Pvcs = [.. pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>()],
             DataPvcs = [.. MountedVolumes.PvcNames(pod)],
+            DataLocation = DataLocation.Describe(pod.Spec, pod.Name()),
+            IsEphemeral = PodDiagnosis.IsEphemeral(pod),
             MountedSecrets = SecretsIn(pod.Spec),
         };
     }
@@ -122,6 +124,7 @@ internal static class ObservedModels
         {
             Replicas = replicas ?? 1,
             Selector = selector is null ? null : SelectorTerms.From(selector),
+            DataLocation = DataLocation.Describe(template?.Spec, ObservedObject.AnyPod),
             MountedSecrets = SecretsIn(template?.Spec),
         };
 

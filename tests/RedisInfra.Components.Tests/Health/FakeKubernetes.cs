@@ -193,7 +193,12 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
     private void CreatePod(JsonObject workload, string owner, string name)
     {
         var template = workload["spec"]!["template"]!;
-        var containers = Items(template["spec"]!["containers"]).Select(item => new { name = $"{item["name"]}" });
+        var containers = Items(template["spec"]!["containers"]).Select(item => new
+        {
+            name = $"{item["name"]}",
+            volumeMounts = item["volumeMounts"],
+            env = Items(item["env"]).Where(variable => variable["valueFrom"]?["fieldRef"] is not null),
+        });
         var claims = Items(workload["spec"]!["volumeClaimTemplates"]).Select(claim => $"{claim["metadata"]!["name"]}")
             .Select(claim => new { name = claim, persistentVolumeClaim = new { claimName = $"{claim}-{name}" } })
             .Select(volume => ToJson(volume));

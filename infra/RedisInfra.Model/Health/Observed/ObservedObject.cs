@@ -11,6 +11,9 @@ namespace RedisInfra.Model.Health.Observed;
 /// </param>
 public sealed record ObservedObject(string Kind, string Name, string Uid, JsonObject Content)
 {
+    /// <summary>Stands for the name of a pod in <see cref="DataLocation"/>.</summary>
+    public const string AnyPod = "<pod>";
+
     /// <summary>Whether the object is marked for deletion.</summary>
     public bool IsTerminating { get; init; }
 
@@ -27,6 +30,9 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
 
     /// <summary>What keeps the data of a workload; null for a workload without data.</summary>
     public Durability? Durability { get; init; }
+
+    /// <summary>The <see cref="ObservedPod.DataLocation"/> of the next pods of a workload.</summary>
+    public string DataLocation { get; init; } = "";
 
     /// <summary>The Secrets without which the pods of a workload or a CronJob can't start.</summary>
     public ImmutableArray<string> MountedSecrets { get; init; } = [];

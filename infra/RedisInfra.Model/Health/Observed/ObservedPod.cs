@@ -37,6 +37,12 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The names of the PVCs with the server's data.</summary>
     public ImmutableArray<string> DataPvcs { get; init; } = [];
 
+    /// <summary>Where the server has its files, as a string that is only meant for comparisons.</summary>
+    public string DataLocation { get; init; } = "";
+
+    /// <summary>Whether some or all of the server's files are lost with the pod.</summary>
+    public bool IsEphemeral { get; init; }
+
     /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
     public ImmutableArray<VolumeFault> VolumeFaults { get; init; } = [];
 

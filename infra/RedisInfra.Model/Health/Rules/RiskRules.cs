@@ -16,6 +16,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
     public IEnumerable<Finding> Check() =>
     [
         .. roster.Declared.SelectMany(DeletedVolumes),
+        .. declaration.Workloads.SelectMany(MisplacedFiles),
         .. MountedSecrets(),
         .. NodesUnderPressure(),
         .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
@@ -30,6 +31,25 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         return pod.VolumeFaults
             .Where(fault => fault.Kind == VolumeFaultKind.PvcReplaced || !declaredPvcs.Contains(fault.Pvc))
             .Select(fault => new Finding(HealthLevel.AtRisk, fault.Warning(pod.Name)) { Action = UpAction.Fail });
+    }
+
+    /// <summary>A pod keeps its mounts when the template changes, so its workload alone doesn't show this.</summary>
+    private IEnumerable<Finding> MisplacedFiles(DeclaredObject workload)
+    {
+        if (observation.Find(workload.Kind, workload.Name) is not { Durability: Durability.Volume } found)
+            yield break;
+
+        foreach (var pod in roster.PodsOf(workload).Where(pod => pod is { IsDataServer: true, WasReady: true }))
+        {
+            var next = found.DataLocation.Replace(ObservedObject.AnyPod, pod.Name, StringComparison.Ordinal);
+            if (pod.IsEphemeral)
+                yield return AtRisk("A volume is declared, but some of the server's files are lost with its pod.");
+            else if (pod.DataLocation != next)
+                yield return AtRisk(text: null);
+
+            Finding AtRisk(string? text) =>
+                Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.FilesMisplaced, text);
+        }
     }
 
     /// <summary>A running pod keeps its files, but the next pod can't start. This covers the user's Secrets.</summary>
