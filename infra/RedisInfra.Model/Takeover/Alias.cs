@@ -10,6 +10,12 @@ public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, 
     /// <summary>The resourceVersion of the Service; null if there is none.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Whether the Service differs from what our provider has last written to it.</summary>
+    public bool IsEdited { get; init; }
+
+    /// <summary>Whether the Service needs no write.</summary>
+    public bool IsUpToDate => Plan.IsDone && !IsEdited;
+
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";
 }

@@ -27,21 +27,6 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
     public string? LastEditor => Editors.MaxBy(entry => entry.Time)?.Manager;
 
     /// <summary>
-    /// Whether somebody has changed the content after our provider has written it. The fields of an earlier manager,
-    /// such as the tool that has restored the object, don't count.
-    /// </summary>
-    public bool IsEditedAfterProvider
-    {
-        get
-        {
-            var provider = entries.Where(entry => entry.Manager == s_providerManager).ToList();
-            var ownFields = provider.SelectMany(ContentOf).ToHashSet();
-            var writtenAt = provider.Max(entry => entry.Time);
-            return Editors.Where(entry => entry.Time >= writtenAt).SelectMany(ContentOf).Except(ownFields).Any();
-        }
-    }
-
-    /// <summary>
     /// What each manager that has written a workload's declared pod template still owns of it, in the format FieldsV1;
     /// null for nothing. That is Pulumi, or the tool that has restored the workload, so such a manager is known by the
     /// template's digest, and not by its name.

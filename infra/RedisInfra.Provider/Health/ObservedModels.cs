@@ -29,7 +29,8 @@ internal static class ObservedModels
             Durability = DurabilityAnnotation.Parse(metadata.Annotations.Find(DurabilityAnnotation.Key)),
             IsAppliedByPulumi = owners.HasPulumi,
             IsScaledByPulumi = owners.IsOwnedByPulumi("spec.replicas"),
-            IsEditedAfterProvider = owners.IsEditedAfterProvider,
+            IsEditedAfterProvider = WrittenContent.IsEdited(json),
+            WrittenByProvider = WrittenContent.ManifestOf(json),
             ChangedBy = owners.LastEditor,
             Editors = [.. owners.SpecEditors],
         };

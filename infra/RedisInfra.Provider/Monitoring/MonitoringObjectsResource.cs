@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -43,6 +44,21 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         }
 
         return bag.SetItem(MonitoringManifests.ServedName, PropertyValues.Texts(served));
+    }
+
+    /// <summary>Finds objects that were edited. Missing objects are found by a refresh.</summary>
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        Inputs<MonitoringObjectsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        if (!inputs.CreatedObjects.Any())
+            yield break;
+
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        foreach (var declared in inputs.CreatedObjects)
+        {
+            if (await objects.GetAsync(declared, cancellationToken) is { } found && WrittenContent.IsEdited(found))
+                yield return Drift.Work;
+        }
     }
 
     /// <summary>

@@ -36,7 +36,8 @@ internal static class StableIpsObjects
         public ImmutableArray<string> Outdated(
             IReadOnlyDictionary<string, string> ips, IEnumerable<JsonObject> services)
         {
-            var specs = services.ToDictionary(service => service.Name(), service => service["spec"]!);
+            var specs = services.Where(service => !WrittenContent.IsEdited(service))
+                .ToDictionary(service => service.Name(), service => service["spec"]!);
             return inputs.Spec.Pods.RemoveAll(IsUpToDate);
 
             bool IsUpToDate(string pod)

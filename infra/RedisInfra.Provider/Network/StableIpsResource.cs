@@ -21,9 +21,10 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var ips = await ListedAsync(objects, inputs, cancellationToken);
+        var list = await GetOwnAsync(objects, inputs, inputs.List, cancellationToken);
         var services = await ServicesAsync(objects, inputs, cancellationToken);
-        yield return inputs.Outdated(ips, services).IsEmpty ? Drift.None : Drift.Work;
+        var isListEdited = list is not null && WrittenContent.IsEdited(list);
+        yield return isListEdited || !inputs.Outdated(IpsIn(list), services).IsEmpty ? Drift.Work : Drift.None;
     }
 
     protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)
@@ -32,7 +33,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         await ActAsync(inputs, "created", async () =>
         {
-            var ips = await ListedAsync(objects, inputs, cancellationToken);
+            var ips = IpsIn(await GetOwnAsync(objects, inputs, inputs.List, cancellationToken));
             var services = await ServicesAsync(objects, inputs, cancellationToken);
             var outdated = inputs.HasLabelsOf(change.OldInputs) ? inputs.Outdated(ips, services) : inputs.Spec.Pods;
             foreach (var pod in outdated)
@@ -87,9 +88,7 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
         IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
 
-    private static async Task<Dictionary<string, string>> ListedAsync(
-        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
-        (await GetOwnAsync(objects, inputs, inputs.List, cancellationToken))?.SecretTexts().ToDictionary() ?? [];
+    private static Dictionary<string, string> IpsIn(JsonObject? list) => list?.SecretTexts().ToDictionary() ?? [];
 
     /// <summary>
     /// Reads an object; null if it doesn't exist. Throws if the object doesn't belong to this resource.

@@ -109,10 +109,13 @@ internal sealed class FolderReview(
     private static string ToJson(FolderAssignment assignment) =>
         JsonSerializer.Serialize(assignment, FolderJson.Default.FolderAssignment);
 
-    /// <summary>A Secret that somebody has damaged counts as missing, so the folders are read again.</summary>
+    /// <summary>A Secret that was damaged or edited counts as missing, so the folders are read again.</summary>
     private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
     {
         var secret = await objects.GetAsync(SecretOf(inputs)!, cancellationToken);
+        if (secret is not null && WrittenContent.IsEdited(secret))
+            return null;
+
         var json = secret.SecretText(PodLayout.Assignment);
         return FolderAssignment.Parse(json) is { } found && found.Owner.Namespace == Namespace ? found : null;
     }

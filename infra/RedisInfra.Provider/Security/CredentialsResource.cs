@@ -45,7 +45,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var found = await objects.GetAsync(inputs.Secret, cancellationToken);
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        if (found is null || !inputs.Content.IsIn(found))
+        if (found is null || !inputs.Content.IsIn(found) || WrittenContent.IsEdited(found))
         {
             yield return Drift.Work;
             yield break;

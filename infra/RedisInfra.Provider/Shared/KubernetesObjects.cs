@@ -36,8 +36,11 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         (await _client.ListAsync(apiVersion, kind, null, new KubeSelector(labels), cancellationToken)).Items;
 
     // All these objects are ours, so a field that somebody has changed by hand is reverted.
-    public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) =>
-        _client.ApplyAsync(DeploymentLabels.On(value, _settings), new ApplyOptions { Force = true }, cancellationToken);
+    public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken)
+    {
+        var manifest = WrittenContent.On(DeploymentLabels.On(value, _settings));
+        return _client.ApplyAsync(manifest, new ApplyOptions { Force = true }, cancellationToken);
+    }
 
     public Task TryAsync(JsonObject value, CancellationToken cancellationToken) =>
         _client.ApplyAsync(value, new ApplyOptions { DryRun = true }, cancellationToken);

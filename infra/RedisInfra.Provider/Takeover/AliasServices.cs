@@ -32,6 +32,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan)
             {
                 Version = (string?)service?["metadata"]?["resourceVersion"],
+                IsEdited = service is not null && WrittenContent.IsEdited(service),
             };
         });
 
@@ -42,7 +43,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     public async Task<DivertedAlias?> FindDiversionAsync(
         Alias alias, AliasRoutes? oldRoutes, CancellationToken cancellationToken)
     {
-        if (alias.IsForeign || alias.Service is not { } service || alias.Plan.IsDone)
+        if (alias.IsForeign || alias.Service is not { } service || alias.IsUpToDate)
             return null;
 
         AliasRoute?[] knownRoutes = [routes.Data, routes.Sentinels, oldRoutes?.Data, oldRoutes?.Sentinels];
@@ -60,7 +61,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     /// <summary>Creates the Service, or changes it in one step, and makes it ours.</summary>
     public async Task ApplyAsync(Alias alias, bool isDryRun, CancellationToken cancellationToken)
     {
-        if (!alias.IsForeign && alias.Plan.IsDone)
+        if (!alias.IsForeign && alias.IsUpToDate)
             return;
         var metadata = new JsonObject
         {
@@ -71,7 +72,9 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
         foreach (var annotation in alias.Service is null ? [] : s_ownerAnnotations)
             (metadata["annotations"] ??= new JsonObject())[annotation] = null;
         var service = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Service", ["metadata"] = metadata };
-        service["spec"] = alias.Plan.Spec();
+        var spec = alias.Plan.Spec();
+        service["spec"] = spec;
+        WrittenContent.RecordSpec(service, RouteIn(spec));
         service = DeploymentLabels.On(service, kubernetes);
         var options = new ApplyOptions { DryRun = isDryRun };
         await (alias.Service is null ? client.ApplyAsync(service, options, cancellationToken)
@@ -95,6 +98,26 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new IOException($"the EndpointSlices of {alias} have [{string.Join(", ", pods)}]");
         }
+    }
+
+    /// <summary>
+    /// The fields of a planned spec that say where the Service leads. Its other fields, such as the numbers of its
+    /// ports, may be changed.
+    /// </summary>
+    private static JsonObject RouteIn(JsonObject spec)
+    {
+        var route = new JsonObject { ["externalName"] = spec["externalName"]?.DeepClone() };
+        if (spec["selector"] is not JsonObject patch)
+            return route;
+
+        var selector = new JsonObject();
+        foreach (var label in patch.Where(entry => entry.Value is not null))
+            selector[label.Key] = label.Value!.DeepClone();
+        var ports = spec["ports"]!.AsArray()
+            .Select(port => new JsonObject { ["targetPort"] = port!["targetPort"]!.DeepClone() });
+        route["selector"] = selector;
+        route["ports"] = new JsonArray([.. ports]);
+        return route;
     }
 
     /// <summary>The pods or addresses to which a Service leads now.</summary>

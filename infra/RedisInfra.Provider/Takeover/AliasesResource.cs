@@ -23,7 +23,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     {
         await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
         var aliases = await ServicesOf(client, inputs).ReadAsync(isTls: null, cancellationToken);
-        yield return new(aliases.Any(alias => !alias.IsForeign && !alias.Plan.IsDone), [.. Foreign(inputs, aliases)]);
+        yield return new(aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate), [.. Foreign(inputs, aliases)]);
     }
 
     protected override async Task PreviewAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Model.Health.Observed;
@@ -44,9 +45,12 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
     public bool IsScaledByPulumi { get; init; }
 
     /// <summary>
-    /// Whether our provider has written the object, and somebody else has since taken over a part of its content.
+    /// Whether our provider has written the object, and somebody else has since changed or removed a written field.
     /// </summary>
     public bool IsEditedAfterProvider { get; init; }
+
+    /// <summary>The spec that our provider has last written; null if the object has no record of it.</summary>
+    public AppliedObject? WrittenByProvider { get; init; }
 
     /// <summary>The field manager that has last changed the content, such as "kubectl-edit"; null if unknown.</summary>
     public string? ChangedBy { get; init; }

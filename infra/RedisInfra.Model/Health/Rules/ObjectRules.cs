@@ -77,18 +77,23 @@ internal static class ObjectRules
             yield return Scaled(found, replicas);
         if (HasOtherSelector(declared, found))
             yield return OtherSelector(declared, found);
-        if (found.IsEditedAfterProvider && !HasOtherSelector(declared, found))
+
+        // A Service that has gone back to Pulumi still has the record from its time as an alias.
+        var isProvidersObject = declared.IsAlias || !found.IsAppliedByPulumi;
+        if (isProvidersObject && found.IsEditedAfterProvider && !HasOtherSelector(declared, found))
             yield return Edited(found);
         if (found.IsSuspended)
             yield return Suspended(found);
         if (DeletesPvcs(found))
             yield return RetentionChanged(found);
-        if (declared.Applied is not { } applied)
-            yield break;
-
-        if (ChangeSince(applied, declared, found) is { } change)
+        if (declared.Applied is { } applied && ChangeSince(applied, declared, found) is { } change)
             yield return change;
-        foreach (var addition in Additions(applied, found))
+
+        // An alias keeps the fields of its former owner, so they don't count as added.
+        var manifest = declared.Applied ?? (isProvidersObject ? found.WrittenByProvider : null);
+        if (manifest is null || declared.IsAlias)
+            yield break;
+        foreach (var addition in Additions(manifest, found))
             yield return addition;
     }
 
@@ -139,7 +144,7 @@ internal static class ObjectRules
     /// <summary>This finding needs no action: the resource that has written the object reverts the change.</summary>
     public static Finding Edited(ObservedObject found) => Finding.About(
         $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, $"Its content was changed{By(found)}.",
-        remedy: "Run `redisinfra up`, which reverts that. Remove keys or fields that were added with kubectl edit.");
+        remedy: "Run `redisinfra up`, which reverts that.");
 
     private static Finding Suspended(ObservedObject found)
     {

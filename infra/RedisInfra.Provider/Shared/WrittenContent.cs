@@ -1,0 +1,124 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>
+/// The annotation that records what our provider has written to an object. Such an object has no manifest in Pulumi's
+/// state, so an observation compares it with this record. The resource that has written the object must write it again
+/// whenever <see cref="IsEdited"/> is true, because status promises that.
+/// </summary>
+internal static class WrittenContent
+{
+    public const string Annotation = "redisinfra.io/written";
+
+    /// <summary>Annotations are shown where the data of a Secret is hidden, so each guess has to be slow.</summary>
+    private const int DigestIterations = 50_000;
+    private const int DigestBytes = 16;
+
+    private static readonly JsonSerializerOptions s_json =
+        new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
+    /// <summary>A copy of the manifest, with the record if it is of a kind that observations compare.</summary>
+    public static JsonObject On(JsonObject manifest)
+    {
+        var copy = JsonNode.Parse(manifest.ToJsonString())!.AsObject();
+        var kind = copy.Kind();
+        // An immutable Secret can't be edited, and observations only read the metadata of the agent's large Secret.
+        if (kind == Kinds.Secret && (bool?)copy["immutable"] is not true)
+        {
+            var data = copy["data"] as JsonObject ?? [];
+            string[] keys = [.. data.Select(entry => entry.Key).Order(StringComparer.Ordinal)];
+            Annotate(copy, new Written(AddressOf(copy), Spec: null, keys, DigestOf(copy, keys)));
+        }
+        else if ((kind == Kinds.Service || Kinds.IsOptional(kind)) && copy["spec"] is JsonObject spec)
+        {
+            RecordSpec(copy, spec);
+        }
+
+        return copy;
+    }
+
+    /// <summary>Records the fields that the spec must keep. A field with the value null must stay absent.</summary>
+    public static void RecordSpec(JsonObject manifest, JsonObject spec) =>
+        Annotate(manifest, new Written(AddressOf(manifest), spec, Keys: null, Digest: null));
+
+    /// <summary>Whether a recorded field was changed or removed. False for an object without a record.</summary>
+    public static bool IsEdited(JsonObject found)
+    {
+        if (Read(found) is not { } written)
+            return false;
+        if (written.Spec is { } spec)
+        {
+            // An additional label changes what a selector means, so a selector must be equal.
+            var hasSameSelector = JsonNode.DeepEquals(spec["selector"], found["spec"]?["selector"]);
+            return !hasSameSelector || !Contains(found["spec"], spec);
+        }
+
+        return written.Keys is null || written.Digest != DigestOf(found, written.Keys.OfType<string>());
+    }
+
+    /// <summary>The recorded spec as a manifest; null if none is recorded.</summary>
+    public static AppliedObject? ManifestOf(JsonObject found)
+    {
+        if (Read(found)?.Spec is not { } spec)
+            return null;
+        var manifest = new JsonObject { ["spec"] = spec.DeepClone() };
+        return new AppliedObject(manifest, manifest);
+    }
+
+    private static void Annotate(JsonObject manifest, Written written)
+    {
+        var annotations = manifest["metadata"]!["annotations"] ??= new JsonObject();
+        annotations[Annotation] = JsonSerializer.Serialize(written, s_json);
+    }
+
+    /// <summary>A damaged record has no content, so the object counts as edited.</summary>
+    private static Written? Read(JsonObject found)
+    {
+        if ((string?)found["metadata"]?["annotations"]?[Annotation] is not { } text)
+            return null;
+
+        var damaged = new Written(AddressOf(found), Spec: null, Keys: null, Digest: null);
+        try
+        {
+            var written = JsonSerializer.Deserialize<Written>(text, s_json);
+            if (written?.Address is null)
+                return damaged;
+
+            // A copy under another name has the annotation, too, but no resource writes that copy.
+            return written.Address == AddressOf(found) ? written : null;
+        }
+        catch (JsonException)
+        {
+            return damaged;
+        }
+    }
+
+    /// <summary>Whether a live value has all that was written. It may have more, such as defaults.</summary>
+    private static bool Contains(JsonNode? live, JsonNode? written) => written switch
+    {
+        JsonObject fields => fields.All(entry => Contains((live as JsonObject)?[entry.Key], entry.Value)),
+        JsonArray items => items.All(item => live is JsonArray list && list.Any(other => Contains(other, item))),
+        _ => JsonNode.DeepEquals(live, written),
+    };
+
+    /// <summary>The salt is the address, so that writing the same content again changes nothing.</summary>
+    private static string DigestOf(JsonObject secret, IEnumerable<string> keys)
+    {
+        var content = string.Concat(keys.Select(key => $"{key}\0{secret["data"]?[key]}\0"));
+        var salt = SHA256.HashData(Encoding.UTF8.GetBytes(AddressOf(secret)));
+        var digest = Rfc2898DeriveBytes.Pbkdf2(content, salt, DigestIterations, HashAlgorithmName.SHA256, DigestBytes);
+        return Convert.ToHexStringLower(digest);
+    }
+
+    private static string AddressOf(JsonObject value) => $"{value.Namespace()}/{value.Name()}";
+
+    /// <summary>Either a spec, or the keys of a Secret with the digest of their values.</summary>
+    private sealed record Written(string? Address, JsonObject? Spec, string[]? Keys, string? Digest);
+}
