@@ -85,6 +85,12 @@ public static class DestructiveAdvice
         $"It isn't known whether these keys on {member} are outdated or the last copies. List them with CLUSTER "
         + $"GETKEYSINSLOT, and compare them with the owner's: see {Guide}#delete-the-keys-of-a-slot";
 
+    /// <summary>Advice for a replica whose keys differ from its master's.</summary>
+    /// <param name="replica">The replica's pod.</param>
+    public static string ResynchronizeReplica(string replica) =>
+        $"It isn't known whether {replica} has the only copy of some keys. Compare both servers with SCAN before you "
+        + $"run up or restart a pod: see {Guide}#resynchronize-a-replica";
+
     /// <summary>Advice for slots whose owner doesn't answer, or has lost its disk.</summary>
     public static string AbandonSlots() =>
         "It isn't known whether the keys of these slots can still be recovered. Look for a replica, a volume or a "

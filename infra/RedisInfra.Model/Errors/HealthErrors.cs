@@ -250,6 +250,12 @@ public static class HealthErrors
         Remedy: "If the certificate is your own or from an issuer, see docs/how-to/tls.md. Otherwise run "
             + "`redisinfra up`, which restores the generated certificate.");
 
+    public static readonly DiagnosticDescriptor ReplicaDiffers = new(
+        "RI4953",
+        Text: "A replica has another number of keys than its master, and its lag doesn't explain that.",
+        Cause: "A failover, or a restart of the master's pod, would replace the master's keys by the replica's.",
+        Remedy: "Find out which of the two is right before you run up: see docs/how-to/delete-data.md.");
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

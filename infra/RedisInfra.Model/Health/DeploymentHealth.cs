@@ -70,13 +70,15 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var faultyPods = causes.SelectMany(cause => cause.Subjects).ToHashSet();
         var uncheckedPods = causes.Where(cause => cause.Level == HealthLevel.Unknown)
             .SelectMany(cause => cause.Subjects).ToHashSet();
+        var workingPods = roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).ToList();
         return
         [
             .. causes,
             .. new CertificateRules(observation, roster).Check(),
             .. new ExclusivityRules(declaration, observation, roster).Check(),
             .. observation.Topologies.SelectMany(new TopologyRules(faultyPods, uncheckedPods).Check),
-            .. roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).SelectMany(ServerRules.FindRisks),
+            .. workingPods.SelectMany(ServerRules.FindRisks),
+            .. new ReplicaRules(observation, workingPods).Check(),
             .. new RiskRules(declaration, observation, roster).Check(),
         ];
     }

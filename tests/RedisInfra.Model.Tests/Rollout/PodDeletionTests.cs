@@ -85,6 +85,18 @@ public sealed class PodDeletionTests
     public void IsAllowed_EphemeralPod_OnlyIfOthersHaveItsData(bool may, string pod, params string[] others) =>
         Assert.Equal(may, IsAllowed(new PodData("a-0", IsEphemeral: true, WasReady: true, s_servers[pod]), others));
 
+    [Theory]
+    [InlineData(true, 1000)]
+    [InlineData(false, 999)]
+    public void IsAllowed_ReplicaWithTheSameOffset_IsOnlyACopyWithAllKeys(bool may, int keys)
+    {
+        var master = s_master with { Summary = new() { Keys = 1000 } };
+        var replica = s_replica with { IsLinked = true, Summary = new() { Keys = keys } };
+        var pod = new PodData("a-0", IsEphemeral: true, WasReady: true, master);
+
+        Assert.Equal(may, PodDeletion.IsAllowed(Durability.Replicas, pod, [replica]));
+    }
+
     /// <summary>A replica may have copied the data before it was ready.</summary>
     [Theory]
     [InlineData(true, "stopped")]

@@ -1,0 +1,79 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Health.Rules;
+
+/// <summary>
+/// A replica whose link is up has the keys of its master. Redis itself doesn't notice if a replica was written to.
+/// </summary>
+/// <param name="pods">The declared pods that work.</param>
+internal sealed class ReplicaRules(Observation observation, IReadOnlyList<ObservedPod> pods)
+{
+    public IEnumerable<Finding> Check()
+    {
+        List<Answer> answers = [.. AnswersOfAgents(), .. AnswersOfSets()];
+        var masters = answers.Where(answer => answer.IsMaster).ToLookup(answer => answer.Sample.ReplicationId);
+        var differences =
+            from replica in answers
+            where !replica.IsMaster
+            from master in masters[replica.Sample.ReplicationId]
+            where master.Sample.Contradicts(replica.Sample)
+            select Describe(master, replica);
+        return differences.DistinctBy(finding => finding.Subjects[0]);
+    }
+
+    private IEnumerable<Answer> AnswersOfAgents()
+    {
+        var membersAtRest = MembersOfClustersAtRest();
+        foreach (var pod in pods)
+        {
+            if (pod.ReadInfo() is not { IsLoading: false } info)
+                continue;
+            if (info.Number("cluster_enabled") != 0 && !membersAtRest.Contains(pod.Name))
+                continue;
+
+            var isMaster = info.Text("role") == "master";
+            var offset = info.Number(isMaster ? "master_repl_offset" : "slave_repl_offset");
+            var sample = new KeySample(info.Text("master_replid"), offset, info.KeyCount, info.Databases.Count() <= 1);
+            if (isMaster || info.Text("master_link_status") == "up")
+                yield return new Answer(pod.Name, isMaster, sample);
+        }
+    }
+
+    /// <summary>
+    /// Sentinels publish through the master, so even the offsets of an idle set move. With a second answer of each
+    /// server, it is unlikely that all pairs of answers leave a doubt.
+    /// </summary>
+    private IEnumerable<Answer> AnswersOfSets() =>
+        from set in observation.Topologies.OfType<ObservedTopology.SentinelSet>()
+        from server in set.Views.Answering
+        where !server.IsLoading && (server.IsMaster || server.IsLinkUp)
+        let name = set.NameOf(server.Endpoint)
+        where pods.Any(pod => pod.Name == name)
+        let sample = new KeySample(server.ReplicationId, server.Offset, server.Keys, HasOneDatabase: false)
+        select new Answer(name, server.IsMaster, sample);
+
+    /// <summary>
+    /// An atomic slot migration hides and drops whole slots on each server by itself, so keys can only be compared in a
+    /// cluster that is seen to have none.
+    /// </summary>
+    private HashSet<string> MembersOfClustersAtRest() =>
+    [
+        .. observation.Topologies.OfType<ObservedTopology.RedisCluster>()
+            .Where(cluster => cluster.Views.Live.All(view => view.SlotTasks.IsEmpty))
+            .SelectMany(cluster => cluster.Views.Live.Select(view => view.Member.Name)),
+    ];
+
+    private static Finding Describe(Answer master, Answer replica)
+    {
+        var text = $"The replica has {Amounts.Count(replica.Sample.Keys, "key")}, and its master {master.Pod} has "
+            + $"{Amounts.Count(master.Sample.Keys)}. Its lag doesn't explain that.";
+        var remedy = $"{DestructiveAdvice.ResynchronizeReplica(replica.Pod)}.";
+        return Finding.About(replica.Pod, HealthLevel.AtRisk, HealthErrors.ReplicaDiffers, text, remedy);
+    }
+
+    /// <summary>What a master, or a replica whose link is up, has reported.</summary>
+    private sealed record Answer(string Pod, bool IsMaster, KeySample Sample);
+}
