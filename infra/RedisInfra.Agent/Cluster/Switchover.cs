@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
@@ -13,7 +14,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
 
     /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
-    private const string StoppingTitle = "{title} {listen-addr} redisinfra:stopping";
+    private const string StoppingTitle = "{title} {listen-addr} " + ServerSetup.StoppingMark;
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_exitTimeout = TimeSpan.FromSeconds(15);

@@ -79,6 +79,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. observation.Topologies.SelectMany(new TopologyRules(faultyPods, uncheckedPods).Check),
             .. workingPods.SelectMany(ServerRules.FindRisks),
             .. new ReplicaRules(observation, workingPods).Check(),
+            .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
             .. new RiskRules(declaration, observation, roster).Check(),
         ];
     }

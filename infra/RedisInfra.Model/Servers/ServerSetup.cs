@@ -11,6 +11,11 @@ namespace RedisInfra.Model.Servers;
 public sealed record ServerSetup(
     IReadOnlyDictionary<string, string> Users, IReadOnlyDictionary<string, string> Settings)
 {
+    /// <summary>The end of the process title of a cluster's member whose pod stops.</summary>
+    internal const string StoppingMark = "redisinfra:stopping";
+
+    private const string NoFailover = "cluster-replica-no-failover";
+
     /// <summary>
     /// Parts of the names of settings that don't count as drift: old aliases, the password of the default user, and
     /// settings that RedisInfra changes while it works.
@@ -19,13 +24,20 @@ public sealed record ServerSetup(
     [
         "slave", "ziplist", "lua-time-limit", "requirepass", "replicaof", "replica-priority", "min-replicas-",
         "repl-diskless-sync-delay", "bind",
-        "proc-title-template", "cluster-node-timeout", "cluster-replica-no-failover", "cluster-allow-replica-migration",
+        "proc-title-template", "cluster-node-timeout", "cluster-allow-replica-migration",
     ];
+
+    private bool IsStopping =>
+        Settings.GetValueOrDefault("proc-title-template", "").Contains(StoppingMark, StringComparison.Ordinal);
+
+    private bool IsFenced => Settings.GetValueOrDefault(WriteFence.ReplicasSetting) == $"{WriteFence.Closed}";
+
+    private bool IsClusterMember => Settings.GetValueOrDefault("cluster-enabled") == "yes";
 
     /// <summary>The settings of this report that have other values <paramref name="now"/>.</summary>
     public Dictionary<string, string> ChangedIn(ServerSetup now) => Settings
         .Where(setting => now.Settings.GetValueOrDefault(setting.Key) != setting.Value)
-        .Where(setting => !s_ignored.Any(setting.Key.Contains)).ToDictionary();
+        .Where(setting => !IsIgnored(setting.Key, now)).ToDictionary();
 
     /// <summary>What is different <paramref name="now"/>.</summary>
     public IReadOnlyList<ManualChange> Drift(ServerSetup now)
@@ -52,4 +64,13 @@ public sealed record ServerSetup(
 
     /// <summary>Describes the setup without any password.</summary>
     public override string ToString() => $"{Users.Count} users, {Settings.Count} settings";
+
+    private bool IsIgnored(string setting, ServerSetup now) => setting switch
+    {
+        // The agent sets it together with the process title.
+        NoFailover => IsStopping || now.IsStopping,
+        // In a cluster, only a takeover sets it. In a Sentinel set, drains and updates do, too.
+        WriteFence.ReplicasSetting => !now.IsClusterMember || IsFenced || now.IsFenced,
+        _ => s_ignored.Any(setting.Contains),
+    };
 }

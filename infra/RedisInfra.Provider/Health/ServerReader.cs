@@ -91,7 +91,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     {
         await using var connections = new ClusterConnections(secure, access);
         var views = await connections.ObserveAsync(cluster.Desired, cancellationToken);
-        return new ObservedTopology.RedisCluster(cluster.Name, views);
+        return new ObservedTopology.RedisCluster(cluster.Name, views) { NodeTimeoutMs = cluster.NodeTimeoutMs };
     }
 
     private static async Task<ObservedTopology> ReadSetAsync(

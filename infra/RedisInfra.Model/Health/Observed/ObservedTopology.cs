@@ -16,7 +16,11 @@ public abstract record ObservedTopology
     }
 
     /// <summary>A Redis Cluster, with the view of each declared member.</summary>
-    public sealed record RedisCluster(string Name, ObservedCluster Views) : ObservedTopology;
+    public sealed record RedisCluster(string Name, ObservedCluster Views) : ObservedTopology
+    {
+        /// <summary>The declared cluster-node-timeout; null if none is declared.</summary>
+        public int? NodeTimeoutMs { get; init; }
+    }
 
     /// <summary>A Sentinel set.</summary>
     public sealed record SentinelSet(DeclaredSet Declared, ObservedSet Views) : ObservedTopology
