@@ -10,13 +10,6 @@ public sealed record ServerReading(BackupServer Server, string Text)
 {
     private const string Module = "module:name=";
 
-    /// <summary>The fields of Redis and of Valkey that aren't 0 during an atomic migration.</summary>
-    private static readonly string[] s_migrationFields =
-    [
-        "cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running", "mem_cluster_slot_import",
-        "mem_cluster_slot_export",
-    ];
-
     /// <summary>The fields of the server's INFO.</summary>
     public InfoText Info { get; } = InfoText.Parse(Text);
 
@@ -33,7 +26,7 @@ public sealed record ServerReading(BackupServer Server, string Text)
     public string Restore { get; init; } = "";
 
     /// <summary>Whether slots migrate from or to this server, as open slots or in an atomic migration.</summary>
-    public bool AreSlotsMoving => Node?.HasOpenSlots == true || s_migrationFields.Any(name => Info.Number(name) > 0);
+    public bool AreSlotsMoving => Node?.HasOpenSlots == true || AtomicMigrationInfo.IsActive(Info);
 
     /// <summary>
     /// Whether the server is a master that has loaded its data. In a Redis Cluster, it must have slots.

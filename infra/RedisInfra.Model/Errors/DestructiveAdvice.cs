@@ -89,7 +89,7 @@ public static class DestructiveAdvice
     /// <param name="replica">The replica's pod.</param>
     public static string ResynchronizeReplica(string replica) =>
         $"It isn't known whether {replica} has the only copy of some keys. Compare both servers with SCAN before you "
-        + $"run up or restart a pod: see {Guide}#resynchronize-a-replica";
+        + $"restart or remove the master: see {Guide}#resynchronize-a-replica";
 
     /// <summary>Advice for slots whose owner doesn't answer, or has lost its disk.</summary>
     public static string AbandonSlots() =>

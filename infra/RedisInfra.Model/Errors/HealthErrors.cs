@@ -254,7 +254,7 @@ public static class HealthErrors
         "RI4953",
         Text: "A replica has another number of keys than its master, and its lag doesn't explain that.",
         Cause: "A failover, or a restart of the master's pod, would replace the master's keys by the replica's.",
-        Remedy: "Find out which of the two is right before you run up: see docs/how-to/delete-data.md.");
+        Remedy: "Find out which of the two is right before the master restarts: see docs/how-to/delete-data.md.");
 
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",

@@ -33,6 +33,7 @@ public static class DataRules
             CheckModules(subject, declared, loading),
             CheckFolderSize(subject, declared, loading),
             CheckOldSnapshot(subject, declared, restarting),
+            CheckSwitchovers(subject, servers),
         ];
         return [.. risks.OfType<Risk>()];
     }
@@ -272,6 +273,36 @@ public static class DataRules
         }
 
         return null;
+    }
+
+    /// <summary>A master that stops switches over to any of its linked replicas, and then copies its keys.</summary>
+    private static Risk? CheckSwitchovers(string subject, IEnumerable<RunningServer> servers)
+    {
+        var answers = ServerAnswer.From(servers).OrderBy(answer => answer.Server.Pod.Name).ToList();
+        // An atomic slot migration hides and drops whole slots on each server by itself, so the numbers prove nothing.
+        if (answers.Any(answer => answer.Data.IsMigrating))
+            return null;
+
+        var texts = new List<string>();
+        var replicas = new List<PodData>();
+        foreach (var master in answers.Where(answer => answer is { Server.Restarts: true, Data.IsMaster: true }))
+        {
+            var sample = master.Data.SampleKeys();
+            var lacking = answers.Where(answer => answer.Data.IsLinked && answer.Data.SampleKeys().LacksKeysOf(sample));
+            foreach (var replica in lacking)
+            {
+                replicas.Add(replica.Server.Pod);
+                texts.Add($"{master.Server.Pod.Name} must restart with {Amounts.Count(sample.Keys, "key")}, and its "
+                    + $"replica {replica.Server.Pod.Name} has only {Amounts.Count(replica.Summary.Keys)}.");
+            }
+        }
+
+        if (replicas.Count == 0)
+            return null;
+
+        var finding = HealthErrors.ReplicaDiffers.At(
+            subject, string.Join(' ', texts), remedy: $"{DestructiveAdvice.ResynchronizeReplica(Names(replicas))}.");
+        return new(RiskKind.Loss, finding) { Loss = $"the keys that are missing on {Names(replicas)}" };
     }
 
     /// <summary>Replicas only count if there is no master, because they would count the same keys again.</summary>

@@ -24,6 +24,12 @@ internal sealed record KeySample(string ReplicationId, long Offset, long Keys, b
         return Offset <= other.Offset ? !CanBecome(other) : !other.CanBecome(this);
     }
 
+    /// <summary>
+    /// Whether this server provably has fewer keys than the other. A replica that was written to keeps its replication
+    /// id and its offset.
+    /// </summary>
+    public bool LacksKeysOf(KeySample other) => Keys < other.Keys && Contradicts(other);
+
     private bool CanBecome(KeySample later)
     {
         var bytes = later.Offset - Offset;

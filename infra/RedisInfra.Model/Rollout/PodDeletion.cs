@@ -80,14 +80,7 @@ public static class PodDeletion
     private static bool HasCopy(RedisServer other, RedisServer server) => other is { IsEmpty: false, IsLoading: false }
         && (other.ReplicationId == server.ReplicationId || other.FormerReplicationId == server.ReplicationId)
         && (other.Offset >= server.Offset || (server.IsMaster && other.IsLinked))
-        && !LacksKeys(other, server);
-
-    /// <summary>A replica that was written to keeps its replication id and its offset.</summary>
-    private static bool LacksKeys(RedisServer other, RedisServer server) =>
-        other.Summary.Keys < server.Summary.Keys && SampleOf(other).Contradicts(SampleOf(server));
-
-    private static KeySample SampleOf(RedisServer server) =>
-        new(server.ReplicationId, server.Offset, server.Summary.Keys, HasOneDatabase: server.Summary.LastDatabase == 0);
+        && !other.SampleKeys().LacksKeysOf(server.SampleKeys());
 
     /// <summary>
     /// Whether the other masters have data and serve every slot. A pod's files can't be compared with other servers,

@@ -28,6 +28,7 @@ public abstract record ServerData
             Summary = DataSummary.From(report),
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
+            IsMigrating = AtomicMigrationInfo.IsActive(InfoText.Parse($"{report.Info}\n{report.ClusterInfo}")),
             FormerReplicationId = info.Text("master_replid2"),
             IsLoading = info.IsLoading,
             IsEmpty = !info.Contents.HasData,
@@ -69,6 +70,9 @@ public abstract record ServerData
         /// <summary>Whether the server is a replica whose link to its master is up.</summary>
         public bool IsLinked { get; init; }
 
+        /// <summary>Whether the server takes part in an atomic slot migration.</summary>
+        public bool IsMigrating { get; init; }
+
         /// <summary>Whether the server is loading files, so that it has more than it reports.</summary>
         public bool IsLoading { get; init; }
 
@@ -93,5 +97,9 @@ public abstract record ServerData
         /// The slots that the server is the master of. A master outside of a Redis Cluster has all slots.
         /// </summary>
         public SlotSet Slots { get; init; } = SlotSet.Empty;
+
+        /// <summary>The number of the server's keys at its offset.</summary>
+        internal KeySample SampleKeys() =>
+            new(ReplicationId, Offset, Summary.Keys, HasOneDatabase: Summary.LastDatabase == 0);
     }
 }

@@ -11,4 +11,7 @@ public sealed record ServerReport(string Info, string ClusterNodes, bool SavesSn
     /// The marker of a restore that has begun at the server, and hasn't finished; "" if there is none.
     /// </summary>
     public string Restore { get; init; } = "";
+
+    /// <summary>Its answer to CLUSTER INFO; null outside of a Redis Cluster.</summary>
+    public string? ClusterInfo { get; init; }
 }

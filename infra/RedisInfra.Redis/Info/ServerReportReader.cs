@@ -14,21 +14,30 @@ public static class ServerReportReader
     public static async Task<ServerReport> ReadAsync(
         ServerKind kind, Func<string[], Task<RespValue>> send, Func<RespCommand[], Task<RespValue[]>> sendMany)
     {
+        // This comes first, so that a slot migration is also seen if it ends just after INFO has counted the keys.
+        var clusterInfo = kind == ServerKind.Cluster ? await ReadClusterAsync("INFO") : null;
         var info = await send(["INFO"]);
         var save = await ReadSettingAsync("save") ?? "";
         var databases = int.Parse(await ReadSettingAsync("databases") ?? "0", CultureInfo.InvariantCulture);
-        var nodes = kind == ServerKind.Cluster ? await ReadNodesAsync() : "";
+        var nodes = kind == ServerKind.Cluster ? await ReadClusterAsync("NODES") : null;
         var markers = await sendMany([ServerMarker.Restore.Read]);
         // A Sentinel has no functions. Of a server that loads or has lost its master, INFO already says that.
         var isExcused = kind == ServerKind.Sentinel || markers[0].ErrorCode is "LOADING" or "MASTERDOWN";
         if (markers[0].IsError && !isExcused)
             throw new RedisErrorException("FUNCTION LIST", markers[0].Text);
         var restore = ServerMarker.TextOf(markers[0]);
-        return new(info.Text, nodes, SavesSnapshots: save != "", databases) { Restore = restore };
+        return new(info.Text, nodes ?? "", SavesSnapshots: save != "", databases)
+        {
+            Restore = restore,
+            ClusterInfo = clusterInfo,
+        };
 
         // The server may refuse this while it loads its data.
-        async Task<string> ReadNodesAsync() =>
-            await sendMany([RespCommand.Create("CLUSTER", "NODES")]) is [{ IsError: false } reply] ? reply.Text : "";
+        async Task<string?> ReadClusterAsync(string subcommand)
+        {
+            var replies = await sendMany([RespCommand.Create("CLUSTER", subcommand)]);
+            return replies is [{ IsError: false } reply] ? reply.Text : null;
+        }
 
         async Task<string?> ReadSettingAsync(string name)
         {

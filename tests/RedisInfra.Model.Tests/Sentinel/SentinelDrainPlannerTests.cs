@@ -52,6 +52,16 @@ public class SentinelDrainPlannerTests
     }
 
     [Fact]
+    public void Plan_AStayingReplicaLacksKeys_RefusedIfTheMasterLeaves()
+    {
+        var masterLeaves = Running(master: 2).With(Follower(1, 2) with { Keys = 0 });
+        var masterStays = Running(master: 0).With(Follower(1, 0) with { Keys = 0 });
+
+        Assert.Equal(["RI4953"], Refusals(SentinelDrainPlanner.Plan(masterLeaves, Declared(), Declared(members: 2))));
+        Assert.IsType<SentinelSetPlan.Steps>(SentinelDrainPlanner.Plan(masterStays, Declared(), Declared(members: 2)));
+    }
+
+    [Fact]
     public void Plan_SentinelsLeave_OnlyLowersTheQuorum()
     {
         var before = Declared(sentinels: 5, quorum: 3);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 
@@ -50,6 +51,9 @@ public static class SentinelDrainPlanner
                 declared.Where,
                 $"The master {master.Endpoint} would be removed, and no replica that stays is connected to it.")]);
         }
+        ImmutableArray<Diagnostic> incomplete = [.. CheckSuccessors(view, master)];
+        if (!incomplete.IsEmpty)
+            return new SentinelSetPlan.Refused(incomplete);
         ImmutableArray<SentinelSetStep> steps = [.. Steps(view, master)];
         return steps.IsEmpty ? new SentinelSetPlan.Settled() : new SentinelSetPlan.Steps(steps);
     }
@@ -89,6 +93,27 @@ public static class SentinelDrainPlanner
                 remedy: $"Remove them in steps: keep at least {Majority(before)}, run up, and then remove more.");
         }
     }
+
+    /// <summary>Refuses to remove a master if a replica that may succeed it provably lacks some of its keys.</summary>
+    private static IEnumerable<Diagnostic> CheckSuccessors(SentinelSetView view, ObservedServer master)
+    {
+        if (!view.IsLeaving(master.Endpoint))
+            yield break;
+
+        var successors = view.Members.Where(server => !server.IsLoading && CanBePromoted(view, server, master));
+        foreach (var replica in successors.Where(server => SampleOf(server).LacksKeysOf(SampleOf(master))))
+        {
+            var name = view.Declared.NameOf(replica.Endpoint);
+            yield return HealthErrors.ReplicaDiffers.At(
+                view.Declared.Where,
+                $"The master {master.Endpoint} would be removed with {Amounts.Count(master.Keys, "key")}, and its "
+                + $"replica {name} has only {Amounts.Count(replica.Keys)}.",
+                remedy: $"{DestructiveAdvice.ResynchronizeReplica(name)}.");
+        }
+    }
+
+    private static KeySample SampleOf(ObservedServer server) =>
+        new(server.ReplicationId, server.Offset, server.Keys, HasOneDatabase: false);
 
     private static int Majority(DeclaredSet set) => (set.Sentinels.Length / 2) + 1;
 
