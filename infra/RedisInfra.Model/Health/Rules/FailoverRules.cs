@@ -19,7 +19,7 @@ internal sealed class FailoverRules(IReadOnlyList<ObservedPod> pods)
 
     public IEnumerable<Finding> Check(ObservedTopology topology)
     {
-        IEnumerable<Finding> findings = topology switch
+        var findings = topology switch
         {
             ObservedTopology.RedisCluster cluster => CheckCluster(cluster),
             ObservedTopology.SentinelSet set => CheckSet(set),
