@@ -106,9 +106,11 @@ public sealed class MemoryTests
     {
         var gets = string.Concat(Enumerable.Repeat("GET large\r\n", 3000));
         var message = new string('x', 100_000);
+        await server.AskAsync("SET", "large", message);
+        // The buffers of the first stalled client could evict that key, and the other clients would then not stall.
+        await server.AskAsync("CONFIG", "SET", "maxmemory-policy", "noeviction");
         foreach (var commands in (string[])["SUBSCRIBE news\r\n", gets])
         {
-            await server.AskAsync("SET", "large", message);
             var clients = await Task.WhenAll(Enumerable.Range(0, Stalled).Select(_ => server.DeafAsync(commands)));
             for (var sent = 0; sent < server.MaxMemory; sent += message.Length)
                 await server.AskAsync("PUBLISH", "news", message);
