@@ -104,14 +104,32 @@ public sealed class MemoryTests
 
     private static async Task StallAsync(Server server)
     {
-        var gets = string.Concat(Enumerable.Repeat("GET large\r\n", 3000));
         var message = new string('x', 100_000);
+        Socket[] clients = [];
+        // Right after the sync, the server may be above maxmemory, and Redis 8 then refuses SUBSCRIBE.
+        await Poll.UntilAsync(SubscribeAsync, Poll.Healing, () => "all clients have subscribed");
+        await AssertClosedAsync();
+
+        // The buffers of the first reader could evict the key, and the other readers would then not stall.
         await server.AskAsync("SET", "large", message);
-        // The buffers of the first stalled client could evict that key, and the other clients would then not stall.
         await server.AskAsync("CONFIG", "SET", "maxmemory-policy", "noeviction");
-        foreach (var commands in (string[])["SUBSCRIBE news\r\n", gets])
+        await ConnectAsync(string.Concat(Enumerable.Repeat("GET large\r\n", 3000)));
+        await AssertClosedAsync();
+
+        async Task ConnectAsync(string commands)
         {
-            var clients = await Task.WhenAll(Enumerable.Range(0, Stalled).Select(_ => server.DeafAsync(commands)));
+            Array.ForEach(clients, client => client.Dispose());
+            clients = await Task.WhenAll(Enumerable.Range(0, Stalled).Select(_ => server.DeafAsync(commands)));
+        }
+
+        async Task<bool> SubscribeAsync()
+        {
+            await ConnectAsync("SUBSCRIBE news\r\n");
+            return (await server.InfoAsync()).Number("pubsub_clients") == Stalled;
+        }
+
+        async Task AssertClosedAsync()
+        {
             for (var sent = 0; sent < server.MaxMemory; sent += message.Length)
                 await server.AskAsync("PUBLISH", "news", message);
             await server.UntilAsync(info => info.Number("connected_clients") < Stalled, "stalled clients are closed");
