@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Model.Sentinel;
 
@@ -48,4 +49,6 @@ public sealed record ObservedServer(string Endpoint)
     /// <summary>Whether the server replicates that master, whichever address either uses for the other.</summary>
     public bool IsReplicaOf(ObservedServer master) => !IsMaster
         && (Follows == master.Endpoint || (IsLinkUp && ReplicationId == master.ReplicationId));
+
+    internal KeySample SampleKeys() => new(ReplicationId, Offset, Keys, HasOneDatabase: false);
 }

@@ -2,7 +2,7 @@ using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Tests.Health;
 
-/// <summary>The keys of a replica are compared with those of its master, which is asked at another moment.</summary>
+/// <summary>A replica's keys are compared with its master's keys, which are counted at another moment.</summary>
 public sealed class ReplicaRulesTests
 {
     private const string Linked = "master_link_status:up";

@@ -52,8 +52,7 @@ internal sealed class ReplicaRules(Observation observation, IReadOnlyList<Observ
         where !server.IsLoading && (server.IsMaster || server.IsLinkUp)
         let name = set.NameOf(server.Endpoint)
         where pods.Any(pod => pod.Name == name)
-        let sample = new KeySample(server.ReplicationId, server.Offset, server.Keys, HasOneDatabase: false)
-        select new Answer(name, server.IsMaster, sample);
+        select new Answer(name, server.IsMaster, server.SampleKeys());
 
     /// <summary>
     /// An atomic slot migration hides and drops whole slots on each server by itself, so keys can only be compared in a

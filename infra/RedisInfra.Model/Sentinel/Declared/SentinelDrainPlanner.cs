@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 
@@ -101,7 +100,7 @@ public static class SentinelDrainPlanner
             yield break;
 
         var successors = view.Members.Where(server => !server.IsLoading && CanBePromoted(view, server, master));
-        foreach (var replica in successors.Where(server => SampleOf(server).LacksKeysOf(SampleOf(master))))
+        foreach (var replica in successors.Where(server => server.SampleKeys().LacksKeysOf(master.SampleKeys())))
         {
             var name = view.Declared.NameOf(replica.Endpoint);
             yield return HealthErrors.ReplicaDiffers.At(
@@ -111,9 +110,6 @@ public static class SentinelDrainPlanner
                 remedy: $"{DestructiveAdvice.ResynchronizeReplica(name)}.");
         }
     }
-
-    private static KeySample SampleOf(ObservedServer server) =>
-        new(server.ReplicationId, server.Offset, server.Keys, HasOneDatabase: false);
 
     private static int Majority(DeclaredSet set) => (set.Sentinels.Length / 2) + 1;
 
