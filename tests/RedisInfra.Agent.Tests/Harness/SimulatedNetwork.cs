@@ -8,6 +8,7 @@ namespace RedisInfra.Agent.Tests.Harness;
 internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvider time) : INetwork
 {
     private const int MaxLatencyMs = 25;
+    private const int LookupTimeoutMs = 5_000;
 
     private Func<PeerMessage, Task<PeerMessage>>? _answer;
 
@@ -15,8 +16,16 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
 
     private static SocketException Refused => new((int)SocketError.ConnectionRefused);
 
-    public Task<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken) =>
-        Task.FromResult(world.FindPod(host)!.Address);
+    public async Task<IPAddress> ResolveAsync(string host, CancellationToken cancellationToken)
+    {
+        if (!world.Datacenter.Reaches(pod, Traffic.Dns))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(LookupTimeoutMs), time, cancellationToken);
+            throw new SocketException((int)SocketError.TryAgain);
+        }
+
+        return world.FindPod(host)?.Address ?? throw new SocketException((int)SocketError.HostNotFound);
+    }
 
     /// <summary>Only used to make a replica confirm its offset, which simulated masters always know.</summary>
     public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken) =>

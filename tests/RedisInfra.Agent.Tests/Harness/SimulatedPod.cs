@@ -76,6 +76,8 @@ internal abstract class SimulatedPod
 
     protected virtual string ConfigFiles => Files.Read(PodLayout.Config) + "\n" + Files.Read(PodLayout.NodeConfig);
 
+    private bool ReachesApiServer => _world.Datacenter.Reaches(this, Traffic.ApiServer);
+
     public bool Hears(SimulatedPod other) => _world.Connects(this, other);
 
     public bool Reaches(SimulatedPod other) => Hears(other) && !other.IsFrozen;
@@ -95,6 +97,8 @@ internal abstract class SimulatedPod
     {
         if (IsLeaving && (Agent is null || Agent.Supervisor.MayStop.IsCompleted || Now >= _stopDeadline))
             ShutDown();
+        if (IsAbsent && !ReachesApiServer)
+            _podStartsAt = Math.Max(_podStartsAt, Now + 1_000);
         if (IsAbsent)
             return;
         if (Agent is null && Now >= _agentStartsAt)
@@ -106,7 +110,7 @@ internal abstract class SimulatedPod
     /// <summary>Runs the preStop hooks, as after <c>kubectl delete pod</c>.</summary>
     public void Delete()
     {
-        if (IsLeaving || IsAbsent)
+        if (IsLeaving || IsAbsent || !ReachesApiServer)
             return;
         _world.Log($"{Host} is deleted");
         _stopDeadline = Now + (long)(Agent?.Supervisor.StopTimeout.TotalMilliseconds ?? 0);

@@ -19,6 +19,7 @@ internal abstract class World
         _random = new((ulong)seed);
         Agenda = new(_random.Fork());
         Pump = new(Agenda);
+        Datacenter = new(this);
     }
 
     public int Seed { get; }
@@ -26,6 +27,8 @@ internal abstract class World
     public Agenda Agenda { get; }
 
     public Pump Pump { get; }
+
+    public Datacenter Datacenter { get; }
 
     public long Now => Agenda.NowUs / 1_000;
 
@@ -57,8 +60,8 @@ internal abstract class World
 
     public SimulatedPod FindPod(IPAddress address) => _pods.Find(pod => pod.Address.Equals(address))!;
 
-    /// <summary>Whether packets get from one pod to the other.</summary>
-    public virtual bool Connects(SimulatedPod first, SimulatedPod second) => true;
+    /// <summary>Whether a connection that the first pod opens to the second pod works.</summary>
+    public virtual bool Connects(SimulatedPod first, SimulatedPod second) => Datacenter.Connects(first, second);
 
     /// <summary>Fails the run, even if the caller is a background task of an agent that nobody awaits.</summary>
     public SimulationFailure Fail(string message) => _failure ??= new($"Seed {Seed}, after {Now} ms: {message}.");

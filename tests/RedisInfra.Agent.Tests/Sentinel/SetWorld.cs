@@ -56,7 +56,8 @@ internal sealed class SetWorld : World
         && Members.All(member => member.IsHealthy) && !master.HasDiskError;
 
     /// <summary>Pods that are cut off hear each other, so a partition can have any two sides.</summary>
-    public override bool Connects(SimulatedPod first, SimulatedPod second) => IsCutOff(first) == IsCutOff(second);
+    public override bool Connects(SimulatedPod first, SimulatedPod second) =>
+        IsCutOff(first) == IsCutOff(second) && base.Connects(first, second);
 
     public void CutOff(SimulatedPod pod, int duration) => _cutOffUntil[pod] = Now + duration;
 
