@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+
+namespace RedisInfra.Model.Placement;
+
+/// <summary>
+/// Decides whether the scheduler must spread Sentinels evenly. No volume brings a Sentinel back to its node after a
+/// drain, so only a required rule keeps a node upgrade from leaving most Sentinels on one node. Pure.
+/// </summary>
+/// <param name="Sentinels">The number of Sentinels of a set.</param>
+/// <param name="Usable">The nodes that accept Sentinels, at least when the nodes are ready and uncordoned.</param>
+/// <param name="Counted">
+/// The places of all nodes that match the node selector. The scheduler also counts a node that accepts no pods.
+/// </param>
+public sealed record SentinelSpread(int Sentinels, ImmutableArray<UsableNode> Usable, ImmutableArray<Place> Counted)
+{
+    /// <summary>The label whose value is the name of a node.</summary>
+    public const string NodeLabel = "kubernetes.io/hostname";
+
+    /// <summary>With fewer nodes or zones, one of them has most of the Sentinels anyway.</summary>
+    private const int MinDomains = 3;
+
+    /// <summary>The node labels over whose values an even spread can be required, so that all Sentinels start.</summary>
+    /// <param name="required">
+    /// The labels that are required so far. They stay required while a node is cordoned or not ready, because that is
+    /// when the rule is needed. A label only becomes required if all Sentinels could start now.
+    /// </param>
+    public ImmutableArray<string> RequirableKeys(IReadOnlyCollection<string> required)
+    {
+        var keys = new List<string>();
+        if (AllowsEvenSpread(PlacesFor(NodeLabel), FailureDomainKind.Node))
+            keys.Add(NodeLabel);
+        if (AllowsSpreadOverZones(PlacesFor(Place.ZoneLabel)))
+            keys.Add(Place.ZoneLabel);
+        return [.. keys];
+
+        List<Place> PlacesFor(string key) =>
+            [.. Usable.Where(node => node.IsAvailable || required.Contains(key)).Select(node => node.Place)];
+    }
+
+    /// <summary>A domain without a usable node stays empty, and then no other domain may have two pods.</summary>
+    private bool AllowsEvenSpread(List<Place> places, FailureDomainKind kind)
+    {
+        var domains = places.Select(place => place.DomainOf(kind)).ToHashSet();
+        var hasEmptyDomain = Counted.Any(place => !domains.Contains(place.DomainOf(kind)));
+        return domains.Count >= MinDomains && (domains.Count >= Sentinels || !hasEmptyDomain);
+    }
+
+    private bool AllowsSpreadOverZones(List<Place> places)
+    {
+        // The scheduler would never use a node without the label.
+        if (Usable.Any(node => node.Place.Zone is null) || !AllowsEvenSpread(places, FailureDomainKind.Zone))
+            return false;
+
+        // The rule for nodes may only allow one Sentinel on each node, so each zone needs nodes for its share.
+        var zones = places.GroupBy(place => place.Zone).ToList();
+        var share = (Sentinels + zones.Count - 1) / zones.Count;
+        return zones.All(nodes => nodes.Count() >= share);
+    }
+}
