@@ -22,6 +22,9 @@ internal static class LiveSettings
         Output.Tuple(server.MaxMemoryPolicy.ToOutput(), server.Config.ToOutput()).After(scope.Namespace).Apply(values =>
         {
             var (policy, config) = values;
+            // As a live setting, this reaches all masters before an update restarts the first replica.
+            if (!config.Keys.Contains(ReplicaLink.PingSetting, StringComparer.OrdinalIgnoreCase))
+                config = config.Add(ReplicaLink.PingSetting, $"{ReplicaLink.DefaultPingSeconds}");
             if (scope.HasBackups)
                 config = config.SetItem(BackupRules.SyncDelay, "0");
             var lines = config

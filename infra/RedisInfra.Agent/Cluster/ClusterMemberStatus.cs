@@ -55,11 +55,12 @@ internal sealed record ClusterMemberStatus
     }
 
     /// <summary>Null if the member may have data that this status doesn't describe.</summary>
-    public NodeReport? ToReport()
+    /// <param name="pingSeconds">The seconds between the pings of a master.</param>
+    public NodeReport? ToReport(int pingSeconds)
     {
         if (Info is not null && Nodes is not null)
         {
-            var report = NodeReport.From(InfoText.Parse(Info), Nodes);
+            var report = NodeReport.From(InfoText.Parse(Info), Nodes, pingSeconds);
             return report with { Declines = Declines, HasDiskError = HasDiskError };
         }
 

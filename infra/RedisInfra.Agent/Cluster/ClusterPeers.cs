@@ -63,7 +63,7 @@ internal sealed class ClusterPeers(ServerFiles files)
         var status = answer is not null
             ? answer.ClusterMember
             : await Requests.TryAsync(_pod.Time, timeout, deadline => QueryServerAsync(host, null, deadline));
-        return status?.ToReport();
+        return status?.ToReport(files.Access.PingSeconds);
     }
 
     private async Task<PeerMessage?> QueryAgentAsync(

@@ -35,7 +35,8 @@ internal sealed class MemberReporter(ServerFiles files, LocalServer server, Term
     {
         try
         {
-            var report = await _reader.ReadMemberAsync().WaitAsync(s_answerTimeout, files.Pod.Time);
+            var report = await _reader.ReadMemberAsync(files.Access.PingSeconds)
+                .WaitAsync(s_answerTimeout, files.Pod.Time);
             var state = files.State;
             var hasAllData = state is { HasLoaded: true, Conversion: Conversion.None };
             if (!hasAllData || report.Phase != MemberPhase.Running)

@@ -13,11 +13,12 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
     private static readonly RespCommand[] s_memberCommands =
         [RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"), RespCommand.Create("PING")];
 
-    public async Task<MemberReport> ReadMemberAsync()
+    /// <param name="pingSeconds">The seconds between the pings of a master.</param>
+    public async Task<MemberReport> ReadMemberAsync(int pingSeconds)
     {
         var replies = await send(s_memberCommands);
         var info = InfoText.Parse(Require(replies[0]).Text);
-        return MemberReport.From(host, info) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
+        return MemberReport.From(host, info, pingSeconds) with { HasDiskError = replies[1].ErrorCode == "MISCONF" };
     }
 
     /// <summary>Reads a Sentinel's report; null if the Sentinel doesn't monitor this master.</summary>

@@ -37,7 +37,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             Files.Save(Files.State with { HasJoined = false, AppliedAccessVersion = null });
         pod.Files.Delete(pod.PathOf(PodLayout.Leaving));
 
-        _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp(), LinkedAt: pod.Time.GetTimestamp());
+        _state = new(s_undecided, DecidedAt: pod.Time.GetTimestamp());
         _terms = new TermFile(pod);
         _reporter = new MemberReporter(Files, Server, _terms);
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning, () => _state.HasClientsOfMaster);
@@ -51,7 +51,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             var status = base.Status;
             if (!status.IsReady)
                 return status;
-            var isLinked = Pod.Time.GetElapsedTime(_state.LinkedAt) < s_readyWithoutLink;
+            var isLinked = _state.LinkedAt is { } linkedAt && Pod.Time.GetElapsedTime(linkedAt) < s_readyWithoutLink;
             return status with { IsReady = Files.State.HasJoined && isLinked, Reason = _state.Decision.Reason };
         }
     }
@@ -123,6 +123,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         var isSteadyMaster = isRunning && self is { IsMaster: true, IsSwitchingOver: false };
         if (isRunning && (self.IsMaster || self.IsLinkUp))
             _state = _state with { LinkedAt = Pod.Time.GetTimestamp() };
+        if (self.IsLinkStale)
+            _state = _state with { LinkedAt = null };
         if (isDown || isSteadyMaster)
             _state = _state with { HasClientsOfMaster = false };
         _proxies.Publish(self);
@@ -237,9 +239,14 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     /// <summary>Only the supervisor's loop writes this state.</summary>
     /// <param name="Decision">The latest decision.</param>
     /// <param name="DecidedAt">The timestamp since which the decision has been the same.</param>
-    /// <param name="LinkedAt">The timestamp at which the member last was a master, or had a link to its master.</param>
-    private sealed record State(MemberDecision Decision, long DecidedAt, long LinkedAt)
+    private sealed record State(MemberDecision Decision, long DecidedAt)
     {
+        /// <summary>
+        /// The timestamp at which the member last was a master, or had a link to its master. Null if this agent hasn't
+        /// seen that, or if the link has become stale since.
+        /// </summary>
+        public long? LinkedAt { get; init; }
+
         /// <summary>What the peers were last told; null before the first query.</summary>
         public MemberNews? Announced { get; init; }
 

@@ -66,7 +66,7 @@ internal sealed class SetPeer(ServerFiles files, string host)
         if (isSentinel)
             return new(host) { Sentinel = await reader.ReadSentinelAsync(_pod.Variable(PodLayout.MasterName), port) };
 
-        var member = await reader.ReadMemberAsync();
+        var member = await reader.ReadMemberAsync(files.Access.PingSeconds);
         return new(host) { Member = member.IsMaster ? member : null };
     }
 

@@ -26,6 +26,9 @@ public sealed record MountedAccess(
     /// </summary>
     public string External { get; init; } = "";
 
+    /// <summary>The seconds between the pings that a master sends to its replicas.</summary>
+    public int PingSeconds { get; } = ReplicaLink.PingSecondsIn(Settings);
+
     /// <summary>The port that servers use among themselves.</summary>
     /// <param name="plain">The port without TLS.</param>
     public int InternalPort(int plain) => IsInternalTls ? plain + 1 : plain;

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 
@@ -26,7 +27,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// </summary>
     public (string Id, long Offset) Previous { get; init; }
 
-    /// <summary>Whether the member is a replica whose link to its master is up.</summary>
+    /// <summary>Whether the member is a replica whose link is up, and that has heard its master recently.</summary>
     public bool IsLinkUp { get; init; }
 
     /// <summary>Whether the member is a replica that hasn't had a link since its start.</summary>
@@ -44,14 +45,15 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// <summary>Reads the answers of a server.</summary>
     /// <param name="info">CLUSTER INFO and INFO of a server that isn't loading.</param>
     /// <param name="nodes">CLUSTER NODES.</param>
-    public static NodeReport From(InfoText info, string nodes) =>
+    /// <param name="pingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
+    public static NodeReport From(InfoText info, string nodes, int pingSeconds = ReplicaLink.DefaultPingSeconds) =>
         new(NodeTable.Parse(nodes, info.Number("cluster_current_epoch")))
         {
             HasData = info.Contents.HasData,
             ReplicationId = info.Text("master_replid"),
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
-            IsLinkUp = info.Text("master_link_status") == "up",
+            IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
             HasRestarted = info.Number("master_link_down_since_seconds") < 0,
         };
 

@@ -20,6 +20,8 @@ internal static class MasterElection
         var running = set.RunningMembers.ToList();
         if (running.Any(replica => replica.IsLinkUp && running.All(member => member.Host != replica.Upstream)))
             return Hold("no master answers, but a replica still has its link");
+        if (running.Any(replica => HasBusyMaster(replica, set)))
+            return Hold("no master answers, but its pod does, and a replica is still connected");
 
         var best = running.MaxBy(member => Rank(member, set))!;
         if (best.Host != self.Host)
@@ -88,6 +90,10 @@ internal static class MasterElection
         return set.Members.Any(master => master.Host == self.Term.Master && master.Phase != MemberPhase.Running
             && master.InSync?.Contains(self.Host) is true);
     }
+
+    /// <summary>Whether a replica's master may only be running a slow command, because its agent answers.</summary>
+    private static bool HasBusyMaster(MemberReport replica, SentinelObservation set) => replica.IsLinkStale
+        && set.Members.Any(master => master.Host == replica.Upstream && master.Phase == MemberPhase.Unreachable);
 
     /// <summary>Whether this member may still be the master, because no report says what its server is doing.</summary>
     private static bool MayBeMaster(string host, SentinelObservation set) =>

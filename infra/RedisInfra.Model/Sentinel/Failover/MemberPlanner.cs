@@ -219,7 +219,7 @@ public static class MemberPlanner
         if (!isFollowing)
             return Follow(master.Host, "it is the master");
         if (master.Replicas!.Contains(self.Host))
-            return Hold($"it copies the data of {master.Host}");
+            return Hold(self.IsLinkStale ? $"it doesn't hear {master.Host}" : $"it copies the data of {master.Host}");
 
         // Redis waits for a minute if it connects to an old address, or to a port that is just being closed.
         return input.After(3, $"it connects to {master.Host}", Follow(master.Host, "the connection takes too long"));

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Sentinel.Failover;
@@ -11,9 +12,6 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// <param name="Term">The term of the member's data.</param>
 public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
 {
-    /// <summary>A replica confirms its offset every second.</summary>
-    private const int MaxLagSeconds = 2;
-
     /// <summary>
     /// The numbers of the last terms that the member's data has been in; null if its agent didn't answer.
     /// </summary>
@@ -30,6 +28,12 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
 
     /// <summary>Whether a replica has all data of <see cref="Upstream"/>, and gets its writes.</summary>
     public bool IsLinkUp { get; init; }
+
+    /// <summary>
+    /// Whether a replica is still connected, but hasn't heard its master for several pings. The master may be dead, cut
+    /// off, or busy with one slow command. <see cref="IsLinkUp"/> is false then.
+    /// </summary>
+    public bool IsLinkStale { get; init; }
 
     /// <summary>Whether a FAILOVER command is in progress on the member. Writes are paused meanwhile.</summary>
     public bool IsSwitchingOver { get; init; }
@@ -78,13 +82,15 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// <summary>What a server says, without what only its agent knows.</summary>
     /// <param name="host">The member's host name.</param>
     /// <param name="info">The sections replication, persistence, memory and keyspace of its INFO.</param>
-    public static MemberReport From(string host, InfoText info) =>
+    /// <param name="pingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
+    public static MemberReport From(string host, InfoText info, int pingSeconds = ReplicaLink.DefaultPingSeconds) =>
         new(host, info.IsLoading ? MemberPhase.Loading : MemberPhase.Running, Term.None)
         {
             IsMaster = info.Text("role") == "master",
             Upstream = info.Text("role") == "master" ? null : info.Text("master_host"),
             UpstreamPort = (int)info.Number("master_port"),
-            IsLinkUp = info.Text("master_link_status") == "up",
+            IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
+            IsLinkStale = ReplicaLink.IsStale(info, pingSeconds),
             IsSwitchingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
             Contents = Rank(info.Contents),
             ReplicationId = info.Text("master_replid"),
@@ -92,12 +98,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             PreviousId = info.Text("master_replid2"),
             PreviousOffset = info.Number("second_repl_offset") - 1,
             Replicas = [.. info.Replicas.Select(replica => replica.Text("ip"))],
-            InSync =
-            [
-                .. info.Replicas.Where(replica => replica.Text("state") == "online")
-                    .Where(replica => replica.Number("lag") <= MaxLagSeconds)
-                    .Select(replica => replica.Text("ip")),
-            ],
+            InSync = [.. info.Replicas.Where(ReplicaLink.IsInSync).Select(replica => replica.Text("ip"))],
             IsPromotable = info.Number("slave_priority") > 0,
         };
 

@@ -1,0 +1,51 @@
+using System.Globalization;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Servers;
+
+/// <summary>
+/// Decides whether a replica still gets its master's writes. After a network fault, Redis reports the link as up until
+/// repl-timeout, which is 60 s. A lower timeout would also break full syncs, and the links of a master that only runs a
+/// slow command. Pure.
+/// </summary>
+public static class ReplicaLink
+{
+    /// <summary>The directive for the seconds between the pings that a master sends to its replicas.</summary>
+    public const string PingSetting = "repl-ping-replica-period";
+
+    /// <summary>The value of <see cref="PingSetting"/> unless another value is declared.</summary>
+    public const int DefaultPingSeconds = 2;
+
+    /// <summary>A replica confirms its offset every second.</summary>
+    private const int MaxLagSeconds = 2;
+
+    /// <summary>
+    /// The value of <see cref="PingSetting"/> in <see cref="MountedAccess.Settings"/>, or the default. Only that line
+    /// is parsed, so that a malformed other setting doesn't hide the state of the link.
+    /// </summary>
+    public static int PingSecondsIn(string settings)
+    {
+        var line = settings.Split('\n').LastOrDefault(line => line.StartsWith(PingSetting, StringComparison.Ordinal));
+        var declared = line?[PingSetting.Length..];
+        return int.TryParse(declared, CultureInfo.InvariantCulture, out var seconds) ? seconds : DefaultPingSeconds;
+    }
+
+    /// <summary>Whether a replica's link is up, and the replica has heard its master recently.</summary>
+    /// <inheritdoc cref="IsStale" path="/param"/>
+    public static bool IsCurrent(InfoText replica, int pingSeconds) =>
+        replica.Text("master_link_status") == "up" && !IsStale(replica, pingSeconds);
+
+    /// <summary>
+    /// Whether a replica's link is up, although two pings in a row are overdue. Redis counts whole seconds, so the
+    /// limit has one more second.
+    /// </summary>
+    /// <param name="replica">The replica's answer to INFO replication.</param>
+    /// <param name="pingSeconds">The master's <see cref="PingSetting"/>.</param>
+    public static bool IsStale(InfoText replica, int pingSeconds) => replica.Text("master_link_status") == "up"
+        && replica.Number("master_last_io_seconds_ago") > (2L * pingSeconds) + 1;
+
+    /// <summary>Whether a master has heard this replica recently.</summary>
+    /// <param name="replica">One of the master's <see cref="InfoText.Replicas"/>.</param>
+    public static bool IsInSync(InfoText replica) =>
+        replica.Text("state") == "online" && replica.Number("lag") <= MaxLagSeconds;
+}
