@@ -15,6 +15,11 @@ internal static class HaProxyConfig
     /// <summary>The scripts of a proxy's pod, by file name.</summary>
     public static IReadOnlyDictionary<string, string> Scripts { get; } = PodScripts.Load("Sentinel/scripts/proxy");
 
+    /// <summary>For how long an answer counts. The next answer is due after <see cref="ProxyCheck.Hold"/>.</summary>
+    private static int HeardSeconds => (int)ProxyCheck.Hold.TotalSeconds + 1;
+
+    private static string HearsStale => $"date,sub(proc.stale_at) -m int le {HeardSeconds}";
+
     /// <param name="pods">The names of the members.</param>
     /// <param name="domain">The DNS domain of the members.</param>
     /// <param name="ports">The ports for clients.</param>
@@ -37,6 +42,10 @@ internal static class HaProxyConfig
             frontend read{{suffix}}
                 bind "${any}:{{read}}" v4v6
                 use_backend replicas{{suffix}} if { nbsrv(links) gt 0 }
+                acl has_master var(proc.master) -m int gt 0
+                acl hears_master date,sub(proc.master_at) -m int le {{HeardSeconds}}
+                use_backend master{{suffix}} if has_master hears_master
+                use_backend stale{{suffix}} if { var(proc.stale) -m int gt 0 } { {{HearsStale}} }
                 default_backend master{{suffix}}
 
             # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
@@ -56,6 +65,13 @@ internal static class HaProxyConfig
                 default-server tcp-ut {{(int)downAfter.TotalMilliseconds}}
             {{Servers(pods, domain, port, pod => $" track links/{pod}")}}
 
+            # While no master answers and no replica has a link, readers get a replica that has the set's data.
+            backend stale{{suffix}}
+                retries 0
+                default-server weight 0 tcp-ut {{(int)downAfter.TotalMilliseconds}}
+            {{Lines(pods, (pod, id) => $"use-server {pod} if {{ var(proc.stale) -m int {id} }}")}}
+            {{Servers(pods, domain, port)}}
+
             """);
     }
 
@@ -68,6 +84,10 @@ internal static class HaProxyConfig
             # The id of the server that is the master, or 0, and the number of its term.
             set-var proc.master int(0)
             set-var proc.term int(0)
+            # The id of the last replica that has answered with the set's data, or 0. When it and the master last did.
+            set-var proc.stale int(0)
+            set-var proc.stale_at int(0)
+            set-var proc.master_at int(0)
 
         # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
         # used for pods without an IPv4 address. While DNS fails, the last address is kept.
@@ -110,7 +130,9 @@ internal static class HaProxyConfig
             monitor-uri /ready
             acl no_master var(proc.master) -m int 0
             acl no_replica nbsrv(links) lt 1
-            monitor fail if no_master no_replica
+            acl no_stale var(proc.stale) -m int 0
+            acl hears_stale {{HearsStale}}
+            monitor fail if no_master no_replica no_stale || no_master no_replica !hears_stale
 
         """;
 
@@ -122,6 +144,8 @@ internal static class HaProxyConfig
             no log
             option httpchk
             http-check send meth GET uri-lf /{ProxyCheck.Master}/%[srv_name].{domain}/%[var(proc.term)]
+            http-check expect status {ProxyCheck.Yes},{ProxyCheck.StillMaster}
+            http-check set-var(proc.master_at) date
             http-check expect status {ProxyCheck.Yes}
             http-check set-var(proc.term) res.hdr_val({ProxyCheck.TermHeader})
             http-check set-var(proc.master) srv_id
@@ -131,10 +155,14 @@ internal static class HaProxyConfig
         backend links
             option httpchk
             http-check send meth GET uri-lf /{ProxyCheck.Replica}/%[srv_name].{domain}/%[var(proc.term)]
-            http-check expect status {ProxyCheck.Yes},{ProxyCheck.Unfit}
+            http-check expect status {ProxyCheck.Yes},{ProxyCheck.Stale},{ProxyCheck.Unfit}
             http-check set-var(check.led) srv_id,sub(proc.master),not
             http-check set-var(proc.term) var(proc.term),sub(check.led)
             http-check set-var(proc.master) var(check.led),not,mul(proc.master)
+            http-check set-var(proc.stale) srv_id,sub(proc.stale),bool,mul(proc.stale)
+            http-check expect status {ProxyCheck.Yes},{ProxyCheck.Stale}
+            http-check set-var(proc.stale) srv_id
+            http-check set-var(proc.stale_at) date
             http-check expect status {ProxyCheck.Yes}
         {Servers(pods, domain, PodLayout.ProbePort, _ => " check")}
 

@@ -105,6 +105,23 @@ public sealed class HaProxyTests
         });
     }
 
+    [Fact]
+    public async Task StaleReplica_GetsNewReadersOnlyWhileNoMasterAnswers_AndNeverWhenItIsEmpty()
+    {
+        using var set = new ProxiedSet();
+        await set.StartAsync();
+        var replica = set.Agents[1];
+
+        replica.Say(replica.Report with { IsLinkUp = false, Contents = Contents.Keys });
+        await set.LeadsToAsync(set.ReadPort, 0);
+
+        set.Agents[0].Dispose();
+        await set.LeadsToAsync(set.ReadPort, 1);
+
+        replica.Say(replica.Report with { Contents = Contents.Nothing });
+        await set.LeadsToAsync(set.ReadPort, 0);
+    }
+
     /// <summary>The pod's preStop hook sends this signal.</summary>
     [Fact]
     public async Task Stop_ClosesNoConnectionAtOnce()

@@ -21,6 +21,12 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
     public const int Unfit = 202;
     public const int No = 503;
 
+    /// <summary>The replica has the set's data, but no link. It only gets new readers if no master answers.</summary>
+    public const int Stale = 203;
+
+    /// <summary>The member is the master that the proxy already uses, and its server answers.</summary>
+    public const int StillMaster = 208;
+
     /// <summary>The header of the answer with the number of the member's term.</summary>
     public const string TermHeader = "term";
 
@@ -46,15 +52,21 @@ public sealed record ProxyCheck(bool IsForMaster, string Host, long KnownTerm)
         var isRunningMaster = member is { Phase: MemberPhase.Running, IsMaster: true };
         if (IsForMaster)
         {
-            var leadsLaterTerm = member.Term.Master == Host && member.Term.Number > KnownTerm;
-            return isRunningMaster && leadsLaterTerm ? Yes : No;
+            if (!isRunningMaster || member.Term.Master != Host || member.Term.Number < KnownTerm)
+                return No;
+            return member.Term.Number > KnownTerm ? Yes : StillMaster;
         }
 
         if (isRunningMaster)
             return No;
 
-        var isFit = member is { Phase: MemberPhase.Running, IsLinkUp: true, HasJoined: true, IsLeaving: false };
-        return isFit ? Yes : Unfit;
+        if (member is not { Phase: MemberPhase.Running, HasJoined: true, IsLeaving: false })
+            return Unfit;
+        if (member.IsLinkUp)
+            return Yes;
+
+        // A full sync that was interrupted has emptied the replica.
+        return member.Contents == Contents.Nothing ? Unfit : Stale;
     }
 
     /// <summary>Whether the proxy needs this answer at once.</summary>
