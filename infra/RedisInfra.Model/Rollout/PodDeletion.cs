@@ -28,6 +28,7 @@ public static class PodDeletion
             // An edit has put the files beside the declared volume, and the user has accepted their loss.
             _ when pod is { IsEphemeral: true, IsOnlyMember: true, IsReady: true, IsLossAllowed: true } => true,
             RedisServer { IsLoading: true } when !pod.IsEphemeral => true,
+            RedisServer { IsLoading: false } when IsWaitingForMaster(pod) && !HasMaster(pod, others) => false,
             RedisServer { IsSaved: true } when !pod.IsEphemeral && !FinalSave.MayBeTooSlow(pod) => true,
             RedisServer { IsLoading: false } server =>
                 others.OfType<RedisServer>().Any(other => HasCopy(other, server)),
@@ -70,9 +71,22 @@ public static class PodDeletion
             return $"It may have the last copy of some data, and its server doesn't say ({reason}).";
         }
 
+        if (IsWaitingForMaster(pod))
+            return "It is a replica that has lost its master, and no ready pod has a copy of its data.";
+
         var place = pod.IsEphemeral ? "the pod" : "its memory";
         return $"Its data is only in {place}, and no ready pod has a copy.";
     }
+
+    /// <summary>
+    /// A restart doesn't repair such a replica. It would stop serving reads, and Redis only elects a replica that has
+    /// had a link since its start.
+    /// </summary>
+    private static bool IsWaitingForMaster(PodData pod) =>
+        pod is { IsReady: false, Server: RedisServer { HasLostMaster: true } };
+
+    private static bool HasMaster(PodData pod, IReadOnlyCollection<ServerData> others) => ServeEverything(others)
+        || (pod.Server is RedisServer replica && others.OfType<RedisServer>().Any(other => HasCopy(other, replica)));
 
     private static bool IsDisposable(PodData pod) => pod.Server is Stopped || (pod.IsReady && pod.IsLossAllowed);
 

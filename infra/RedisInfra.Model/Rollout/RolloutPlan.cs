@@ -23,6 +23,16 @@ public static class RolloutPlan
             .ThenByDescending(pod => pod.Number),
     ];
 
+    /// <summary>
+    /// Leaves out the pods that were kept for their data, as long as another pod isn't ready. A replica is kept while
+    /// its master is down, and the restart of that master may repair both.
+    /// </summary>
+    public static ImmutableArray<RolloutPod> WithoutKept(ImmutableArray<RolloutPod> pods, IReadOnlySet<string> kept)
+    {
+        var others = pods.RemoveAll(pod => kept.Contains(pod.Name));
+        return others.Any(pod => !pod.IsReady) ? others : pods;
+    }
+
     /// <summary>The pods among which <see cref="NextRound"/> chooses. Only their roles are needed.</summary>
     public static ImmutableArray<RolloutPod> Candidates(IEnumerable<RolloutPod> remaining, int limit)
     {

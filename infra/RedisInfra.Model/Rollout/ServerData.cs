@@ -1,3 +1,4 @@
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
@@ -23,11 +24,15 @@ public abstract record ServerData
         var isFirstRewrite = isRewriting && info.Number("aof_base_size") == 0;
         var hasAof = info.Number("aof_enabled") == 1 && !isFirstRewrite;
         var saveSeconds = Math.Max(info.Number("rdb_last_bgsave_time_sec"), info.Number("rdb_current_bgsave_time_sec"));
+        // The time is -1 if the replica has never had a link.
+        var hasLostLink = info.Text("master_link_status") == "down"
+            && info.Number("master_link_down_since_seconds") >= 0;
         return new RedisServer(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
             Summary = DataSummary.From(report),
             IsMaster = isMaster,
             IsLinked = info.Text("master_link_status") == "up",
+            HasLostMaster = hasLostLink || ReplicaLink.IsStale(info, ReplicaLink.DefaultPingSeconds),
             IsMigrating = AtomicMigrationInfo.IsActive(InfoText.Parse($"{report.Info}\n{report.ClusterInfo}")),
             FormerReplicationId = info.Text("master_replid2"),
             IsLoading = info.IsLoading,
@@ -69,6 +74,9 @@ public abstract record ServerData
 
         /// <summary>Whether the server is a replica whose link to its master is up.</summary>
         public bool IsLinked { get; init; }
+
+        /// <summary>Whether the server is a replica that had a link, and no longer hears its master.</summary>
+        public bool HasLostMaster { get; init; }
 
         /// <summary>Whether the server takes part in an atomic slot migration.</summary>
         public bool IsMigrating { get; init; }

@@ -34,6 +34,9 @@ internal sealed class RolloutWork(
     /// <summary>The pods that this round has deleted, with the UIDs that they had.</summary>
     private readonly Dictionary<string, string?> _deleted = [];
 
+    /// <summary>The pods whose deletion was refused.</summary>
+    private readonly HashSet<string> _kept = [];
+
     /// <summary>How many pods restart together, in words.</summary>
     public static string Pace(int maxAtOnce) =>
         maxAtOnce > 1 ? $"up to {maxAtOnce} shards at once" : "one after another";
@@ -52,8 +55,8 @@ internal sealed class RolloutWork(
         {
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
-            var round = RolloutPlan.NextRound(
-                await pods.WithRolesAsync(RolloutPlan.Candidates(left, limit), cancellationToken), limit);
+            var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(left, _kept), limit);
+            var round = RolloutPlan.NextRound(await pods.WithRolesAsync(candidates, cancellationToken), limit);
             var count = $"restart {_done.Count + round.Length} of {_done.Count + left.Length}";
             Action<string> report = text => log.Progress(change.Urn, $"{count}: {text}");
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
@@ -110,6 +113,7 @@ internal sealed class RolloutWork(
             var tried = await pods.TryDeleteAsync(step, cancellationToken);
             foreach (var (name, old, _) in tried.Where(pod => pod.Refusal is null))
                 _deleted[name] = old?.Uid();
+            _kept.UnionWith(tried.Where(pod => pod.Refusal is not null).Select(pod => pod.Name));
             if (tried.Select(pod => pod.Refusal).OfType<Diagnostic>().FirstOrDefault() is { } refusal)
                 return refusal;
             last = step[0];

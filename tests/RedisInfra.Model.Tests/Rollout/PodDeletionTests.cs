@@ -32,6 +32,30 @@ public sealed class PodDeletionTests
     };
 
     [Theory]
+    [InlineData(false, "master of one half")]
+    [InlineData(false, "empty master")]
+    [InlineData(true, "promoted replica")]
+    [InlineData(true, "unrelated master")]
+    public void IsAllowed_SavedReplicaThatLostItsMaster_NeedsAMaster(bool may, string other)
+    {
+        var server = s_replica with { IsSaved = true, HasLostMaster = true };
+        var pod = new PodData("a-1", IsEphemeral: false, WasReady: true, server);
+
+        Assert.Equal(may, PodDeletion.IsAllowed(Durability.Volume, pod, [s_servers[other]]));
+    }
+
+    [Theory]
+    [InlineData(false, "a-0")]
+    [InlineData(true, "a-1")]
+    public void WithoutKept_ABrokenMaster_RestartsBeforeItsKeptReplica(bool isMasterReady, string next)
+    {
+        var left = RolloutPlan.WithoutKept(
+            [new("a-0", 0, isMasterReady, false), new("a-1", 0, false, false)], new HashSet<string> { "a-1" });
+
+        Assert.Equal(next, Assert.Single(RolloutPlan.Candidates(left, 1)).Name);
+    }
+
+    [Theory]
     [InlineData(true, true, true)]
     [InlineData(true, false, false)]
     [InlineData(false, true, false)]

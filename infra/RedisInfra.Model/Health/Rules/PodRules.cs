@@ -25,10 +25,15 @@ internal sealed class PodRules(Declaration declaration, Observation observation,
         if (workload.Kind == Kinds.Deployment && pods.Count(pod => pod.IsReady) >= size)
             pods.RemoveAll(pod => pod.IsTerminating);
 
-        var findings = pods.Select(CauseOf).OfType<Finding>().Concat(MissingPods(workload, size, pods));
+        // A replica is unready while its master is down, so the other pods have the cause.
+        var byRole = pods.ToLookup(IsUnreadyReplica);
+        var findings = byRole[false].Select(CauseOf).Concat(MissingPods(workload, size, pods))
+            .Concat(byRole[true].Select(CauseOf)).OfType<Finding>();
         var isDown = !pods.Any(pod => pod.IsReady) && !ObjectRules.IsForMonitoring(workload);
         return isDown ? findings.Select(finding => finding with { Level = HealthLevel.Failing }) : findings;
     }
+
+    private static bool IsUnreadyReplica(ObservedPod pod) => !pod.IsReady && pod.ReadInfo()?.Text("role") == "slave";
 
     /// <summary>An autoscaler may choose the size, but without any pod nothing serves the clients.</summary>
     private int SizeOfAutoscaled(DeclaredObject workload) =>
