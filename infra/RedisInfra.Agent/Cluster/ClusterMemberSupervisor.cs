@@ -20,8 +20,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     /// </summary>
     private static readonly TimeSpan s_answerTimeoutWithoutDisk = TimeSpan.FromSeconds(3);
 
-    private static readonly TimeSpan s_readyWithoutLink = TimeSpan.FromSeconds(5);
-
     /// <summary>
     /// When the server has been unreachable for this time, the agent looks for another member that has the shard's
     /// data.
@@ -33,22 +31,20 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterActions _actions;
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
+    private readonly CopyWatcher _copy;
     private State _state;
 
     public ClusterMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Cluster, planner)
     {
         // A failed liveness probe also runs the preStop hook, but only restarts the agent.
         pod.Files.Delete(pod.PathOf(PodLayout.Leaving));
-        _state = new()
-        {
-            InheritedProcess = Files.State.HasLoaded ? Files.State.Process : null,
-            CountsAsLinked = Files.State.HasJoined,
-        };
+        _state = new() { InheritedProcess = Files.State.HasLoaded ? Files.State.Process : null };
         _clusterFiles = Files.Cluster;
         _peers = new ClusterPeers(Files);
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
         _responder = new ClusterResponder(Files, Server, () => _state.StatusWithoutServer, Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions);
+        _copy = new CopyWatcher(Files, Server, _peers);
     }
 
     public override AgentStatus Status
@@ -58,8 +54,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             var status = base.Status;
             if (status.IsReady && _state.IsUndeclared is true)
                 return status with { IsReady = false, Reason = "this pod isn't declared, and isn't in the cluster" };
-            var lacksLink = status.IsReady && !_state.CountsAsLinked;
-            return lacksLink ? status with { IsReady = false, Reason = "it has no link to its master" } : status;
+            if (status.IsReady && _copy.Problem is { } problem)
+                return status with { IsReady = false, Reason = problem };
+            return status;
         }
     }
 
@@ -201,9 +198,10 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         if (_state.StoppedAt is null)
             _actions.Reset();
         var stoppedAt = _state.StoppedAt ?? Pod.Time.GetTimestamp();
-        _state = _state with { StoppedAt = stoppedAt, CountsAsLinked = false, LinkLostAt = null };
+        _state = _state with { StoppedAt = stoppedAt };
 
         var known = _clusterFiles.ReadNodes();
+        _copy.Reset(known);
         var saved = isDamaged ? new SavedData.Damaged() : _clusterFiles.ReadSavedData();
         var round = _state.Round;
         _state = _state with
@@ -250,13 +248,13 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         var isSwitchingOver = await _switchover.StepAsync(info, hasDiskError: replies[1].ErrorCode == "MISCONF");
         if (await IsUndeclaredAsync())
             return isSwitchingOver;
-        if (info.Text("master_link_status") == "down")
-            return await WatchLostLinkAsync(info) || isSwitchingOver;
+        if (info.Text("master_link_status") != "down")
+        {
+            Files.Save(Files.State with { HasJoined = true });
+            _clusterFiles.SaveReplicationId(info.Text("master_replid"));
+        }
 
-        Files.Save(Files.State with { HasJoined = true });
-        _clusterFiles.SaveReplicationId(info.Text("master_replid"));
-        _state = _state with { CountsAsLinked = true, LinkLostAt = null };
-        return isSwitchingOver;
+        return await _copy.StepAsync(info) || isSwitchingOver;
     }
 
     /// <summary>
@@ -281,31 +279,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _state = _state with { RejoinedProcess = process };
         _ = new ClusterLinks(Files, Server).RejoinAsync(_peers, hasJustStarted: process != _state.InheritedProcess);
     }
-
-    /// <returns>Whether the link was lost only a moment ago.</returns>
-    private async Task<bool> WatchLostLinkAsync(InfoText replication)
-    {
-        var lostAt = _state.LinkLostAt ?? Pod.Time.GetTimestamp();
-        _state = _state with { LinkLostAt = lostAt };
-        var isInGracePeriod = _state.CountsAsLinked && Pod.Time.GetElapsedTime(lostAt) < s_readyWithoutLink;
-
-        // The repair of a failed cluster waits for ready pods, so a replica without a link is ready then. But a replica
-        // that has never joined is empty, and must not count as a copy of the data.
-        var countsAsLinked = isInGracePeriod || (Files.State.HasJoined && await HasClusterFailedAsync());
-        _state = _state with { CountsAsLinked = countsAsLinked };
-
-        var known = await Server.ReadNodesAsync();
-        if (RejoinPlanner.MovedMaster(known, replication) is { } master)
-        {
-            Pod.Log.Write("follow", "its master has another address");
-            await Server.SendAsync("CLUSTER", "REPLICATE", master);
-        }
-
-        return Pod.Time.GetElapsedTime(lostAt) < ServingInterval;
-    }
-
-    private async Task<bool> HasClusterFailedAsync() =>
-        InfoText.Parse((await Server.SendAsync("CLUSTER", "INFO")).Text).Text("cluster_state") == "fail";
 
     /// <summary>Only the supervisor's loop writes this state.</summary>
     private sealed record State
@@ -350,11 +323,5 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         /// While the files are damaged: another member of the shard that has any data; null if there is none.
         /// </summary>
         public string? PeerWithData { get; init; }
-
-        /// <summary>Whether the replication link allows the pod to be ready.</summary>
-        public bool CountsAsLinked { get; init; }
-
-        /// <summary>The timestamp at which the replica lost its link; null while it has one.</summary>
-        public long? LinkLostAt { get; init; }
     }
 }

@@ -16,6 +16,9 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
     private const string StoppingTitle = "{title} {listen-addr} " + ServerSetup.StoppingMark;
 
+    /// <summary>Longer than a step whose queries time out. The pause ends by itself if the agent fails.</summary>
+    private const string PauseMs = "4000";
+
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_exitTimeout = TimeSpan.FromSeconds(15);
 
@@ -64,10 +67,13 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         var input = new SwitchoverInput(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
         {
             ClosedFor = _pod.Time.GetElapsedTime(_state.SlotsOpenAt),
+            HasReplicaInSync = replication.Replicas.Any(ReplicaLink.IsInSync),
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
         await actions.ExecuteAsync(decision, self: self);
+        if (decision.Step == NodeStep.PauseWrites)
+            await server.SendAsync("CLIENT", "PAUSE", PauseMs, "WRITE");
         if (decision.Step == NodeStep.Stop)
             _mayStop.TrySetResult();
         return isLeaving || input.Waited < NodeOrder.Timeout;

@@ -14,6 +14,7 @@ internal sealed class ShardMember : SimulatedPod
     private const string NodesFile = $"{PodLayout.DataFolder}/nodes.conf";
     private const int WritableAfter = 2_000;
     private const int ManualFailoverTimeout = 5_000;
+    private const int ReplicationTimeout = 60_000;
     private const int NoHistory = -1;
 
     private readonly ShardWorld _world;
@@ -23,6 +24,8 @@ internal sealed class ShardMember : SimulatedPod
     private (int History, long Offset) _previous;
     private long _loadedAt;
     private long _heardAt;
+    private long? _linkedAt;
+    private long _pausedUntil;
     private bool _hasHadLink;
     private Failover _failover;
     private long _failoverEndsAt;
@@ -69,6 +72,19 @@ internal sealed class ShardMember : SimulatedPod
 
     public bool IsMaster => IsRunning && Claim?.Owner == _index;
 
+    public bool IsReady => Agent?.Supervisor.Status.IsReady is true && !IsLeaving;
+
+    /// <summary>Whether the server is a master without slots, because its slots have gone to two masters.</summary>
+    public bool IsStray { get; private set; }
+
+    /// <summary>Whether the server becomes a stray when it learns that it was replaced.</summary>
+    public bool MissesScaleOut { get; set; }
+
+    /// <summary>After a cut, both ends keep the connection until the timeout.</summary>
+    private bool IsConnected => Now - _linkedAt < ReplicationTimeout && Upstream.IsMaster;
+
+    private long SilentSeconds => (Now - _linkedAt ?? 0) / 1_000;
+
     private bool HasAof => _world.Persistence == Persistence.Aof;
 
     private ShardMember Upstream => _world.Members[Claim?.Owner ?? _index];
@@ -79,7 +95,7 @@ internal sealed class ShardMember : SimulatedPod
     public bool Accept(int write)
     {
         var isInMinority = Now - _heardAt > _world.NodeTimeout;
-        if (!IsMaster || Files.IsFull || Now < _loadedAt + WritableAfter || isInMinority)
+        if (!IsMaster || Files.IsFull || Now < _loadedAt + WritableAfter || isInMinority || Now < _pausedUntil)
             return false;
         Data = Data.Add(write);
         _offset++;
@@ -96,7 +112,7 @@ internal sealed class ShardMember : SimulatedPod
         if (Claim is null)
             return;
         Gossip();
-        if (!IsMaster)
+        if (!IsMaster && !IsStray)
             Replicate();
         if (_world.Persistence == Persistence.Snapshots && _world.OneIn(80))
             Save();
@@ -142,6 +158,9 @@ internal sealed class ShardMember : SimulatedPod
         if (Claim is not null)
             SaveNodes(Claim);
         IsLinked = false;
+        _pausedUntil = 0;
+        foreach (var member in _world.Members.Where(member => member == this || member.Upstream == this))
+            member._linkedAt = null;
     }
 
     protected override void ShutDown() => Terminate(_world.Between(500, 4_000), losesVolume: IsEphemeral);
@@ -152,7 +171,8 @@ internal sealed class ShardMember : SimulatedPod
         "persistence" when HasAof => $"aof_enabled:1\naof_current_size:{Data.Count}\n",
         "keyspace" when IsRunning && !Data.IsEmpty => "db0:keys=1\n",
         "replication" => $"master_replid:{_history}\nmaster_replid2:{_previous.History}\n"
-            + $"second_repl_offset:{_previous.Offset + 1}\n" + (Upstream == this ? MasterInfo() : ReplicaInfo()),
+            + $"second_repl_offset:{_previous.Offset + 1}\n"
+            + (Upstream == this || IsStray ? MasterInfo() : ReplicaInfo()),
         _ => "",
     };
 
@@ -163,6 +183,8 @@ internal sealed class ShardMember : SimulatedPod
         ["CLUSTER", "NODES"] => RespValue.Bulk(Claim is null ? "" : _world.NodesOf(this, Claim)),
         ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_current_epoch:{Claim?.Epoch}"),
         ["CLUSTER", "SAVECONFIG"] => Replies.Ok,
+        ["CLUSTER", "REPLICATE", _] => Ok(() => IsStray = false),
+        ["CLIENT", "PAUSE", var milliseconds, "WRITE"] => Ok(() => _pausedUntil = Now + int.Parse(milliseconds)),
         ["CLUSTER", "FAILOVER", ..] when Upstream == this => Replies.Error("ERR You should send it to a replica"),
         ["CLUSTER", "FAILOVER"] => Ok(() => BeginFailover(Failover.Coordinated)),
         ["CLUSTER", "FAILOVER", var option] => Ok(() => BeginFailover(Enum.Parse<Failover>(option, ignoreCase: true))),
@@ -171,15 +193,16 @@ internal sealed class ShardMember : SimulatedPod
 
     private string MasterInfo()
     {
-        var replicas = _world.Members.Where(member => member.IsLinked && member.Upstream == this)
-            .Select((replica, index) => $"slave{index}:ip={replica.Ip},state=online\n");
+        var replicas = _world.Members.Where(member => member.IsConnected && member.Upstream == this)
+            .Select((replica, index) => $"slave{index}:ip={replica.Ip},state=online,lag={replica.SilentSeconds}\n");
         return $"role:master\nmaster_repl_offset:{_offset}\n{string.Concat(replicas)}";
     }
 
     private string ReplicaInfo() => $"""
         role:slave
         master_host:{Upstream.Ip}
-        master_link_status:{(IsLinked && Upstream.IsMaster ? "up" : "down")}
+        master_link_status:{(IsConnected ? "up" : "down")}
+        master_last_io_seconds_ago:{SilentSeconds}
         master_link_down_since_seconds:{(_hasHadLink ? 0 : -1)}
         slave_repl_offset:{_offset}
 
@@ -224,8 +247,15 @@ internal sealed class ShardMember : SimulatedPod
 
     private void Believe(Claim claim)
     {
+        if (IsMaster && MissesScaleOut)
+        {
+            IsStray = true;
+            Data = [];
+        }
+
         Claim = claim;
         IsLinked = false;
+        _linkedAt = null;
         _heardAt = Now;
         _failoverEndsAt = 0;
     }
@@ -236,6 +266,8 @@ internal sealed class ShardMember : SimulatedPod
         var failover = Now < _failoverEndsAt ? _failover : Failover.None;
         var wasLinked = IsLinked && _history == master._history;
         IsLinked = master.IsMaster && Hears(master);
+        if (IsLinked)
+            _linkedAt = Now;
         var isSwitchover = failover == Failover.Coordinated && wasLinked && IsLinked;
         if (IsLinked && (!wasLinked || isSwitchover || Now >= SlowUntil))
             Copy(master);

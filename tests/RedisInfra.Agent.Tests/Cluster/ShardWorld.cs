@@ -71,7 +71,8 @@ internal sealed class ShardWorld : World
         foreach (var member in Members)
         {
             // After an election, a member is listed as a master without slots until it has said otherwise.
-            var isMaster = member == owner || (member != self && claim.Epoch > 1 && !member.IsLinked);
+            var isMaster = member == owner || member.IsStray
+                || (member != self && claim.Epoch > 1 && !member.IsLinked);
             AppendLine(member, isMaster ? null : owner, claim.Epoch, member == owner ? " 0-99" : "");
         }
 
@@ -105,6 +106,15 @@ internal sealed class ShardWorld : World
                 throw Fail($"the shard doesn't recover: {string.Join("; ", Members)}");
             Pass(1_000);
         }
+    }
+
+    /// <summary>Evicts a pod if a PodDisruptionBudget with maxUnavailable 1 allows that.</summary>
+    public bool TryEvict(ShardMember member)
+    {
+        var isAllowed = Members.All(other => other == member || other.IsReady);
+        if (isAllowed)
+            member.Delete();
+        return isAllowed;
     }
 
     public void RequireAllWrites()

@@ -23,4 +23,7 @@ public enum NodeStep
 
     /// <summary>Lets the server stop.</summary>
     Stop,
+
+    /// <summary>CLIENT PAUSE: the master holds writes back for a few seconds.</summary>
+    PauseWrites,
 }

@@ -12,6 +12,9 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
     /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 
+    /// <summary>Whether the master has heard one of its replicas in the last seconds.</summary>
+    public bool HasReplicaInSync { get; init; }
+
     /// <summary>The last failover order; null if this switchover has given none.</summary>
     public NodeOrder? Order { get; init; }
 }

@@ -38,14 +38,27 @@ public static class SwitchoverPlanner
             return Wait($"{order.Replica} takes over");
         if (candidates.Count == 0)
             return Finish(input, "no replica can take over");
-        if (candidates.Where(answers.ContainsKey).MaxBy(host => answers[host].Offset) is not { } best)
-            return Wait($"no answer from its replicas {string.Join(' ', candidates)}");
+        var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
+        if (current.MaxBy(host => answers[host].Offset) is not { } best)
+            return AwaitReplicas(input, candidates);
 
         var cause = input.IsLeaving ? "its pod stops" : "it can't write its files";
         return new(NodeStep.SwitchOver, $"{cause}, so {best} takes over", best);
 
         bool MayBeWilling(NodeReport? replica) =>
             replica is null || (replica.Follows(input.Self) && !replica.Declines && !replica.HasDiskError);
+    }
+
+    /// <summary>
+    /// A pod can be evicted in the seconds before its cut-off replica becomes unready. That replica may be elected when
+    /// the master has stopped, so the master acknowledges no more writes, and waits for the network to heal.
+    /// </summary>
+    private static NodeDecision AwaitReplicas(SwitchoverInput input, List<string> replicas)
+    {
+        var hosts = string.Join(' ', replicas);
+        return input is { IsLeaving: true, HasReplicaInSync: false }
+            ? new(NodeStep.PauseWrites, $"its pod stops, and it is cut off from its replicas {hosts}")
+            : Wait($"its replicas {hosts} don't answer, or don't hear it");
     }
 
     private static NodeDecision Finish(SwitchoverInput input, string reason) =>

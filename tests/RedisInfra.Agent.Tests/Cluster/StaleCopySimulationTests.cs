@@ -1,0 +1,111 @@
+using System.Text.RegularExpressions;
+using RedisInfra.Agent.Tests.Harness;
+
+namespace RedisInfra.Agent.Tests.Cluster;
+
+/// <summary>Replicas that are cut off, and masters that return, in the world of the shard simulation.</summary>
+public sealed class StaleCopySimulationTests
+{
+    private const int Count = 30;
+
+    /// <summary>Three pings, and a step of the agent.</summary>
+    private const int UnreadyAfter = 8_000;
+
+    [Fact]
+    public void Drain_TheReplicasAreCutOff_LosesNoWrite() => Seeds.AllPass(0, Count, seed => Drain(new(seed)));
+
+    [Fact]
+    public void Drain_WhenAStaleLinkLooksCurrent_FindsTheLoss()
+    {
+        var deception = new Deception { Info = info => Regex.Replace(info, @"seconds_ago:\d+", "seconds_ago:0") };
+
+        Seeds.OneFailsWith("writes are lost", seed => Drain(new(seed) { Deception = deception }));
+    }
+
+    [Fact]
+    public void Master_IsEvictedRightAfterACut_TakesNoMoreWrites() => Seeds.AllPass(0, Count, seed =>
+    {
+        var world = new ShardWorld(seed);
+        var master = CutReplicasOff(world, 30_000);
+        Assert.True(world.TryEvict(master));
+        world.Pass(UnreadyAfter);
+        var writes = master.Data.Count;
+
+        world.Pass(20_000);
+
+        Assert.Equal(writes, master.Data.Count);
+        world.Recover();
+        world.RequireAllWrites();
+    });
+
+    [Fact]
+    public void Master_ReturnsBeforeAnElection_WinsOverItsStaleReplicas() => Seeds.AllPass(0, Count, seed =>
+    {
+        var world = new ShardWorld(seed);
+        if (world.Persistence == Persistence.None)
+            return;
+        var master = CutReplicasOff(world, 60_000);
+        world.Pass(UnreadyAfter);
+        master.Terminate(1_000, losesVolume: false);
+
+        // The network heals while the master waits for its replicas, or soon after its start.
+        foreach (var replica in world.Members.Except([master]))
+            replica.CutUntil = world.Now + world.Between(0, 40_000);
+        world.NoVotesUntil = world.Now + 45_000;
+        world.Recover();
+
+        world.RequireAllWrites();
+    });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Master_ReturnsAfterAnElection_BecomesAReplica(bool missesScaleOut) => Seeds.AllPass(0, Count, seed =>
+    {
+        var world = new ShardWorld(seed);
+        var former = CutReplicasOff(world, UnreadyAfter);
+        world.Pass(UnreadyAfter - 500);
+        former.Terminate(40_000, losesVolume: false);
+        former.MissesScaleOut = missesScaleOut;
+        world.Pass(39_000);
+        var elected = world.Master!;
+        var writes = elected.Data;
+
+        for (var waited = 0; waited < 30_000 && !former.IsStray; waited += 250)
+            world.Pass(250);
+        world.Pass(3_000);
+        Assert.False(former.IsStray && former.IsReady);
+        world.Recover();
+
+        Assert.Same(elected, world.Master);
+        Assert.Empty(writes.Except(former.Data));
+    });
+
+    /// <summary>A drain tries to evict the master every second, until the budget allows that.</summary>
+    private static void Drain(ShardWorld world)
+    {
+        var master = CutReplicasOff(world, world.Between(10_000, 120_000));
+        world.Pass(UnreadyAfter);
+        master.IsEphemeral = true;
+        for (var waited = 0; !world.TryEvict(master); waited += 1_000)
+        {
+            if (waited > 200_000)
+                throw world.Fail("the drain hangs");
+            world.Pass(1_000);
+        }
+
+        world.Recover();
+        world.RequireAllWrites();
+    }
+
+    /// <returns>The master.</returns>
+    private static ShardMember CutReplicasOff(ShardWorld world, int duration)
+    {
+        world.Start();
+        world.Pass(3_000);
+        var master = world.Master!;
+        foreach (var replica in world.Members.Except([master]))
+            replica.CutUntil = world.Now + duration;
+        return master;
+    }
+}
