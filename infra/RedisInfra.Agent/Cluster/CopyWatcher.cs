@@ -1,5 +1,4 @@
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 

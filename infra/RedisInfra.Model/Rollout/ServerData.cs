@@ -1,4 +1,3 @@
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;

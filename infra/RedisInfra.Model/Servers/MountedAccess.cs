@@ -1,4 +1,5 @@
 using RedisInfra.Model.Security;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Servers;
 

@@ -1,6 +1,6 @@
 using Redis.Tests.Agents;
 using RedisInfra.Components;
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.ClusterMembers;
 

@@ -1,4 +1,3 @@
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Servers;

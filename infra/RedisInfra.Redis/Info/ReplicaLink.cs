@@ -1,7 +1,6 @@
 using System.Globalization;
-using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Model.Servers;
+namespace RedisInfra.Redis.Info;
 
 /// <summary>
 /// Decides whether a replica still gets its master's writes. After a network fault, Redis reports the link as up until
@@ -20,8 +19,8 @@ public static class ReplicaLink
     private const int MaxLagSeconds = 2;
 
     /// <summary>
-    /// The value of <see cref="PingSetting"/> in <see cref="MountedAccess.Settings"/>, or the default. Only that line
-    /// is parsed, so that a malformed other setting doesn't hide the state of the link.
+    /// The value of <see cref="PingSetting"/> in these lines of redis.conf, or the default. Only that line is
+    /// parsed, so that a malformed other setting doesn't hide the state of the link.
     /// </summary>
     public static int PingSecondsIn(string settings)
     {
