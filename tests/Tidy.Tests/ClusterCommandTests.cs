@@ -21,6 +21,9 @@ public class ClusterCommandTests
         where token.ValueText.Contains(command, StringComparison.Ordinal)
         // Only on behalf of a master whose agent keeps it from starting: docs/explanation/cluster-healing.md.
         where (file.Path, command) is not ("infra/RedisInfra.Agent/Cluster/FailoverOrder.cs", "TAKEOVER")
+        // Only after a person has confirmed that the lost machines are off: docs/reference/command-line.md.
+        where (file.Path, command)
+            is not ("infra/RedisInfra.Admin/Placement/LostMasterPromoter.cs", "TAKEOVER" or "BUMPEPOCH")
         // Only to a cluster whose keys and clients have been taken over: docs/explanation/takeover.md.
         where (file.Path, command) is not ("infra/RedisInfra.Admin/Takeover/OldServers.cs", "DELSLOTS")
         select file.At(token.Parent!, command));

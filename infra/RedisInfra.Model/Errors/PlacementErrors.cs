@@ -1,0 +1,102 @@
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Errors;
+
+/// <summary>The errors about nodes and zones.</summary>
+public static class PlacementErrors
+{
+    public static readonly DiagnosticDescriptor NodeIsReady = new(
+        "RI5150",
+        Text: "The node is ready, so its machine isn't off.",
+        Cause: "Its servers may still accept writes.",
+        Remedy: "Check the name. If you have just powered the machine off, wait until the node is NotReady.");
+
+    public static readonly DiagnosticDescriptor NodeNotConfirmed = new(
+        "RI5151",
+        Text: "It isn't known that the machine is off.",
+        Cause: "A machine that is only cut off looks the same, and the writes that its servers accept would be lost.",
+        Remedy: "Check at your cloud provider or at the machine that it is powered off. Only then add --node-is-off "
+            + "with its name, or give the Node the taint node.kubernetes.io/out-of-service.");
+
+    public static readonly DiagnosticDescriptor StillHeard = new(
+        "RI5152",
+        Text: "A server that seems lost still answers, or another server still hears it.",
+        Cause: "Its machine may only be cut off from the API server, and may still accept writes.",
+        Remedy: "If the machine was powered off in the last minute, run the command again. Otherwise, repair its "
+            + "connection to the API server.");
+
+    public static readonly DiagnosticDescriptor SurvivorUnchecked = new(
+        "RI5153",
+        Text: "The pod couldn't be asked, and its node is ready.",
+        Cause: "It may have the newest data, or may know of a master that runs.",
+        Remedy: "Find the reason with `redisinfra status`, and run the command again when the pod answers.");
+
+    public static readonly DiagnosticDescriptor SlotsDisputed = new(
+        "RI5154",
+        Text: "This replica would claim slots that another member has.",
+        Cause: "The members haven't agreed on the last failover or slot move yet.",
+        Remedy: "Run the command again in a minute.");
+
+    public static readonly DiagnosticDescriptor NoCopyLeft = new(
+        "RI5155",
+        Text: "A lost master has no replica that answers and has keys.",
+        Cause: "A replica without keys is never promoted, because the master would copy it when it returns.",
+        Remedy: "Bring back a member of that shard. If its node is gone for good, run `redisinfra replace-node`, "
+            + "which says what would be lost.");
+
+    public static readonly DiagnosticDescriptor NothingToPromote = new(
+        "RI5156",
+        Text: "The deployment has no Redis replica that could be promoted.",
+        Cause: "It is a standalone server, a pool without replicas, or a ZooKeeper ensemble, which elects its leader "
+            + "by itself, and only with a majority.",
+        Remedy: "If a node is down, bring it back. If it is gone for good, run `redisinfra replace-node`, which says "
+            + "what would be lost.");
+
+    public static readonly DiagnosticDescriptor NoShardChosen = new(
+        "RI5157",
+        Text: "The command doesn't name a shard that has a master.",
+        Cause: "",
+        Remedy: "Name the replica to promote, or the master to relieve. `redisinfra status` shows the roles.");
+
+    public static readonly DiagnosticDescriptor NoCurrentCopy = new(
+        "RI5158",
+        Text: "No replica is a current copy of this master, and may be promoted.",
+        Cause: "A replica must be ready, hear its master, have its keys, and have a replica-priority above 0.",
+        Remedy: "Find the reason with `redisinfra status`, and run the command again when the replica has caught up.");
+
+    public static readonly DiagnosticDescriptor KeysAreMoving = new(
+        "RI5159",
+        Text: "Keys are moving between shards, or such a move hasn't finished.",
+        Cause: "A replica doesn't know which keys its master is moving.",
+        Remedy: "Wait for the running update, or finish the move with `redisinfra up`.");
+
+    public static readonly DiagnosticDescriptor MasterIsLost = new(
+        "RI5160",
+        Text: "A shard of the node's pods has a replica with keys, but no master that serves.",
+        Cause: "",
+        Remedy: "Run `redisinfra failover NAME --lost` first, and then this command again.");
+
+    public static readonly DiagnosticDescriptor LastCopyOnNode = new(
+        "RI5161",
+        Text: "The node may have the last copy of this pod's data.",
+        Cause: "No other server was seen to serve this data.",
+        Remedy: "If the disk can be recovered, bring the node back. Otherwise, see docs/how-to/restore.md.");
+
+    public static readonly DiagnosticDescriptor EpochsNotRaised = new(
+        "RI5162",
+        Text: "The epochs of the masters couldn't be raised, because slots are open or members didn't answer.",
+        Cause: "If the lost members have elected a master before they stopped, that master could take its slots back.",
+        Remedy: "Keep the lost machines off. Close open slots with `redisinfra up`, and run this command again.");
+
+    public static readonly DiagnosticDescriptor PlanChanged = new(
+        "RI5163",
+        Text: "The deployment has changed since the plan was shown. Nothing was changed.",
+        Cause: "",
+        Remedy: "Run the command again.");
+
+    public static readonly DiagnosticDescriptor UnknownDeployment = new(
+        "RI5164",
+        Text: "The stack has no single deployment with this name.",
+        Cause: "",
+        Remedy: "Correct the name, or select another stack with --stack.");
+}

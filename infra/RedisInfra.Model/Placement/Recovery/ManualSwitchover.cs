@@ -1,0 +1,96 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Placement.Recovery;
+
+/// <summary>A switchover that a person has asked for. Pure.</summary>
+/// <param name="Topology">The Redis Cluster or the Sentinel set of the two pods.</param>
+public sealed record ManualSwitchover(ObservedTopology Topology, string Master, string Replica)
+{
+    /// <param name="name">The deployment in messages.</param>
+    /// <param name="pod">The replica to promote, or the master to relieve; null for the master of a set.</param>
+    /// <exception cref="DiagnosticException">The pod is unknown, or the switchover could lose data.</exception>
+    public static ManualSwitchover Plan(string name, Observation observation, string? pod)
+    {
+        if (observation.Topologies.Any(IsMovingKeys))
+            throw new DiagnosticException(PlacementErrors.KeysAreMoving.At(name));
+
+        var shard = FindShard(name, observation, pod);
+        var pods = observation.Pods.ToDictionary(found => found.Name);
+        if (pods.GetValueOrDefault(shard.Master)?.ReadInfo() is not { } master)
+            throw new DiagnosticException(PlacementErrors.SurvivorUnchecked.At(shard.Master));
+
+        var isReplicaNamed = pod is not null && pod != shard.Master;
+        var best = shard.Replicas.Where(replica => !isReplicaNamed || replica == pod)
+            .Select(replica => pods.GetValueOrDefault(replica))
+            .Where(replica => replica is { IsReady: true, IsTerminating: false } && replica.ReadInfo() is not null)
+            .Select(replica => new ReplicaFacts(replica!.Name, replica.ReadInfo()!))
+            .Where(replica => replica.IsCurrentCopyOf(master) && replica.Info.Text("slave_priority") != "0")
+            .OrderByDescending(replica => replica.Offset)
+            .ThenBy(replica => replica.Pod, StringComparer.Ordinal)
+            .FirstOrDefault();
+        if (best is not null)
+            return new(shard.Topology, shard.Master, best.Pod);
+
+        var text = isReplicaNamed ? $"{pod} isn't a current copy of this master, or may not be promoted." : null;
+        throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));
+    }
+
+    /// <summary>The nodes and zones that have half of a cluster's masters or more after the switchover.</summary>
+    public IReadOnlyList<FailureDomain> CrowdedAfterwards(Observation observation)
+    {
+        if (Topology is not ObservedTopology.RedisCluster)
+            return [];
+
+        var masters = ShardsOf(Topology).Select(shard => shard.Master == Master ? Replica : shard.Master);
+        var placed = observation.Pods.IntersectBy(masters, pod => pod.Name).Where(pod => pod.Node is not null)
+            .Select(pod => new PlacedShard(new PlacedPod(pod.Name, PlaceOf(pod.Node!)), []));
+        var spread = new MasterSpread([.. placed], []);
+        return [.. spread.Crowded(FailureDomainKind.Node).Union(spread.Crowded(FailureDomainKind.Zone))];
+
+        Place PlaceOf(string node) => new(node, observation.Nodes.FirstOrDefault(found => found.Name == node)?.Zone);
+    }
+
+    private static bool IsMovingKeys(ObservedTopology topology) => topology switch
+    {
+        ObservedTopology.RedisCluster cluster =>
+            cluster.Views.Live.Any(view => view.Self.HasOpenSlots || !view.SlotTasks.IsEmpty),
+        ObservedTopology.Pool pool => pool.Fence is { IsClosed: true } or { Other: not null },
+        _ => false,
+    };
+
+    private static ServingShard FindShard(string name, Observation observation, string? pod)
+    {
+        var shards = observation.Topologies.SelectMany(ShardsOf).ToList();
+        var matching = shards.Where(shard => pod is null || shard.Master == pod || shard.Replicas.Contains(pod));
+        var isUnambiguous = pod is not null || observation.Topologies is [ObservedTopology.SentinelSet];
+        if (isUnambiguous && matching.ToList() is [var only])
+            return only;
+
+        var masters = Amounts.List(shards.Select(shard => shard.Master).DefaultIfEmpty("none"));
+        var problem = pod is null ? "No pod is named" : $"{pod} is neither a master that serves nor its replica";
+        throw new DiagnosticException(PlacementErrors.NoShardChosen.At(name, $"{problem}. Masters: {masters}."));
+    }
+
+    private static IEnumerable<ServingShard> ShardsOf(ObservedTopology topology)
+    {
+        if (topology is ObservedTopology.RedisCluster cluster)
+        {
+            var replicas = cluster.Views.Live.ToLookup(view => view.Self.Master, view => view.Member.Name);
+            foreach (var master in cluster.Views.Live.Where(IsServingMaster))
+                yield return new(topology, master.Member.Name, [.. replicas[master.Self.Id]]);
+        }
+        else if (topology is ObservedTopology.SentinelSet { Views.Master: { } server } set)
+        {
+            var followers = set.Views.Answering.Where(other => other.IsReplicaOf(server));
+            yield return new(
+                topology, set.NameOf(server.Endpoint), [.. followers.Select(other => set.NameOf(other.Endpoint))]);
+        }
+    }
+
+    private static bool IsServingMaster(NodeView.Live view) => view is { IsStateOk: true, Self.HasSlots: true };
+
+    private sealed record ServingShard(ObservedTopology Topology, string Master, IReadOnlyList<string> Replicas);
+}

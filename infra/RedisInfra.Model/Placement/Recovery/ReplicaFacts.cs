@@ -1,0 +1,49 @@
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Placement.Recovery;
+
+/// <summary>What the answer of a replica to INFO says about its copy.</summary>
+public sealed record ReplicaFacts(string Pod, InfoText Info)
+{
+    public long Offset => Info.Number("slave_repl_offset");
+
+    /// <summary>Functions don't count: every member has them, also a member that has lost its keys.</summary>
+    public bool HasKeys => Info.KeyCount > 0 && !Info.IsLoading;
+
+    public bool HearsMaster => ReplicaLink.IsCurrent(Info, ReplicaLink.DefaultPingSeconds);
+
+    public string ReplicationId => Info.Text("master_replid");
+
+    /// <summary>The time without a word from the master; null if the replica had no link since its start.</summary>
+    public long? SilenceSeconds
+    {
+        get
+        {
+            var name = IsLinkUp ? "master_last_io_seconds_ago" : "master_link_down_since_seconds";
+            var isKnown = Info.Text(name).Length > 0 && Info.Number(name) >= 0;
+            return isKnown ? Info.Number(name) : null;
+        }
+    }
+
+    private bool IsLinkUp => Info.Text("master_link_status") == "up";
+
+    /// <summary>Whether the replica follows this master now, and doesn't provably lack any of its keys.</summary>
+    public bool IsCurrentCopyOf(InfoText master) =>
+        HearsMaster && ReplicationId == master.Text("master_replid") && !Sample(Info).LacksKeysOf(Sample(master));
+
+    /// <summary>"cache-0-1 has 1,200 keys at offset 5,310, and hasn't heard its master for at least 40 s".</summary>
+    public override string ToString()
+    {
+        var silence = SilenceSeconds is { } seconds
+            ? $"for at least {Amounts.Time(TimeSpan.FromSeconds(seconds))}"
+            : "since its start";
+        return $"{Pod} has {Amounts.Count(Info.KeyCount, "key")} at offset {Amounts.Count(Offset)}, and hasn't heard "
+            + $"its master {silence}";
+    }
+
+    private static KeySample Sample(InfoText info) =>
+        new(info.Text("master_replid"), info.Number("master_repl_offset"), info.KeyCount, HasOneDatabase: false);
+}

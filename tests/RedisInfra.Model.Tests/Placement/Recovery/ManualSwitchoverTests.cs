@@ -1,0 +1,40 @@
+using RedisInfra.Model.Placement.Recovery;
+
+namespace RedisInfra.Model.Tests.Placement.Recovery;
+
+public sealed class ManualSwitchoverTests
+{
+    [Theory]
+    [InlineData("c-1-0", "c-1-2")]
+    [InlineData("c-1-1", "c-1-1")]
+    public void Plan_MasterOrReplicaNamed_PromotesTheBestOrTheNamedReplica(string pod, string promoted)
+    {
+        var observation = new Scene { Changes = { ["c-1-2"] = "slave_repl_offset:200" } }.Observe();
+
+        var plan = ManualSwitchover.Plan("c", observation, pod);
+
+        Assert.Equal(("c-1-0", promoted), (plan.Master, plan.Replica));
+        Assert.Equal("node node-0", $"{Assert.Single(plan.CrowdedAfterwards(observation))}");
+    }
+
+    [Theory]
+    [InlineData("c-1-1", "master_link_status:down", "RI5158")]
+    [InlineData("c-1-1", "master_last_io_seconds_ago:50", "RI5158")]
+    [InlineData("c-1-1", "db0:keys=3", "RI5158")]
+    [InlineData("c-9-9", "", "RI5157")]
+    [InlineData(null, "", "RI5157")]
+    public void Plan_NoCurrentCopyNamed_IsRefused(string? pod, string change, string code)
+    {
+        var observation = new Scene { Changes = { ["c-1-1"] = change } }.Observe();
+
+        Assert.Equal(code, Scene.Refusal(() => ManualSwitchover.Plan("c", observation, pod)));
+    }
+
+    [Fact]
+    public void Plan_OpenSlot_IsRefused()
+    {
+        var observation = new Scene { OpenSlot = $"[7->-{new string('b', 40)}]" }.Observe();
+
+        Assert.Equal("RI5159", Scene.Refusal(() => ManualSwitchover.Plan("c", observation, "c-1-1")));
+    }
+}

@@ -1,0 +1,91 @@
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Model.Tests.Placement.Recovery;
+
+/// <summary>A cluster of three shards with three members each. The member "c-shard-i" is on "node-i".</summary>
+internal sealed class Scene
+{
+    private static readonly string[] s_slots = ["0-5000", "5001-10000", "10001-16383"];
+
+    private readonly List<Member> _members =
+    [
+        .. from shard in Enumerable.Range(0, 3)
+           from index in Enumerable.Range(0, 3)
+           select new Member($"c-{shard}-{index}", shard, index, $"c-{shard}-{index}", 6379),
+    ];
+
+    /// <summary>The members that don't answer.</summary>
+    public List<string> Down { get; init; } = [];
+
+    /// <summary>Whether the others have noticed that these members are down.</summary>
+    public bool IsNoticed { get; init; } = true;
+
+    /// <summary>Lines of INFO that differ from a healthy member's, by the member's name.</summary>
+    public Dictionary<string, string> Changes { get; } = [];
+
+    public string OpenSlot { get; init; } = "";
+
+    public ObservedCluster Views => new([.. _members.Select(ViewOf)]);
+
+    public Dictionary<string, InfoText> Infos => _members.Where(member => !Down.Contains(member.Name))
+        .ToDictionary(member => member.Name, member => InfoText.Parse(InfoOf(member)));
+
+    public Observation Observe() => new(DateTimeOffset.UnixEpoch)
+    {
+        Pods = [.. _members.Select(PodOf)],
+        Topologies = [new ObservedTopology.RedisCluster("c", Views)],
+    };
+
+    /// <summary>The codes with which a planner refuses, each once.</summary>
+    public static string Refusal(Func<object?> plan) =>
+        string.Join(' ', Assert.Throws<DiagnosticException>(plan).Diagnostics.Select(found => found.Code).Distinct());
+
+    private static string IdOf(int shard, int index) => $"{shard}{index}".PadRight(NodeId.Length, 'a');
+
+    private ObservedPod PodOf(Member member)
+    {
+        var isUp = !Down.Contains(member.Name);
+        return new(member.Name, member.Name, new Dictionary<string, string>())
+        {
+            Node = $"node-{member.Index}",
+            Container = ServerContainers.Redis,
+            DataPvcs = [$"data-{member.Name}"],
+            IsReady = isUp,
+            Agent = isUp ? AgentReply.Done with { Health = new HealthReport { Info = InfoOf(member) } } : null,
+        };
+    }
+
+    private string InfoOf(Member member)
+    {
+        var link = Down.Contains($"c-{member.Shard}-0") ? "down" : "up";
+        return $"role:{(member.Index == 0 ? "master" : "slave")}\nmaster_replid:r\nmaster_repl_offset:100\n"
+            + $"slave_repl_offset:100\nmaster_link_status:{link}\nmaster_last_io_seconds_ago:1\n"
+            + $"master_link_down_since_seconds:40\ndb0:keys=9\n{Changes.GetValueOrDefault(member.Name)}";
+    }
+
+    private NodeView ViewOf(Member member)
+    {
+        if (Down.Contains(member.Name))
+            return new NodeView.Unreachable(member, UnreachableReason.Unreachable, "timed out");
+        var records = ClusterNodesText.Parse(string.Join('\n', _members.Select(other => LineOf(other, member))));
+        var keys = InfoText.Parse(InfoOf(member)).KeyCount;
+        return new NodeView.Live(member, records, IsStateOk: true, keys, IsMasterLinkUp: true, "8.0.0", 15000, 0);
+    }
+
+    private string LineOf(Member member, Member viewer)
+    {
+        var myself = member == viewer ? "myself," : "";
+        var failing = IsNoticed && Down.Contains(member.Name) ? ",fail?" : "";
+        var start = $"{IdOf(member.Shard, member.Index)} 10.0.{member.Shard}.{member.Index}:6379@16379,{member.Host}";
+        var openSlot = member == viewer ? OpenSlot : "";
+        return member.Index == 0
+            ? $"{start} {myself}master{failing} - 0 0 {member.Shard + 1} connected {s_slots[member.Shard]} {openSlot}"
+            : $"{start} {myself}slave{failing} {IdOf(member.Shard, 0)} 0 0 {member.Shard + 1} connected";
+    }
+}
