@@ -5,6 +5,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Completion;
 using RedisInfra.Cli.Connect;
 using RedisInfra.Cli.Deploy;
+using RedisInfra.Cli.Placement;
 using RedisInfra.Cli.Status;
 using RedisInfra.Cli.Storage;
 using RedisInfra.Cli.Takeover;
@@ -28,6 +29,8 @@ internal static class Root
         root.Add(new InspectCommand(console, Environment.GetEnvironmentVariable).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
+        root.Add(new FailoverCommand(console).Create());
+        root.Add(new ReplaceNodeCommand(console).Create());
         root.Add(ClusterCommands.Create(console, Environment.GetEnvironmentVariable));
         CompletionCommand.AddTo(root);
         return root;

@@ -140,7 +140,9 @@ public static class HealthErrors
         "RI4930",
         Text: "A node isn't ready.",
         Cause: "Its pods may be down, or may still serve clients that reach them.",
-        Remedy: "Bring the node back. Don't delete the Node or its pods unless you know that the machine is off: see "
+        Remedy: "Bring the node back. Don't delete the Node or its pods unless you know that the machine is off. "
+            + "Only then, `redisinfra failover NAME --lost` replaces masters that aren't replaced by themselves, and "
+            + "`redisinfra replace-node NODE` gives up a node that is gone for good: see "
             + "docs/how-to/troubleshooting.md.");
 
     public static readonly DiagnosticDescriptor NodeUnreachable = new(

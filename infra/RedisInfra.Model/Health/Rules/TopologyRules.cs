@@ -19,6 +19,9 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
 {
     private const int MaxExamples = 3;
 
+    private const string PromoteReplicas = "Bring back the pods that the other findings name. Only if their machines "
+        + "are powered off, promote replicas with `redisinfra failover NAME --lost`.";
+
     /// <summary>What the members of a cluster report about a member that is down or starts.</summary>
     private static readonly HealthCode[] s_symptomsOfAFaultyMember =
     [
@@ -62,7 +65,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
             if (failed > 0 && failed * 2 >= masters.Count)
             {
                 var text = $"{failed} of {masters.Count} masters are down, so the cluster can't elect new ones.";
-                return new Finding(HealthLevel.Failing, HealthErrors.MajorityLost.At(name, text));
+                return new(HealthLevel.Failing, HealthErrors.MajorityLost.At(name, text, remedy: PromoteReplicas));
             }
 
             if (failed > 0 || !view.IsStateOk)
@@ -122,7 +125,7 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         else if (views.Watching.Any() && views.Watching.All(sentinel => sentinel.MasterFlags.Contains("s_down")))
         {
             const string Text = "The master is down, and no replica has been promoted.";
-            yield return new(HealthLevel.Failing, HealthErrors.NotServing.At(where, Text));
+            yield return new(HealthLevel.Failing, HealthErrors.NotServing.At(where, Text, remedy: PromoteReplicas));
         }
 
         if (views.Watching.Any(sentinel => sentinel.QuorumProblem is not null))

@@ -1,0 +1,153 @@
+using RedisInfra.Admin.Placement;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Placement.Recovery;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Placement;
+
+/// <summary>Shows a <see cref="ClusterRecovery"/> or the <see cref="SetRecovery"/> of each set, and runs it.</summary>
+internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deployment, Approval approval)
+{
+    private const string Consequences = "Writes that hadn't reached these servers are lost, and so are writes that the "
+        + "lost servers accepted while they were cut off. All PVCs are kept, and the old masters return as replicas.";
+
+    /// <returns>Whether all keys have a master now.</returns>
+    public async Task<bool> RunAsync(CancellationToken cancellationToken)
+    {
+        var shown = await ReadAsync(cancellationToken);
+        Show(shown);
+        if (!shown.HasWork)
+        {
+            console.WriteLine("Nothing was changed: no lost master has a replica to promote.");
+            return shown.IsComplete;
+        }
+
+        console.WriteLine(Consequences);
+        await approval.RequireOffAsync(shown.Census, shown.Machines, cancellationToken);
+        await approval.RequireYesAsync(deployment.Name, "Go on without these machines?", cancellationToken);
+
+        // The questions may have been open for minutes, in which a machine may have returned.
+        var plan = await ReadAsync(cancellationToken);
+        if (!plan.Machines.SequenceEqual(shown.Machines) || !plan.Promoted.SequenceEqual(shown.Promoted))
+            throw new DiagnosticException(PlacementErrors.PlanChanged.At(deployment.Name));
+        await approval.RequireOffAsync(plan.Census, plan.Machines, cancellationToken);
+
+        var isClusterDone = plan.Cluster is null || await RecoverClusterAsync(plan, plan.Cluster, cancellationToken);
+        var areSetsDone = await Concurrently.SelectAsync(
+            plan.Sets.Where(set => set.HasCopy), set => RecoverSetAsync(set, cancellationToken));
+        return isClusterDone && areSetsDone.All(isDone => isDone) && plan.IsComplete;
+    }
+
+    private async Task<Situation> ReadAsync(CancellationToken cancellationToken)
+    {
+        var observation = await deployment.ObserveAsync(cancellationToken);
+        var cluster = observation.Topologies.OfType<ObservedTopology.RedisCluster>().SingleOrDefault();
+        var sets = observation.Topologies.OfType<ObservedTopology.SentinelSet>().ToList();
+        var members = cluster?.Views.Views.Select(view => view.Member.Name) ?? [];
+        List<string> pods = [.. members, .. sets.SelectMany(set => set.Declared.AllPods)];
+        if (pods.Count == 0)
+            throw new DiagnosticException(PlacementErrors.NothingToPromote.At(deployment.Name));
+
+        var census = await deployment.ReadCensusAsync(observation, cancellationToken);
+        var lost = census.FindLost(pods, observation);
+        var infos = observation.Pods.Where(pod => pod.ReadInfo() is not null)
+            .ToDictionary(pod => pod.Name, pod => pod.ReadInfo()!);
+        return new Situation(
+            observation, census, lost, cluster is null ? null : ClusterRecovery.Plan(cluster.Views, lost.Keys, infos),
+            [.. sets.Select(set => SetRecovery.Plan(set, observation, lost.Keys)).OfType<SetRecovery>()]);
+    }
+
+    private void Show(Situation situation)
+    {
+        foreach (var pods in situation.Lost.GroupBy(pod => Amounts.List(pod.Value), pod => pod.Key))
+            console.WriteLine($"Lost with the machine of {pods.Key}: {Amounts.List(pods)}");
+        foreach (var promotion in situation.Cluster?.Promotions ?? [])
+            console.WriteLine($"Promote for slots {promotion.Master.Slots}: {promotion.Facts}.");
+        if (situation.Cluster is { HasWork: true })
+            console.WriteLine("Raise the epochs of all masters, so that no member that returns gets slots back.");
+        if (situation.Cluster is { Unserved.IsEmpty: false } cluster)
+            console.WriteLine($"{PlacementErrors.NoCopyLeft.At($"slots {cluster.Unserved}")}");
+
+        foreach (var set in situation.Sets)
+        {
+            if (!set.HasCopy)
+                console.WriteLine($"{PlacementErrors.NoCopyLeft.At(set.Name)}");
+            else if (set.Candidates.IsEmpty)
+                console.WriteLine($"{set.Name}: the master stays, and no longer waits for the lost pods.");
+            else
+                console.WriteLine($"{set.Name}: elect the newest data. {string.Join("; ", set.Candidates)}.");
+        }
+    }
+
+    private async Task<bool> RecoverClusterAsync(
+        Situation situation, ClusterRecovery plan, CancellationToken cancellationToken)
+    {
+        var views = situation.Observation.Topologies.OfType<ObservedTopology.RedisCluster>().Single().Views;
+        await using var connections = await deployment.ConnectToMembersAsync(cancellationToken);
+        var promoter = new LostMasterPromoter(
+            connections, [.. views.Live.Select(view => view.Member)], line => console.WriteLine(line));
+        await promoter.PromoteAsync(plan, cancellationToken);
+        if (!await promoter.TryRaiseEpochsAsync(cancellationToken))
+        {
+            console.WriteLine($"{PlacementErrors.EpochsNotRaised.At(deployment.Name)}");
+            return false;
+        }
+
+        console.WriteLine("All members that answer agree on the masters.");
+        return true;
+    }
+
+    private async Task<bool> RecoverSetAsync(SetRecovery set, CancellationToken cancellationToken)
+    {
+        var call = new AgentCall.IgnoreLost([.. set.Lost.Select(SetRecovery.HostOf)]);
+        foreach (var pod in set.Survivors)
+        {
+            var reply = await deployment.CallAsync(pod, call, cancellationToken);
+            if (reply.Outcome == AgentOutcome.Done)
+                continue;
+            console.WriteLine($"{pod} doesn't go on without the lost pods: {reply.Message}");
+            return false;
+        }
+
+        var wait = new Wait(
+            $"a master of {set.Name}", TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(1), TimeProvider.System);
+        do
+        {
+            foreach (var pod in set.Survivors)
+            {
+                var reply = await deployment.CallAsync(pod, new AgentCall.CheckHealth(), cancellationToken);
+                if (!SetRecovery.AcceptsWrites(reply.Health, reply.Status is { IsReady: true }))
+                    continue;
+                console.WriteLine($"{pod} is the master of {set.Name}, and accepts writes.");
+                return true;
+            }
+        }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        console.WriteLine($"No master of {set.Name} accepts writes yet. redisinfra status says why.");
+        return false;
+    }
+
+    /// <param name="Lost">The machines of each pod that has no ready node.</param>
+    /// <param name="Cluster">Null if the deployment isn't a Redis Cluster.</param>
+    /// <param name="Sets">The sets that have lost pods, and accept no writes.</param>
+    private sealed record Situation(
+        Observation Observation, NodeCensus Census, Dictionary<string, IReadOnlyList<string>> Lost,
+        ClusterRecovery? Cluster, IReadOnlyList<SetRecovery> Sets)
+    {
+        public bool HasWork => Cluster is { HasWork: true } || Sets.Any(set => set.HasCopy);
+
+        /// <summary>Whether every shard has a master, or a copy to promote.</summary>
+        public bool IsComplete => Cluster is not { Unserved.IsEmpty: false } && Sets.All(set => set.HasCopy);
+
+        public IReadOnlyList<string> Machines =>
+            [.. Lost.Values.SelectMany(machines => machines).Distinct().Order(StringComparer.Ordinal)];
+
+        public IEnumerable<string> Promoted => Cluster?.Promotions.Select(promotion => promotion.Replica.Name) ?? [];
+    }
+}

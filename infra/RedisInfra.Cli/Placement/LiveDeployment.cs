@@ -1,0 +1,86 @@
+using k8s.Models;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Placement.Recovery;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Placement;
+
+/// <summary>A deployment of a stack, with an open connection to its Kubernetes cluster.</summary>
+internal sealed class LiveDeployment(
+    DeployedComponent deployed, PodLocation location, Declaration declaration, KubeClient client) : IAsyncDisposable
+{
+    public string Name => deployed.Name;
+
+    public string Namespace => location.Namespace;
+
+    public Declaration Declaration => declaration;
+
+    public KubeClient Client => client;
+
+    /// <exception cref="DiagnosticException">The state lacks the servers, or the cluster is another one.</exception>
+    public static async Task<LiveDeployment> OpenAsync(DeployedComponent deployed, CancellationToken cancellationToken)
+    {
+        if (deployed is not { IsCreated: true, Location: { } location, Declaration: { } declaration })
+            throw new DiagnosticException(CommandLineErrors.FirstUpdateUnfinished.At(deployed.Name));
+        return new(deployed, location, declaration, await location.ConnectAsync(cancellationToken));
+    }
+
+    /// <summary>Asks Kubernetes, the agents and the servers. It doesn't wait for nodes that aren't ready.</summary>
+    public async Task<Observation> ObserveAsync(CancellationToken cancellationToken)
+    {
+        var observation = await location.CreateObserver().ObserveAsync(
+            declaration, deployed.ReadLogins(), cancellationToken);
+        if (!observation.Knows(Kinds.Pod))
+            throw new DiagnosticException(HealthErrors.ObjectsUnchecked.At(Name, "The pods couldn't be listed."));
+
+        // An observation only names the PVCs that are in use, but Pending and Terminating pods matter most here.
+        var models = await client.ListAsync<V1Pod>(Namespace, labels: null, cancellationToken);
+        var volumes = models.ToLookup(pod => pod.Name(), pod => PodDiagnosis.DataVolumes(pod.Spec));
+        return observation with { Pods = [.. observation.Pods.Select(WithAllDataPvcs)] };
+
+        ObservedPod WithAllDataPvcs(ObservedPod pod)
+        {
+            var pvcs = volumes[pod.Name].SelectMany(all => all).Select(volume => volume.PersistentVolumeClaim);
+            return pod with { DataPvcs = [.. pvcs.Select(pvc => pvc?.ClaimName).OfType<string>().Distinct()] };
+        }
+    }
+
+    /// <summary>Only asks Kubernetes.</summary>
+    public Task<Observation> ObserveObjectsAsync(CancellationToken cancellationToken) =>
+        location.CreateObserver().ObserveObjectsAsync(declaration, cancellationToken);
+
+    /// <summary>The declared pods. Other pods with the deployment's labels may belong to somebody else.</summary>
+    public IReadOnlyList<ObservedPod> PodsIn(Observation observation) =>
+        new PodRoster(declaration, observation.Pods).Declared;
+
+    public Task<NodeCensus> ReadCensusAsync(Observation observation, CancellationToken cancellationToken) =>
+        NodeCensusReader.ReadAsync(client, Namespace, PodsIn(observation), cancellationToken);
+
+    /// <summary>Asks the agent in a pod. If there is no answer, the reply says why.</summary>
+    public async Task<AgentReply> CallAsync(string pod, AgentCall call, CancellationToken cancellationToken)
+    {
+        if (await client.GetAsync<V1Pod>(Namespace, pod, cancellationToken) is not { } model)
+            return new(AgentOutcome.Unavailable, "the pod doesn't exist");
+        return await location.CallAsync(client, PodAgent.From(model), call, cancellationToken);
+    }
+
+    /// <summary>Opens connections to the members of a deployment that is a Redis Cluster.</summary>
+    public async Task<ClusterConnections> ConnectToMembersAsync(CancellationToken cancellationToken)
+    {
+        var login = deployed.ReadLogins().Single();
+        var connector = await new PodConnector(client, Namespace).WithTlsAsync(login.CaSecret, cancellationToken);
+        return new ClusterConnections(connector, login.Access);
+    }
+
+    public ValueTask DisposeAsync() => client.DisposeAsync();
+}

@@ -1,0 +1,142 @@
+using System.CommandLine;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement.Recovery;
+using RedisInfra.Redis.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Placement;
+
+/// <summary><c>redisinfra replace-node NODE</c>: starts the pods of a node that is gone for good elsewhere.</summary>
+internal sealed class ReplaceNodeCommand(IAnsiConsole console)
+{
+    private readonly Argument<string> _node = new("node") { Description = "The Kubernetes node." };
+
+    private readonly Option<string[]> _acceptDataLoss = new("--accept-data-loss")
+    {
+        Description = "Give up the data that only this pod has. Repeat the option for each pod.",
+        HelpName = "pod",
+    };
+
+    private readonly Option<string?> _stack =
+        new("--stack", "-s") { Description = "The stack. Default: the selected one." };
+
+    private readonly Option<string[]> _nodeIsOff = Approval.CreateNodeIsOffOption();
+    private readonly Option<bool> _yes = Approval.CreateYesOption();
+
+    public Command Create()
+    {
+        var command = new Command("replace-node", "Start the pods of a node that is gone for good on other nodes.")
+        {
+            _node, _nodeIsOff, _acceptDataLoss, _yes, _stack,
+        };
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var records = await StateReader.ReadAsync(
+            console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        var node = parsed.GetRequiredValue(_node);
+        var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
+        List<LiveDeployment> deployments = [];
+        try
+        {
+            foreach (var deployed in records.Deployments)
+            {
+                if (deployed.IsCreated)
+                    deployments.Add(await LiveDeployment.OpenAsync(deployed, cancellationToken));
+                else
+                    console.WriteLine($"{deployed.Name} is left out, because its first up hasn't finished.");
+            }
+
+            var replacers = deployments.Select(deployment => new PodReplacer(console, deployment, node));
+            var isDone = await ReplaceAsync(
+                [.. replacers], node, approval, parsed.GetValue(_acceptDataLoss) ?? [], cancellationToken);
+            return isDone ? ExitCodes.Done : ExitCodes.Failed;
+        }
+        catch (KubeException failed)
+        {
+            throw new IOException(failed.Message, failed);
+        }
+        finally
+        {
+            foreach (var deployment in deployments)
+                await deployment.DisposeAsync();
+        }
+    }
+
+    private async Task<bool> ReplaceAsync(
+        List<PodReplacer> replacers, string node, Approval approval, string[] givenUp,
+        CancellationToken cancellationToken)
+    {
+        var shown = await PlanAsync(replacers, cancellationToken);
+        if (shown.Count == 0)
+        {
+            console.WriteLine($"No pod of the stack is on {node}, or waits for a volume of that node.");
+            return true;
+        }
+
+        foreach (var plan in shown)
+        {
+            foreach (var pod in plan.Pods)
+                console.WriteLine(Describe(pod));
+        }
+
+        var steps = shown.SelectMany(plan => plan.Pods).ToList();
+        var unaccepted = steps.Where(step => step.MayBeLastCopy).Select(step => step.Pod.Name).Except(givenUp).ToList();
+        if (unaccepted.Count > 0)
+            throw new DiagnosticException([.. unaccepted.Select(LastCopy)]);
+        foreach (var plan in shown)
+            await approval.RequireOffAsync(plan.Census, [node], cancellationToken);
+        await approval.RequireYesAsync($"node {node}", "Replace these pods?", cancellationToken);
+
+        // The questions may have been open for minutes, in which the node may have returned, or a copy may have failed.
+        var plans = await PlanAsync(replacers, cancellationToken);
+        if (plans.SelectMany(plan => plan.Pods).Select(Identify).Except(steps.Select(Identify)).Any())
+            throw new DiagnosticException(PlacementErrors.PlanChanged.At($"node {node}"));
+        foreach (var plan in plans)
+            await approval.RequireOffAsync(plan.Census, [node], cancellationToken);
+
+        foreach (var plan in plans)
+            await plan.Replacer.DeleteAsync(plan.Pods, cancellationToken);
+        var areReady = await Task.WhenAll(plans.Select(plan => plan.Replacer.WaitAsync(plan.Pods, cancellationToken)));
+        if (areReady.All(isReady => isReady))
+            return true;
+
+        console.WriteLine(
+            $"A pod that waits for its volume to be detached needs the taint {NodeCensus.OutOfServiceTaint} on {node}. "
+            + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
+            + $"you run: kubectl delete node {node}");
+        return false;
+    }
+
+    /// <summary>The plans of the deployments that have pods to replace.</summary>
+    private static async Task<List<ReplacementPlan>> PlanAsync(
+        List<PodReplacer> replacers, CancellationToken cancellationToken)
+    {
+        var plans = await Concurrently.SelectAsync(replacers, replacer => replacer.PlanAsync(cancellationToken));
+        return [.. plans.Where(plan => plan.Pods.Count > 0)];
+    }
+
+    private static Diagnostic LastCopy(string pod) =>
+        PlacementErrors.LastCopyOnNode.At(pod, remedy: $"{DestructiveAdvice.AbandonFiles(pod)}.");
+
+    private static (string Pod, string Pvcs, bool MayBeLastCopy) Identify(ReplacedPod step) =>
+        (step.Pod.Name, string.Join(' ', step.Pvcs), step.MayBeLastCopy);
+
+    private static string Describe(ReplacedPod step)
+    {
+        var pvcs = step.Pvcs.IsEmpty ? "" : $" and the PVC {string.Join(" and ", step.Pvcs)}";
+        var outcome = step switch
+        {
+            { MayBeLastCopy: true } => "DATA LOSS: no other server was seen to serve its data.",
+            { Copy: { } copy } => $"It starts empty, and copies {copy}.",
+            _ => "No data is deleted.",
+        };
+        return $"Delete the pod {step.Pod.Name}{pvcs}. {outcome}";
+    }
+}

@@ -1,0 +1,76 @@
+using k8s.Models;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Placement;
+using RedisInfra.Model.Placement.Recovery;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Cli.Tests.Placement;
+
+public class NodeCommandTests
+{
+    [Theory]
+    [InlineData("failover orders orders-0-1 --lost", "--lost")]
+    [InlineData("failover orders --node-is-off a --node-is-off b", "--node-is-off")]
+    public async Task Failover_OptionsThatDontFit_AreRefusedBeforeTheStateIsRead(string line, string place)
+    {
+        var parsed = Root.Create(Terminal.Plain(TextWriter.Null)).Parse(line);
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(
+            () => parsed.InvokeAsync(new() { EnableDefaultExceptionHandler = false }));
+
+        Assert.Equal(place, Assert.Single(refusal.Diagnostics).Where);
+    }
+
+    [Theory]
+    [InlineData("fail", "failover")]
+    [InlineData("replace-node a --accept", "--accept-data-loss")]
+    public void Completion_BeginningOfAWord_OffersTheWord(string line, string word) => Assert.Contains(
+        Root.Create(Terminal.Plain(TextWriter.Null)).Parse(line).GetCompletions(), item => item.Label == word);
+
+    [Fact]
+    public async Task RequireOff_YesAlone_ConfirmsNoMachine()
+    {
+        var census = new NodeCensus(new Dictionary<string, NodeState>(), new Dictionary<string, VolumeReach>());
+        var approval = new Approval(Terminal.Plain(TextWriter.Null), yes: true, nodesOff: ["a"]);
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(
+            () => approval.RequireOffAsync(census, ["a", "b"], CancellationToken.None));
+
+        Assert.StartsWith("RI5151 b", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("True", NodeState.Ready)]
+    [InlineData("Unknown", NodeState.OutOfService)]
+    public void StateOf_TaintedNode_IsOnlyOutOfServiceIfItIsNotReady(string status, NodeState state)
+    {
+        var node = new V1Node
+        {
+            Spec = new() { Taints = [new() { Key = NodeCensus.OutOfServiceTaint, Effect = "NoExecute" }] },
+            Status = new() { Conditions = [new() { Type = "Ready", Status = status }] },
+        };
+
+        Assert.Equal(state, NodeCensusReader.StateOf(node));
+    }
+
+    [Theory]
+    [InlineData("kubernetes.io/hostname", "a", "a.example.com", true)]
+    [InlineData("kubernetes.io/hostname", "deleted", "deleted", true)]
+    [InlineData("topology.kubernetes.io/zone", "z", "a.example.com", false)]
+    public void ReachOf_NodeAffinity_OnlyPinsTheVolumeOfOneMachine(string key, string value, string node, bool isPinned)
+    {
+        var labels = new Dictionary<string, string>
+        {
+            ["kubernetes.io/hostname"] = "a",
+            ["topology.kubernetes.io/zone"] = "z",
+        };
+        var rule = new V1NodeSelectorRequirement { Key = key, OperatorProperty = "In", Values = [value] };
+        var selector = new V1NodeSelector { NodeSelectorTerms = [new() { MatchExpressions = [rule] }] };
+        var volume = new V1PersistentVolume { Spec = new() { NodeAffinity = new() { Required = selector } } };
+
+        var reach = NodeCensusReader.ReachOf(
+            volume, [new V1Node { Metadata = new() { Name = "a.example.com", Labels = labels } }])!;
+
+        Assert.Equal((node, isPinned), (Assert.Single(reach.Nodes), reach.IsPinned));
+    }
+}
