@@ -1,5 +1,4 @@
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 
