@@ -26,10 +26,10 @@ public static class ServerErrors
 
     public static readonly DiagnosticDescriptor LittleRedundancy = new(
         "RI3033",
-        Text: "A master has too few working replicas, or all of them are in the same place as the master.",
+        Text: "A master has too few working replicas.",
         Cause: "A single failure can lose its data.",
         Remedy: "Check the pods of its replicas, which join by themselves when they run again. If necessary, add "
-            + "replicas or spread them over nodes or zones.",
+            + "replicas.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor NotEnoughMemory = new(

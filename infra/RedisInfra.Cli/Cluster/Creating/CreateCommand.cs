@@ -117,7 +117,7 @@ internal static class CreateCommand
 
         output.Console.Write(table);
         var colocated = desired.Shards.Where(shard =>
-            shard.Members.Select(member => member.Location).Distinct().Count() < shard.Members.Length).ToList();
+            shard.Members.Select(member => member.Host).Distinct().Count() < shard.Members.Length).ToList();
         if (colocated.Count > 0)
         {
             output.Report(

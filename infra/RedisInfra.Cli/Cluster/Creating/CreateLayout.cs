@@ -30,7 +30,7 @@ internal static class CreateLayout
 
         var shards = Spread(nodes, nodes.Length / size, replicas);
         var members = shards.SelectMany((servers, shard) => servers.Select((server, index) =>
-            new Member($"{server}", shard, index, server.Host, server.Port) { Location = server.Host }));
+            new Member($"{server}", shard, index, server.Host, server.Port)));
         return DesiredCluster.Create($"{nodes[0]}", members);
     }
 

@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class ShardChecks
 {
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
-        [.. FewReplicas(draft), .. SharedLocations(draft), .. SecondOwners(draft), .. Lingering(draft)];
+        [.. FewReplicas(draft), .. SecondOwners(draft), .. Lingering(draft)];
 
     private static IEnumerable<Diagnostic> FewReplicas(RebalanceDraft draft)
     {
@@ -29,16 +29,6 @@ internal static class ShardChecks
                 remedy: "Wait for its replicas, or accept the risk.");
         }
     }
-
-    private static IEnumerable<Diagnostic> SharedLocations(RebalanceDraft draft) =>
-        draft.Input.Request.Desired.Shards.Where(shard => shard.Members.Length > 1
-                && shard.Members[0].Location is not null
-                && shard.Members.All(member => member.Location == shard.Members[0].Location))
-            .Select(shard => ServerErrors.LittleRedundancy.At(
-                draft.Input.Where,
-                $"All members of shard {shard.Index} are in {shard.Members[0].Location}.",
-                cause: "They fail together, and the shard's slots with them.",
-                remedy: "Spread them over nodes or zones."));
 
     private static IEnumerable<Diagnostic> SecondOwners(RebalanceDraft draft)
     {

@@ -17,9 +17,6 @@ public sealed record Member(string Name, int Shard, int Index, string Host, int 
     /// </summary>
     public string? GossipIp { get; init; }
 
-    /// <summary>The host or zone that the member runs in, and may fail with; null if unknown.</summary>
-    public string? Location { get; init; }
-
     /// <summary>The address for clients.</summary>
     public ServerAddress Address => new(Host, Port);
 

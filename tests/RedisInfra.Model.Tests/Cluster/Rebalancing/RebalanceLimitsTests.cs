@@ -342,19 +342,6 @@ public sealed class RebalanceLimitsTests
         Assert.Equal(["RI3033"], Warnings(cluster, ClusterLoad.Empty));
     }
 
-    [Fact]
-    public void Plan_AShardInOnePlace_IsAWarning()
-    {
-        var cluster = StandingCluster.Even(3, replicas: 1);
-        cluster.AddShard(replicas: 1);
-        foreach (var node in cluster.Nodes)
-            node.Member = node.Member with { Location = $"zone-{node.Member.Index}" };
-        Assert.Empty(Warnings(cluster, ClusterLoad.Empty));
-        cluster["b-1"].Member = cluster["b-1"].Member with { Location = "zone-0" };
-
-        Assert.Equal(["RI3033"], Warnings(cluster, ClusterLoad.Empty));
-    }
-
     private static StandingCluster Growing()
     {
         var cluster = StandingCluster.Even(3);
