@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+
+namespace RedisInfra.Model.Placement;
+
+/// <summary>Which pods of a deployment stand in for each other, and which failures they have to survive.</summary>
+/// <param name="Deployment">The name of the deployment.</param>
+public sealed record Redundancy(string Deployment, FaultTolerance FaultTolerance, ImmutableArray<DeclaredGroup> Groups)
+{
+    /// <summary>Whether <c>up</c> and the agents switch masters over to spread them. Only a cluster does.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SpreadsMasters { get; init; }
+
+    /// <summary>
+    /// Whether a group is meant to survive a failure. Proxies are only if some of the data behind them is.
+    /// </summary>
+    public bool IsRedundant(DeclaredGroup group) =>
+        group.Kind == GroupKind.Proxies ? Groups.Any(other => other.HasReplicas) : group.HasReplicas;
+
+    /// <summary>Whether the deployment is declared to survive the loss of any one node, or of any one zone.</summary>
+    public bool MustSurvive(FailureDomainKind kind) => FaultTolerance switch
+    {
+        FaultTolerance.Zone => true,
+        FaultTolerance.Node => kind == FailureDomainKind.Node,
+        _ => false,
+    };
+}
