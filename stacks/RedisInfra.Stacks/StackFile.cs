@@ -143,6 +143,7 @@ internal sealed class StackFile
         {
             Refuse(reader, "spread", "There is only one server.");
             Refuse(reader, "topologyKey", "There is only one server.");
+            Refuse(reader, "faultTolerance", "There is only one server.");
         }
 
         if (args is not ZookeeperEnsembleArgs ensemble)

@@ -6,6 +6,8 @@ config:
   redis-infra:redis:
     cluster:
       topology: cluster
+      # The test scales it to 4 shards, which no placement on 3 nodes makes safe.
+      faultTolerance: none
       tls: {}
       monitoring: {}
       users: [{ name: app, rules: "~app:* +@read +@write +@connection -@dangerous" }]

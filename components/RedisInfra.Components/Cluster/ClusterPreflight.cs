@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -23,6 +24,8 @@ internal static class ClusterPreflight
         // All StatefulSets have the same size.
         var first = layout.Workloads[0];
         preflight.AddPlacement("members", first.Replicas, scope.PlacementOf(first.Shard));
+        preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
+        preflight.SpreadsMasters = true;
 
         preflight.MustApplyAndAwait("apps", "statefulsets");
         preflight.MustApply("policy", "poddisruptionbudgets");

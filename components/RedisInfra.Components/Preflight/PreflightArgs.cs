@@ -51,6 +51,9 @@ internal sealed class PreflightArgs : ResourceArgs
     [Input("places")]
     public InputList<JsonElement> Places { get; } = new();
 
+    [Input("scheduling")]
+    public Input<JsonElement>? Scheduling { get; set; }
+
     [Input("nodePorts")]
     public InputList<JsonElement> NodePorts { get; } = new();
 

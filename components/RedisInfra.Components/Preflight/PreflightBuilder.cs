@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Pulumi;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Shared;
 using TolerationArgs = Pulumi.Kubernetes.Types.Inputs.Core.V1.TolerationArgs;
@@ -19,6 +20,7 @@ internal sealed class PreflightBuilder
 
     private readonly ComponentScope _scope;
     private readonly ComponentResourceOptions? _options;
+    private readonly List<DeclaredGroup> _groups = [];
 
     /// <summary>Starts with the requirements that all components have.</summary>
     public PreflightBuilder(ComponentScope scope, ComponentResourceOptions? options)
@@ -48,8 +50,26 @@ internal sealed class PreflightBuilder
 
     public PreflightArgs Needs { get; }
 
+    /// <inheritdoc cref="Redundancy.SpreadsMasters"/>
+    public bool SpreadsMasters { get; set; }
+
     /// <summary>Declares the preflight. All later children of the component wait for it.</summary>
-    public void Declare() => ClusterChecks.DeclareFirst(_scope, Needs, _options);
+    public void Declare()
+    {
+        var tolerance = _scope.Args.FaultTolerance switch
+        {
+            RedisFaultTolerance.Zone => FaultTolerance.Zone,
+            RedisFaultTolerance.Node => FaultTolerance.Node,
+            _ => FaultTolerance.None,
+        };
+        _scope.Inventory.Redundancy = new(_scope.Name, tolerance, [.. _groups]) { SpreadsMasters = SpreadsMasters };
+        if (_groups.Any(group => group.HasReplicas))
+            Needs.Scheduling = SchedulingOf(_scope.Args.Pod);
+        ClusterChecks.DeclareFirst(_scope, Needs, _options);
+    }
+
+    /// <summary>Adds pods that stand in for each other, so that their placement is judged.</summary>
+    public void AddGroup(DeclaredGroup group) => _groups.Add(group);
 
     /// <summary>Adds the node port of the Service <paramref name="name"/>, if a node port is declared.</summary>
     public void AddService(string argument, RedisServiceArgs service, string name)
@@ -181,6 +201,14 @@ internal sealed class PreflightBuilder
         // on also as create.
         AddPermission(CoreGroup, ["pods/portforward"], ["get", "create"]);
     }
+
+    private static Output<JsonElement> SchedulingOf(RedisPodArgs pod) => Output
+        .Tuple((pod.DeclaredNodeSelector ?? new()).ToOutput(), Output.All(pod.Tolerations.Select(ToToleration)))
+        .Apply(values => SpecJson.Write(new SpreadNeed("pods", Count: 1, Key: "")
+        {
+            NodeSelector = values.Item1,
+            Tolerations = values.Item2,
+        }));
 
     private static Output<PodToleration> ToToleration(TolerationArgs toleration)
     {

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -53,6 +54,7 @@ internal static class RedisSentinelPreflight
         preflight.AddImage("Image", scope.Args.Image);
         preflight.AddService("SentinelService", scope.Args.SentinelService, scope.Layout.SentinelName);
         preflight.AddStorage("", scope.Spec.Storage);
+        preflight.AddGroup(scope.Spec.ToGroup());
         preflight.AddStatefulSet(scope.Layout.WorkloadName, scope.Spec.Members);
         preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);
         preflight.AddPlacement("members", scope.Spec.Members, scope.PlacementOf(members));
@@ -63,6 +65,7 @@ internal static class RedisSentinelPreflight
     {
         var proxies = Labels.HaProxySelector(scope.Name);
         preflight.AddSelectors(proxies);
+        preflight.AddGroup(new(GroupKind.Proxies, scope.Layout.ProxyName, Shards: 1, scope.Spec.Proxies));
         preflight.AddImage("Proxy.Image", proxy.Image);
         preflight.AddService("Proxy.WriteService", proxy.WriteService, scope.Layout.WriteName);
         preflight.AddService("Proxy.ReadService", proxy.ReadService, scope.Layout.ReadName);

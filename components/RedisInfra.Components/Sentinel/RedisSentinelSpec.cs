@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -23,6 +24,15 @@ internal sealed record RedisSentinelSpec(
         args.Spread,
         Proxies: args.Proxy?.Replicas ?? 0,
         MasterName: args.MasterName ?? name);
+
+    /// <summary>The members and the Sentinels, as their placement is judged.</summary>
+    public DeclaredGroup ToGroup() => new(GroupKind.SentinelSet, Name, Shards: 1, Members)
+    {
+        SentinelWorkload = RedisSentinelLayout.SentinelWorkload(Name),
+        Sentinels = Sentinels,
+        Quorum = Quorum,
+        MinReplicasToWrite = MinReplicasToWrite,
+    };
 
     public static int Majority(int sentinels) => (sentinels / 2) + 1;
 

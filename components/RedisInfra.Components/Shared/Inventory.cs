@@ -6,6 +6,7 @@ using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Kubernetes.Types.Inputs.Policy.V1;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -30,6 +31,9 @@ internal sealed class Inventory
 
     /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
     public Output<Declaration> Declaration { get; }
+
+    /// <summary>Which pods stand in for each other. It is set with the preflight.</summary>
+    public Redundancy? Redundancy { get; set; }
 
     public static Inventory For(Resource topComponent) => s_byComponent.GetValue(topComponent, _ => new Inventory());
 
@@ -78,7 +82,8 @@ internal sealed class Inventory
             }
         }
 
-        return new Declaration([.. objects.OrderBy(declared => $"{declared}", StringComparer.Ordinal)]);
+        var sorted = objects.OrderBy(declared => $"{declared}", StringComparer.Ordinal);
+        return new Declaration([.. sorted]) { Redundancy = Redundancy };
     }
 
     /// <summary>An object whose name isn't known yet doesn't exist yet either.</summary>

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
@@ -33,6 +34,10 @@ internal static class ReplicatedShards
         var layout = RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring)));
         return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
     }
+
+    /// <summary>The members and the Sentinels of a shard, as their placement is judged.</summary>
+    public static DeclaredGroup GroupOf(RingLayout ring, RingShard shard) =>
+        RedisSentinelSpec.From(shard.Pod, Shape(ring)).ToGroup();
 
     /// <summary>The Sentinels of any shard, with * for the shard's name: "host:port host:port".</summary>
     public static Output<string> SentinelsOfAny(TwemproxyScope scope) => scope.NamespaceDomain.Apply(domain =>

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -18,6 +19,7 @@ internal static class TwemproxyPreflight
             preflight.AddImage("Proxy.Image", image);
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddPlacement("proxies", scope.Spec.Proxies, scope.PlacementOf(Labels.ProxySelector(scope.Name)));
+        preflight.AddGroup(new(GroupKind.Proxies, scope.Layout.ProxyName, Shards: 1, scope.Spec.Proxies));
         foreach (var ring in scope.Layout.Rings)
             AddRing(preflight, scope, ring);
 
@@ -41,12 +43,14 @@ internal static class TwemproxyPreflight
         if (!ring.HasReplicas)
         {
             preflight.AddStatefulSet(ring.WorkloadName, ring.Shards.Length);
+            preflight.AddGroup(new(GroupKind.SingleServers, ring.WorkloadName, ring.Shards.Length, Copies: 1));
             return;
         }
 
         foreach (var shard in ring.Shards)
         {
             preflight.AddSelectors(Labels.Selector(shard.Pod), Labels.SentinelSelector(shard.Pod));
+            preflight.AddGroup(ReplicatedShards.GroupOf(ring, shard));
             preflight.AddStatefulSet(shard.Pod, 1 + spec.Replicas);
             preflight.AddStatefulSet(RedisSentinelLayout.SentinelWorkload(shard.Pod), ReplicatedShards.Sentinels);
         }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Components;
 
@@ -22,6 +23,7 @@ internal static class ZookeeperPreflight
         preflight.AddService("Service", args.Service, scope.Name);
         foreach (var (ordinal, port) in spec.ServerNodePorts.Index())
             preflight.AddNodePort($"ServerNodePorts[{ordinal}]", port, spec.Pod(ordinal));
+        preflight.AddGroup(new(GroupKind.Ensemble, scope.Name, Shards: 1, spec.Servers));
         preflight.AddStatefulSet(scope.Name, spec.Servers);
         preflight.AddPlacement("servers", spec.Servers, scope.Placement);
 

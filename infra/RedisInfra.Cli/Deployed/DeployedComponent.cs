@@ -127,9 +127,10 @@ internal sealed class DeployedComponent
             return null;
         var objects = _resources.Where(resource => resource.Type.StartsWith("kubernetes:", StringComparison.Ordinal))
             .ToLookup(resource => $"{resource.Type.Split(':')[^1]} {MetadataOf(resource, "name")}");
-        var declared = SpecJson.Read<Declaration>(json).Objects
+        var declaration = SpecJson.Read<Declaration>(json);
+        var declared = declaration.Objects
             .Select(item => item with { Applied = ReadApplied(objects[$"{item.Kind} {item.Name}"].FirstOrDefault()) });
-        return new Declaration([.. declared]);
+        return declaration with { Objects = [.. declared] };
     }
 
     /// <summary>Null unless the outputs are an answer of the API server. A killed run may leave less.</summary>

@@ -51,8 +51,11 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
             unfinished = unfinished.Append(new Finding(HealthLevel.AtRisk, resize));
         }
 
-        var health = DeploymentHealth.Combine(
-            unfinished.Concat(DeploymentHealth.Evaluate(declaration, observation).Findings));
+        var evaluated = DeploymentHealth.Evaluate(declaration, observation);
+        var health = evaluated with
+        {
+            Findings = DeploymentHealth.Combine(unfinished.Concat(evaluated.Findings)).Findings,
+        };
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration));
     }
 

@@ -17,6 +17,9 @@ internal sealed record StatusCell(string Column, object? Value, string Text)
 
     public bool IsNumber { get; init; }
 
+    /// <summary>Whether people don't see the column if no row has a value in it.</summary>
+    public bool IsHiddenIfEmpty { get; init; }
+
     public static StatusCell Word(string column, string? value) => new(column, value, value ?? "");
 
     public static StatusCell Number(string column, long? value) =>
@@ -43,10 +46,12 @@ internal sealed record StatusCell(string Column, object? Value, string Text)
     public static Table ToTable(string title, IReadOnlyList<StatusCell[]> rows)
     {
         var table = new Table().Border(TableBorder.Rounded).Title(title);
-        foreach (var cell in rows.Take(1).SelectMany(row => row))
+        var shown = rows.SelectMany(row => row).Where(cell => !cell.IsHiddenIfEmpty || cell.Value is not null)
+            .Select(cell => cell.Column).ToHashSet();
+        foreach (var cell in rows.Take(1).SelectMany(row => row).Where(cell => shown.Contains(cell.Column)))
             table.AddColumn(new TableColumn(cell.Column) { Alignment = cell.IsNumber ? Justify.Right : Justify.Left });
         foreach (var row in rows)
-            table.AddRow(row.Select(cell => cell.ToMarkup()).ToArray());
+            table.AddRow(row.Where(cell => shown.Contains(cell.Column)).Select(cell => cell.ToMarkup()).ToArray());
         return table;
     }
 

@@ -1,7 +1,9 @@
 namespace RedisInfra.Cli.Status;
 
 /// <summary>A table of <c>status</c>, for people and for JSON.</summary>
-/// <param name="Kind">"standalone", "cluster", "servers", "sentinels", "pool", "ensemble" or "backups".</param>
+/// <param name="Kind">
+/// "standalone", "cluster", "servers", "sentinels", "pool", "proxies", "ensemble" or "backups".
+/// </param>
 /// <param name="Name">The name of the deployment, or of its pool or shard.</param>
 /// <param name="Summary">The end of the title.</param>
 /// <param name="Rows">The rows, which all have the same columns.</param>

@@ -7,6 +7,7 @@ using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -32,6 +33,8 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var tables = observation.Topologies.SelectMany(TablesOf).ToList();
         if (deployment is { IsStandalone: true, Location: { } location })
             tables.Add(StandaloneTable(deployment.Name, location, declaration));
+        if (declaration.Redundancy?.Groups.FirstOrDefault(group => group.Kind == GroupKind.Proxies) is { } proxies)
+            tables.Add(ProxyTable(deployment.Name, proxies));
         if (deployment.Backups.Any())
             tables.Add(new("backups", deployment.Name, "backups", [.. deployment.Backups.Select(BackupRow)]));
         return tables;
@@ -61,10 +64,19 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var info = InfoOf(pod);
         return
         [
-            Word("pod", pod), NodeOf(pod), Number("keys", info?.KeyCount),
+            Word("pod", pod), .. PlaceOf(pod), Number("keys", info?.KeyCount),
             Bytes("memory", info?.Number("used_memory")), StateOf(pod, hasAnswered: info is not null),
         ];
     }
+
+    private StatusTable ProxyTable(string name, DeclaredGroup proxies)
+    {
+        var pods = observation.Pods.Where(pod => pod.Workload == proxies.Workload);
+        return new("proxies", name, "proxies", [.. pods.Select(ProxyRow)]);
+    }
+
+    private StatusCell[] ProxyRow(ObservedPod pod) =>
+        [Word("pod", pod.Name), .. PlaceOf(pod.Name), StateOf(pod.Name, hasAnswered: pod.IsReady)];
 
     private StatusTable ClusterTable(string name, ObservedCluster cluster)
     {
@@ -85,7 +97,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var lag = Lag(masterInfo?.Number("master_repl_offset"), info?.Number("slave_repl_offset"));
         return
         [
-            Word("pod", pod), NodeOf(pod), RoleOf(live?.Self.IsMaster), Number("shard", view.Member.Shard),
+            Word("pod", pod), .. PlaceOf(pod), RoleOf(live?.Self.IsMaster), Number("shard", view.Member.Shard),
             Number("slots", live?.Self.Slots.Count), Number("keys", info?.KeyCount ?? live?.KeyCount),
             Bytes("memory", info?.Number("used_memory")), Bytes("lag", lag),
             Word("link", live is null ? null : LinkOf(live.Self.IsMaster, live.IsMasterLinkUp)),
@@ -113,7 +125,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
             lag = Lag(master.Offset, answer.Offset);
         return
         [
-            Word("pod", pod), NodeOf(pod), RoleOf(answer?.IsMaster), Number("keys", answer?.Keys),
+            Word("pod", pod), .. PlaceOf(pod), RoleOf(answer?.IsMaster), Number("keys", answer?.Keys),
             Bytes("memory", answer?.MemoryBytes), Bytes("lag", lag),
             Word("link", answer is null ? null : LinkOf(answer.IsMaster, answer.IsLinkUp)),
             StateOf(pod, hasAnswered: answer is not null, server.Endpoint),
@@ -133,7 +145,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var watcher = sentinel.IsWatching ? sentinel : null;
         return
         [
-            Word("pod", pod), NodeOf(pod),
+            Word("pod", pod), .. PlaceOf(pod),
             Word("master", sentinel.Master.Length == 0 ? null : set.NameOf(sentinel.Master)),
             Number("quorum", watcher?.Quorum), Number("others", watcher?.Sentinels.Length),
             Number("replicas", watcher?.Replicas.Length),
@@ -172,7 +184,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var percentText = string.Create(CultureInfo.InvariantCulture, $"{percent:0.0} %");
         return
         [
-            Word("shard", shard.Name), NodeOf(shard.Name), Number("weight", shard.Weight),
+            Word("shard", shard.Name), .. PlaceOf(shard.Name), Number("weight", shard.Weight),
             new StatusCell("share", percent, percentText) { Key = "sharePercent", IsNumber = true },
             Number("keys", answer.Info?.KeyCount), Bytes("memory", answer.Info?.Number("used_memory")),
             StateOf(shard.Name, hasAnswered: answer.Failure is null),
@@ -198,7 +210,7 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         var version = FourLetterWord.Find(answer.Text, "Zookeeper version: ")?.Split('-', ',')[0];
         return
         [
-            Word("pod", pod), NodeOf(pod),
+            Word("pod", pod), .. PlaceOf(pod),
             Word("role", answer.Role == ZookeeperRole.None ? null : answer.Role.ToString().ToLowerInvariant()),
             new StatusCell("votes", votes, votes switch { true => "yes", false => "no", _ => "" }),
             Number("lag", ChangesBehind(leaderZxid, ZxidOf(answer.Text))),
@@ -239,7 +251,12 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
             || finding.Message.Where.Split(' ').Any(word => word == pod || word == endpoint);
     }
 
-    private StatusCell NodeOf(string pod) => Word("node", _pods.GetValueOrDefault(pod)?.Node);
+    private StatusCell[] PlaceOf(string pod)
+    {
+        var node = _pods.GetValueOrDefault(pod)?.Node;
+        var zone = observation.Nodes.FirstOrDefault(found => found.Name == node)?.Zone;
+        return [Word("node", node), Word("zone", zone) with { IsHiddenIfEmpty = true }];
+    }
 
     private InfoText? InfoOf(string pod) => _pods.GetValueOrDefault(pod)?.ReadInfo();
 

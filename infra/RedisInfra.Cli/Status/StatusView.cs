@@ -31,6 +31,9 @@ internal static class StatusView
                 var title = $"{Markup.Escape(table.Name)}: {level}, {Markup.Escape(table.Summary)}";
                 console.Write(StatusCell.ToTable(title, table.Rows));
             }
+
+            foreach (var line in PredictionView.Lines(deployment.Name, deployment.Health.Predictions))
+                console.WriteLine(line);
         }
 
         foreach (var note in findings.Where(finding => finding.Level == HealthLevel.Ok))
@@ -55,6 +58,7 @@ internal static class StatusView
                 deployment.Name,
                 Level = Levels.NameOf(deployment.Health.Level),
                 Tables = deployment.Tables.Select(ToDocument),
+                IfThisFails = deployment.Health.Predictions.Select(PredictionView.ToDocument),
             }),
         };
         return JsonSerializer.Serialize(document, s_json);

@@ -42,6 +42,11 @@ public static class DestructiveAdvice
         otherwise: $"It isn't known whether the volume of {member} has the last copy of some data. Check its pod and "
             + $"its node with kubectl get pods -o wide: see {Guide}#replace-a-lost-volume");
 
+    /// <summary>Advice for members that share a node or zone which their volumes can't leave.</summary>
+    public static string ReplacePinnedVolume() =>
+        "One member needs a new volume elsewhere, which is only safe for a replica whose master has all data: see "
+        + $"{Guide}#replace-a-volume-that-cannot-move";
+
     /// <summary>Advice for a pod that has to restart.</summary>
     /// <param name="pod">The pod, or a phrase for several.</param>
     /// <param name="evidence">What shows that its data outlives it.</param>

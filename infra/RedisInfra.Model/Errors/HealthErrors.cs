@@ -299,4 +299,24 @@ public static class HealthErrors
         Text: "The declaration itself accepts a risk, such as a server without a replica.",
         Cause: "",
         Remedy: "If you don't want that risk, declare replicas and persistence.");
+
+    public static readonly DiagnosticDescriptor SinglePointOfFailure = new(
+        "RI4985",
+        Text: "The failure of one node or zone would stop the deployment, or take all copies of some data.",
+        Cause: "",
+        Remedy: "Run `redisinfra up`, which moves one of the pods if another node can take the pod and its volume: "
+            + "see docs/how-to/spread-pods.md#find-single-points-of-failure.");
+
+    public static readonly DiagnosticDescriptor NoSafePlacement = new(
+        "RI4986",
+        Text: "With the nodes and zones that can run the pods, no placement survives the loss of each of them.",
+        Cause: "",
+        Remedy: "Add the nodes or zones that the message names, or declare another number of shards. To accept the "
+            + "risk, declare faultTolerance: see docs/how-to/spread-pods.md#accept-a-risk.");
+
+    public static readonly DiagnosticDescriptor OnlyNodesCount = new(
+        "RI4987",
+        Text: "The nodes have no zones, or are all in one zone, so only the loss of a node is judged.",
+        Cause: "",
+        Remedy: "To survive the loss of a zone, use nodes in 3 zones, with the label topology.kubernetes.io/zone.");
 }

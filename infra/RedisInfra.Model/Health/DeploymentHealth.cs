@@ -3,6 +3,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
@@ -18,13 +19,18 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
 {
     public HealthLevel Level => Findings.Select(finding => finding.Level).DefaultIfEmpty(HealthLevel.Ok).Max();
 
+    /// <summary>What the failure of each node and zone would do; empty while pods or servers have a fault.</summary>
+    public ImmutableArray<Prediction> Predictions { get; init; } = [];
+
     public static DeploymentHealth Evaluate(Declaration declaration, Observation observation)
     {
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
         List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. gaps];
-        if (observation.Knows(Kinds.Pod))
-            findings.AddRange(CheckPods(declaration, observation));
-        return Combine(findings);
+        if (!observation.Knows(Kinds.Pod))
+            return Combine(findings);
+
+        var pods = CheckPods(declaration, observation);
+        return Combine([.. findings, .. pods.Findings]) with { Predictions = pods.Predictions };
     }
 
     /// <summary>Evaluates what an update from <paramref name="last"/> to <paramref name="target"/> reverts.</summary>
@@ -32,7 +38,10 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     {
         var existing = last.ServicesAddedBy(target)
             .Where(service => observation.Find(Kinds.Service, service.Name) is not null);
-        return Evaluate(last.WithoutServicesGivenUpBy(target).With(existing), observation);
+        // The placement of groups that the update reshapes no longer matters. Otherwise the new settings decide.
+        var redundancy = last.HasSameGroupsAs(target) ? target.Redundancy : null;
+        var compared = last.WithoutServicesGivenUpBy(target).With(existing) with { Redundancy = redundancy };
+        return Evaluate(compared, observation);
     }
 
     /// <summary>Merges equal findings, also from several deployments. Dead nodes come first, and notes last.</summary>
@@ -63,7 +72,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     public IEnumerable<Finding> Losses(Declaration target) => Findings
         .Where(finding => finding.Action == UpAction.RevertWithConsent && !finding.Subjects.All(target.HasPod));
 
-    private static IEnumerable<Finding> CheckPods(Declaration declaration, Observation observation)
+    private static DeploymentHealth CheckPods(Declaration declaration, Observation observation)
     {
         var roster = new PodRoster(declaration, observation.Pods);
         var causes = new PodRules(declaration, observation, roster).Check().ToList();
@@ -71,17 +80,39 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var uncheckedPods = causes.Where(cause => cause.Level == HealthLevel.Unknown)
             .SelectMany(cause => cause.Subjects).ToHashSet();
         var workingPods = roster.Declared.Where(pod => !faultyPods.Contains(pod.Name)).ToList();
-        return
+        var topologyRules = new TopologyRules(faultyPods, uncheckedPods);
+        var disagreements = observation.Topologies.SelectMany(topologyRules.Check).ToList();
+        var hasFault = causes.Concat(disagreements).Any(finding => finding.Level != HealthLevel.Ok);
+        // While something has failed, that cause matters, and not what a further failure would do.
+        var placement = hasFault ? new DeploymentHealth([]) : CheckPlacement(declaration, observation, roster);
+        ImmutableArray<Finding> findings =
         [
             .. causes,
             .. new CertificateRules(observation, roster).Check(),
             .. new ExclusivityRules(declaration, observation, roster).Check(),
-            .. observation.Topologies.SelectMany(new TopologyRules(faultyPods, uncheckedPods).Check),
+            .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
             .. new RiskRules(declaration, observation, roster).Check(),
+            .. placement.Findings,
         ];
+        return placement with { Findings = findings };
+    }
+
+    private static DeploymentHealth CheckPlacement(Declaration declaration, Observation observation, PodRoster roster)
+    {
+        if (PlacementRules.For(declaration, observation, roster) is { } rules)
+            return new([.. rules.Check()]) { Predictions = rules.Predict() };
+
+        // Without the servers' topology, unsettled roles are the business of the resource Topology.
+        if (declaration.Redundancy is not { } redundancy || observation.Topologies.IsEmpty)
+            return new([]);
+        var unsettled = HealthErrors.ServerUnchecked.At(
+            redundancy.Deployment,
+            "Pods or roles were changing, so it isn't known what the failure of a node or zone would do.",
+            remedy: "Check again. If it doesn't pass, run `redisinfra up`.");
+        return new([new Finding(HealthLevel.Unknown, unsettled)]);
     }
 
     private static Finding Describe(Gap gap)
@@ -95,8 +126,9 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
 
         // Many users only have permissions in their namespace, and pods show most faults of nodes and volumes.
         var level = Kinds.IsClusterWide(gap.Kind) ? HealthLevel.Ok : HealthLevel.Unknown;
-        return Finding.About(
-            subject, level, HealthErrors.PermissionMissing, $"Reading this needs the RBAC permission {permission}.");
+        var need = $"Reading this needs the RBAC permission {permission}.";
+        var zones = gap.Kind == Kinds.Node ? " The loss of a zone isn't judged where the zones aren't known." : "";
+        return Finding.About(subject, level, HealthErrors.PermissionMissing, need + zones);
     }
 
     private static bool IsAboutADeadNode(Finding finding) =>

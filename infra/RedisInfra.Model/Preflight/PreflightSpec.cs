@@ -58,6 +58,9 @@ public record PreflightSpec
     /// <summary>The nodes or zones that must exist.</summary>
     public ImmutableArray<SpreadNeed> Places { get; init; } = [];
 
+    /// <summary>Which nodes accept the pods; null without replicas, because then no placement is safe anyway.</summary>
+    public SpreadNeed? Scheduling { get; init; }
+
     /// <summary>The node ports that must be free.</summary>
     public ImmutableArray<NodePortNeed> NodePorts { get; init; } = [];
 

@@ -59,7 +59,9 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
             : Task.FromResult(pod));
         var views = Concurrently.SelectAsync(topologies, topology => servers.ReadAsync(topology, cancellationToken));
         await Task.WhenAll(pods, views);
-        return observation with { Pods = [.. await pods], Topologies = [.. await views] };
+        observation = observation with { Pods = [.. await pods], Topologies = [.. await views] };
+        var needsSupply = observation.Knows(Kinds.Node) && PlacementRules.NeedsSupply(declaration, observation);
+        return needsSupply ? await reader.AddSupplyAsync(observation, roster, cancellationToken) : observation;
     }
 
     /// <summary>Exporters and HAProxy have no agent, and Kubernetes says why a pod is still pending.</summary>

@@ -12,6 +12,7 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -56,7 +57,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         await Task.WhenAll(
             GetAllAsync(Kinds.Secret, secrets), GetAllAsync(Kinds.Node, nodes), GetAllAsync(Kinds.Volume, volumes));
 
-        observation = observation with { Gaps = [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")] };
+        observation = observation with { Gaps = SortedGaps() };
         var services = declaration.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
         return observation with
         {
@@ -77,6 +78,36 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             name => GetAsync(kind, name, otherNamespace: null, cancellationToken));
     }
 
+    /// <summary>Lists all nodes, and adds where else the pods could run.</summary>
+    /// <param name="roster">The pods of <paramref name="observation"/>, which this reader has made.</param>
+    public async Task<Observation> AddSupplyAsync(
+        Observation observation, PodRoster roster, CancellationToken cancellationToken)
+    {
+        NodeList? listed = null;
+        await RequestAsync(
+            Kinds.Node, name: null,
+            async deadline => listed = new NodeList(await objects.ListAsync<V1Node>(null, deadline)),
+            cancellationToken);
+        if (listed is not { } nodes)
+            return observation with { Gaps = SortedGaps() };
+
+        var models = Pods.ToDictionary(pod => pod.Name());
+        var declared = roster.Declared.Select(pod => pod.Name).ToHashSet();
+        var server = roster.Declared.FirstOrDefault(pod => pod.IsDataServer);
+        return observation with
+        {
+            Supply = server is null ? null : nodes.SupplyOf(nodes.UsableBy(models[server.Name].Spec)),
+            Pods = [.. observation.Pods.Select(pod => declared.Contains(pod.Name) ? WithBinding(pod) : pod)],
+        };
+
+        ObservedPod WithBinding(ObservedPod pod)
+        {
+            var volumes = pod.DataPvcs.Select(pvc => Find<V1PersistentVolumeClaim>(pvc)?.Spec?.VolumeName ?? "")
+                .Select(Find<V1PersistentVolume>).OfType<V1PersistentVolume>();
+            return pod with { VolumeBoundTo = nodes.BindingOf(models[pod.Name], volumes) };
+        }
+    }
+
     /// <summary>An object that was read; null if it doesn't exist, or couldn't be read.</summary>
     public T? Find<T>(string name) where T : class, k8s.IKubernetesObject<V1ObjectMeta> =>
         _found.GetValueOrDefault((KubeModels.TypeOf<T>().Kind, name))?.As<T>();
@@ -87,6 +118,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         string[] jobs = declared.Contains(Kinds.CronJob) ? [Kinds.Job] : [];
         return [Kinds.Pod, Kinds.EndpointSlice, .. declared, .. jobs];
     }
+
+    private ImmutableArray<Gap> SortedGaps() => [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")];
 
     private IEnumerable<T> All<T>() where T : class, k8s.IKubernetesObject<V1ObjectMeta>
     {

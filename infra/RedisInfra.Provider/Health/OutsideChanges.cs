@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
@@ -38,7 +39,14 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();
         foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))
-            await log.WarnAsync(urn, losses.Contains(finding) ? EffectKind.DataLoss : EffectOf(finding), $"{finding}");
+        {
+            var effect = losses.Contains(finding) ? EffectKind.DataLoss : EffectOf(finding);
+            // Nothing has drifted if no placement can be safe, and a nightly check would fail for ever.
+            if (finding.Message.Is(HealthErrors.NoSafePlacement))
+                await log.WarnAsync(urn, $"{finding}");
+            else
+                await log.WarnAsync(urn, effect, $"{finding}");
+        }
 
         List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));

@@ -77,6 +77,25 @@ internal sealed class NodeList(IEnumerable<V1Node> nodes)
         return [.. UsableBy(needs).Where(node => Matches(node.Place, affinity))];
     }
 
+    /// <summary>Counts usable nodes. A node that is cordoned or not ready counts, because it should return.</summary>
+    public NodeSupply SupplyOf(IEnumerable<UsableNode> usable) =>
+        NodeSupply.From([.. usable.Select(node => node.Place)], _nodes.Values.Select(found => PlaceOf(found.Fact)));
+
+    /// <summary>Whether its volumes keep a pod on its node or in its zone; null if the pod can leave both.</summary>
+    public FailureDomainKind? BindingOf(V1Pod pod, IEnumerable<V1PersistentVolume> volumes)
+    {
+        var affinities = volumes.Select(volume => volume.Spec?.NodeAffinity?.Required).OfType<V1NodeSelector>()
+            .ToList();
+        if (affinities.Count == 0 || PlaceOf(pod) is not { } own)
+            return null;
+
+        var reachable = _nodes.Values.Select(found => PlaceOf(found.Fact))
+            .Where(place => affinities.All(affinity => Matches(place, affinity))).ToList();
+        if (reachable.All(place => place.Node == own.Node))
+            return FailureDomainKind.Node;
+        return reachable.All(own.DomainOf(FailureDomainKind.Zone).Contains) ? FailureDomainKind.Zone : null;
+    }
+
     /// <summary>Whether a node meets the node affinity of a pod or a volume. Null allows every node.</summary>
     public bool Matches(Place place, V1NodeSelector? affinity)
     {

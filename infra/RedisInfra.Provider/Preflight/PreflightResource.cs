@@ -5,6 +5,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Health;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -25,6 +26,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
 
     private readonly UnreadyPods _unready = new(environment, log);
     private readonly OutsideChanges _outsideChanges = new(environment, log);
+    private readonly SupplyCheck _supply = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
     /// <summary>
@@ -37,6 +39,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         var findings = await _check.RunAsync(request.Urn, PropertyBag.Empty, request.Inputs, cancellationToken);
         if (findings.Count > 0)
             throw new DiagnosticException([.. findings]);
+        await _supply.WarnAsync(request.Urn, PropertyBag.Empty, request.Inputs, cancellationToken);
         return await base.CreateAsync(request, cancellationToken);
     }
 
@@ -55,6 +58,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         if (failures.Count > 0)
             return bag;
 
+        await _supply.WarnAsync(request.Urn, request.OldInputs, bag, cancellationToken);
         var refusals = await _outsideChanges.ReviewAsync(request.Urn, request.OldInputs, bag, cancellationToken);
         failures.AddRange((refusals ?? []).Select(refusal => new CheckFailure("", refusal.ToString())));
         if (refusals is null)

@@ -25,7 +25,7 @@ internal static class AllTopologies
                 pool: { topology: twemproxy, {{common}}, proxy: { {{Small}} },
                   pools: { main: { port: {{ProxyPort}}, shards: 1, {{claims}}, {{Small}} } } }
                 set: { topology: sentinel, {{common}}, {{claims}}, {{Small}}, replicasPerShard: 1, proxy: none,
-                  sentinelResources: { cpu: 10m, memory: 48Mi } }
+                  faultTolerance: none, sentinelResources: { cpu: 10m, memory: 48Mi } }
                 shards: { topology: cluster, {{common}}, {{claims}}, {{Small}}, replicasPerShard: 0, tls: {} }
                 zk: { topology: zookeeper, {{common}}, {{claims}}, servers: 1, tls: { plainText: true },
                   resources: { cpu: 10m, memory: 256Mi } }

@@ -42,6 +42,12 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <summary>Whether commands go to plain <c>pulumi</c>. <see cref="UsePlainPulumiAsync"/> prepares that.</summary>
     public bool IsPlain { get; set; }
 
+    /// <summary>
+    /// What the next stack file declares for each deployment; null for the default. Most tests kill pods or have four
+    /// shards, and aren't about the placement that results.
+    /// </summary>
+    public string? FaultTolerance { get; set; } = "none";
+
     public static async Task<CliProject> CreateAsync()
     {
         var project = new CliProject();
@@ -188,15 +194,29 @@ internal sealed partial class CliProject : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    /// <summary>Allows this machine and the client outside to connect.</summary>
-    private void Save(string text) =>
+    /// <summary>Adds <see cref="FaultTolerance"/>, and allows this machine and the client outside to connect.</summary>
+    private void Save(string text)
+    {
+        if (FaultTolerance is not null && !text.Contains("faultTolerance:", StringComparison.Ordinal))
+        {
+            text = BlockWithSeveralPods().Replace(text, $"$0\n$1faultTolerance: {FaultTolerance}");
+            text = FlowWithSeveralPods().Replace(text, $"$0 faultTolerance: {FaultTolerance},");
+        }
+
         File.WriteAllText(StackFile, LineOfTopology().Replace(text, "$0\n$1clients: [ { cidr: 10.250.0.0/24 } ]"));
+    }
 
     private static string ExampleFolder([CallerFilePath] string here = "") =>
         Path.GetFullPath(Path.Combine(here, "../../../../examples/stacks"));
 
     [GeneratedRegex("^( +)topology: .*$", RegexOptions.Multiline)]
     private static partial Regex LineOfTopology();
+
+    [GeneratedRegex("^( +)topology: (?:cluster|sentinel|twemproxy|zookeeper)$", RegexOptions.Multiline)]
+    private static partial Regex BlockWithSeveralPods();
+
+    [GeneratedRegex("topology: (?:cluster|sentinel|twemproxy|zookeeper),")]
+    private static partial Regex FlowWithSeveralPods();
 
     [GeneratedRegex(@"size: \d+Gi")]
     private static partial Regex SizeOfClaims();

@@ -24,6 +24,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                 shards: { topology: cluster, replicasPerShard: 0, {{InPods}}, resources: {{Small}} }
                 set:
                   topology: sentinel
+                  faultTolerance: none
                   replicasPerShard: 1
                   clients: [ { namespace: {{Network.Far.Name}}, podLabels: { role: client } } ]
                   {{InPods}}
@@ -39,6 +40,7 @@ public sealed class ProtectedDeployments : IAsyncLifetime
                   resources: {{Small}}
                 pool:
                   topology: twemproxy
+                  faultTolerance: none
                   proxy: { resources: {{Small}} }
                   pools:
                     main: { shards: 1, {{InPods}}, resources: {{Small}} }

@@ -17,7 +17,7 @@ public sealed class SecretTests
     {
         ["cluster"] = $$"""{ {{Small}}, "replicasPerShard": 0 }""",
         ["standalone"] = $$"""{ {{Small}} }""",
-        ["sentinel"] = $$"""{ {{Small}}, "replicasPerShard": 1 }""",
+        ["sentinel"] = $$"""{ {{Small}}, "replicasPerShard": 1, "faultTolerance": "none" }""",
         ["twemproxy"] = $$"""{ "pools": { "alpha": { {{Small}}, "port": 22121, "shards": 1 } } }""",
         ["zookeeper"] = $$"""{ {{Small.Replace("64Mi", "256Mi")}}, "servers": 1 }""",
     };

@@ -22,7 +22,7 @@ public sealed class StatusTablesTests
     private static readonly EnsembleSpec s_ensemble = new("zk", [new(1, "zk-0.n"), new(2, "zk-1.n")]);
 
     [Fact]
-    public void Create_Cluster_HasEachMemberWithItsNode()
+    public void Create_Cluster_HasEachMemberWithItsNodeAndZone()
     {
         var records = ClusterNodesText.Parse(
             $"{new string('a', 40)} 127.0.0.1:1@2 myself,master - 0 0 1 connected 0-16383\n");
@@ -32,7 +32,7 @@ public sealed class StatusTablesTests
         var table = Assert.Single(Tables(new ObservedTopology.RedisCluster("cache", views)));
 
         Assert.Equal("16384 of 16384 slots", table.Summary);
-        Assert.Equal("cache-0|n1|master|0|16384|7||||ok", Text(table.Rows[0]));
+        Assert.Equal("cache-0|n1|z1|master|0|16384|7||||ok", Text(table.Rows[0]));
     }
 
     [Fact]
@@ -64,8 +64,8 @@ public sealed class StatusTablesTests
         var tables = Tables(set, new Finding(HealthLevel.AtRisk, HealthErrors.PodNotReady.At("server cache-1.n:6379")));
 
         Assert.Equal("master cache-0", tables[0].Summary);
-        Assert.Equal("cache-1|||||||at risk RI4934", Text(tables[0].Rows[1]));
-        Assert.Equal("cache-sentinel-0||cache-0|2|0|1|ok", Text(tables[1].Rows[0]));
+        Assert.Equal("cache-1||||||||at risk RI4934", Text(tables[0].Rows[1]));
+        Assert.Equal("cache-sentinel-0|||cache-0|2|0|1|ok", Text(tables[1].Rows[0]));
     }
 
     [Fact]
@@ -84,8 +84,8 @@ public sealed class StatusTablesTests
         var table = Assert.Single(Tables(new ObservedTopology.Pool(spec, [answer, failure])));
 
         Assert.Equal("1 of 1 proxies serve, generation 4 is open", table.Summary);
-        Assert.Equal("shop-main-0||1|50.0 %|7|2.0 KiB|ok", Text(table.Rows[0]));
-        Assert.Equal("shop-main-1||1|50.0 %|||unknown", Text(table.Rows[1]));
+        Assert.Equal("shop-main-0|||1|50.0 %|7|2.0 KiB|ok", Text(table.Rows[0]));
+        Assert.Equal("shop-main-1|||1|50.0 %|||unknown", Text(table.Rows[1]));
     }
 
     [Theory]
@@ -102,7 +102,7 @@ public sealed class StatusTablesTests
         var table = Assert.Single(Tables(ensemble));
 
         Assert.Equal("2 of 2 servers vote, configuration 100000007", table.Summary);
-        Assert.Equal($"zk-1||follower|yes|{lag}|2|5|2.0 KiB|3.8.0|ok", Text(table.Rows[1]));
+        Assert.Equal($"zk-1|||follower|yes|{lag}|2|5|2.0 KiB|3.8.0|ok", Text(table.Rows[1]));
     }
 
     private static EnsembleAnswer Answer(int index, string role, string zxid)
@@ -121,6 +121,7 @@ public sealed class StatusTablesTests
         var observation = new Observation(DateTimeOffset.UnixEpoch)
         {
             Pods = [new ObservedPod("cache-0", "u", StateDocument.Labels) { Node = "n1", IsReady = true }],
+            Nodes = [new ObservedNode("n1", IsReady: true) { Zone = "z1" }],
             Topologies = [topology],
         };
         return new StatusTables(observation, new DeploymentHealth([.. findings]))

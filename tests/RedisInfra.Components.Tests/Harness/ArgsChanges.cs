@@ -145,7 +145,8 @@ internal static class ArgsChanges
         .GetProperties(BindingFlags.Public | BindingFlags.Instance)
         .Where(property => property.DeclaringType!.IsSubclassOf(typeof(ResourceArgs)))
         // A single server has nothing to spread.
-        .Where(property => type != typeof(RedisStandaloneArgs) || property.Name is not ("Spread" or "TopologyKey"))
+        .Where(property => type != typeof(RedisStandaloneArgs)
+            || property.Name is not ("Spread" or "TopologyKey" or "FaultTolerance"))
         .SelectMany(property => property.PropertyType.IsSubclassOf(typeof(ResourceArgs))
             // These have tests of their own.
             && property.PropertyType != typeof(MonitoringArgs) && property.PropertyType != typeof(AffinityArgs)

@@ -28,7 +28,7 @@ internal sealed class DeployedVariant
 
         var objects = Declared.Objects.Select(
             declared => declared with { Applied = _applied.GetValueOrDefault($"{declared}") });
-        DeclaredWithState = new Declaration([.. objects]);
+        DeclaredWithState = Declared with { Objects = [.. objects] };
     }
 
     public FakeKubernetes Api { get; }

@@ -13,7 +13,6 @@ namespace RedisInfra.Components.Tests.Health;
 /// </summary>
 internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IKubernetesObjects
 {
-    private const string NodeName = "node-a";
     private const string TemplateHash = "abc";
 
     private Dictionary<(string Kind, string Name), JsonObject> _objects = [];
@@ -80,8 +79,6 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
 
     public void Reconcile()
     {
-        if (Find(Kinds.Node, NodeName) is null)
-            Create(Kinds.Node, NodeName, new { status = new { conditions = new[] { Condition("Ready") } } });
         foreach (var workload in All.Where(value => Tampers.IsWorkload(value.Kind())))
             ReconcilePods(workload);
         foreach (var pvc in OfKind(Kinds.Pvc).Where(pvc => Find(Kinds.Volume, VolumeOf(pvc)) is null))
@@ -205,9 +202,13 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
         var volumes = Items(template["spec"]!["volumes"]).Concat(claims);
         var statuses = containers.Select(item => new { item.name, ready = true, state = new { running = new { } } });
         var conditions = new[] { Condition("PodScheduled"), Condition("Ready") };
+        // The pods of a workload are on different nodes.
+        var nodeName = $"node-{name.Split('-')[^1]}";
+        if (Find(Kinds.Node, nodeName) is null)
+            Create(Kinds.Node, nodeName, new { status = new { conditions = new[] { Condition("Ready") } } });
         var fields = new
         {
-            spec = new { nodeName = NodeName, containers, volumes },
+            spec = new { nodeName, containers, volumes },
             status = new { phase = "Running", conditions, containerStatuses = statuses },
         };
         Create(Kinds.Pod, name, fields, template["metadata"]!["labels"]);

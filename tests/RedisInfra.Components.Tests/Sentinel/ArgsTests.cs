@@ -32,6 +32,7 @@ public sealed class ArgsTests
         ["MinReplicasToWrite"] = args => args.MinReplicasToWrite = 0,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
+        ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",
         ["SentinelPassword"] = args => args.SentinelPassword = "another-password",

@@ -48,6 +48,7 @@ public sealed class ArgsTests
         ["Proxy.Image"] = args => args.Proxy.Image = "twemproxy:1",
         ["Proxy.MbufBytes"] = args => args.Proxy.MbufBytes = 512,
         ["Proxy.StatsPort"] = args => args.Proxy.StatsPort = 23456,
+        ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =

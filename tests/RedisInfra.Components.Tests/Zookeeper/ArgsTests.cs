@@ -25,6 +25,7 @@ public sealed class ArgsTests
         ["Servers"] = args => args.Servers = 5,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["LogStorage"] = args => args.LogStorage = new RedisStorage.Ephemeral(),
+        ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "zone",
         ["MetricsClients"] = args => (args.Monitoring, args.MetricsClients) =

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Health.Declared;
 
@@ -7,6 +8,9 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
 {
     /// <summary>The name of the input of the Preflight that holds the declaration.</summary>
     public const string InputName = "declaration";
+
+    /// <summary>Which pods stand in for each other. Without it, their placement isn't judged.</summary>
+    public Redundancy? Redundancy { get; init; }
 
     /// <summary>The StatefulSets and Deployments.</summary>
     public IEnumerable<DeclaredObject> Workloads =>
@@ -24,7 +28,8 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
     public Declaration WithoutServicesGivenUpBy(Declaration target)
     {
         var staying = target.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
-        return new([.. Objects.Where(declared => declared.Kind != Kinds.Service || staying.Contains(declared.Name))]);
+        var objects = Objects.Where(declared => declared.Kind != Kinds.Service || staying.Contains(declared.Name));
+        return this with { Objects = [.. objects] };
     }
 
     /// <summary>
@@ -37,5 +42,9 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
         return target.OfKind(Kinds.Service).Where(service => !service.IsAlias && !known.Contains(service.Name));
     }
 
-    public Declaration With(IEnumerable<DeclaredObject> added) => new([.. Objects, .. added]);
+    public Declaration With(IEnumerable<DeclaredObject> added) => this with { Objects = [.. Objects, .. added] };
+
+    /// <summary>Whether <paramref name="other"/> has the same groups of pods, with the same sizes.</summary>
+    public bool HasSameGroupsAs(Declaration other) =>
+        (Redundancy?.Groups ?? []).SequenceEqual(other.Redundancy?.Groups ?? []);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Health.Observed;
 
@@ -21,6 +22,9 @@ public sealed record Observation(DateTimeOffset Time)
 
     /// <summary>The nodes of the deployment's pods.</summary>
     public ImmutableArray<ObservedNode> Nodes { get; init; } = [];
+
+    /// <summary>The nodes and zones that the pods could use; null if they weren't listed.</summary>
+    public NodeSupply? Supply { get; init; }
 
     /// <summary>The endpoints of the declared Services.</summary>
     public ImmutableArray<ObservedEndpoint> Endpoints { get; init; } = [];

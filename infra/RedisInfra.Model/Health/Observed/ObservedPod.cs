@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
@@ -45,6 +46,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
     public ImmutableArray<VolumeFault> VolumeFaults { get; init; } = [];
+
+    /// <summary>Whether a volume keeps the pod on its node or in its zone; null if none is known to.</summary>
+    public FailureDomainKind? VolumeBoundTo { get; init; }
 
     /// <summary>The Secrets without which the pod can't start.</summary>
     public ImmutableArray<string> MountedSecrets { get; init; } = [];
