@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s.Models;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes;
@@ -38,7 +39,11 @@ public sealed partial class KubeClient : IAsyncDisposable
         _retry = new RetryPolicy(time);
         _discovery = new Discovery(TryGetPathAsync);
         Context = context;
+        Outages = new NodeOutages(this);
     }
+
+    /// <summary>The pods that are absent because of their nodes.</summary>
+    public NodeOutages Outages { get; }
 
     /// <summary>The cluster and the namespace of this client.</summary>
     public KubeContext Context { get; }

@@ -5,6 +5,7 @@ using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
@@ -61,6 +62,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
     /// <summary>The labels of its pods.</summary>
     public JsonObject Labels => Spec.At("template", "metadata", "labels")!.AsObject();
+
+    /// <summary>The label selector of its pods.</summary>
+    public string PodSelector => string.Join(',', Labels.Select(label => $"{label.Key}={label.Value}"));
 
     /// <summary>The Job of a CronJob.</summary>
     public static BackupJob From(JsonObject cronJob) =>
@@ -262,6 +266,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             if (CanContinue(earlier.As<V1Job>(), manifest))
                 return earlier;
 
+            await RefuseAbsentPodAsync(client, earlier, cancellationToken);
             // With "Foreground", the Job only disappears after its pod, so two pods never write at once.
             await client.DeleteAsync(
                 ApiVersion, "Job", Namespace, Name, new() { PropagationPolicy = "Foreground" }, cancellationToken);
@@ -270,6 +275,18 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
 
         return null;
+    }
+
+    /// <summary>A pod on a node that is only cut off may still write, so its Job must not be replaced.</summary>
+    private async Task RefuseAbsentPodAsync(KubeClient client, JsonObject job, CancellationToken cancellationToken)
+    {
+        var absent = await client.Outages.FindAsync(Namespace, Selectors.PodsOf(job), cancellationToken);
+        var mayRun = absent.Where(pod => pod.MayRun && pod.Job == Name).Confirmed();
+        if (mayRun.Count > 0)
+        {
+            throw new UnreachableException(mayRun.Stop(
+                $"Job {Namespace}/{Name}", "The pod may still write keys, so no second Job was started."));
+        }
     }
 
     private BackupJob Changed(Action<JsonNode> change)

@@ -27,6 +27,21 @@ public static class PodDiagnosis
         return pod.IsTrue("Ready") || lastChangeAfter > s_firstConditionDelay;
     }
 
+    /// <summary>
+    /// Whether the node controller has marked the pod as unready, because its node has stopped being ready. A kubelet
+    /// would have changed both conditions.
+    /// </summary>
+    public static bool HasLostNode(V1Pod pod)
+    {
+        var isUnready = pod.Condition("Ready") is { Status: "False", Reason: not "ReadinessGatesNotReady" };
+        return isUnready && pod.IsTrue("ContainersReady") && !pod.HasEnded();
+    }
+
+    /// <summary>A reason for each pod that has lost its node.</summary>
+    internal static IEnumerable<NotReadyReason> DiagnoseNodes(params IEnumerable<V1Pod> pods) =>
+        pods.Where(HasLostNode).Select(pod => new NotReadyReason(
+            ReasonKind.NodeDown, pod.Name(), $"its node {pod.Spec?.NodeName} isn't ready"));
+
     public static bool IsRunning(V1Pod pod, string container) =>
         Statuses(pod).Any(status => status.Name == container && status.State?.Running is not null);
 

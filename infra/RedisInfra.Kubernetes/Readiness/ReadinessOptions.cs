@@ -36,7 +36,7 @@ public sealed record ReadinessOptions
     internal TimeSpan? GraceOf(NotReadyReason reason) => reason.Kind switch
     {
         ReasonKind.Failed => TimeSpan.Zero,
-        ReasonKind.ImageName => Min(ShortGrace, Grace),
+        ReasonKind.ImageName or ReasonKind.NodeDown => Min(ShortGrace, Grace),
         ReasonKind.Refused when IsFinal(reason.Message) => Min(ShortGrace, Grace),
         ReasonKind.Probe => ProbeGrace,
         _ => Grace,

@@ -53,6 +53,7 @@ public static class ReadinessRules
         // Kubernetes restarts a sidecar even in a pod that should run only once, so such a pod never fails by itself.
         if (pod.Spec?.RestartPolicy == "Never")
             reasons = [.. reasons.Select(CrashAsFailure)];
+        reasons = [.. PodDiagnosis.DiagnoseNodes(pod), .. reasons];
         return ReadinessState.Waiting($"{pod.Name()}: {PodDiagnosis.Describe(pod)}", reasons);
     }
 

@@ -33,6 +33,9 @@ public enum ReasonKind
     /// <summary>A probe fails. The program may still be starting or loading.</summary>
     Probe,
 
+    /// <summary>The pod's node isn't ready, and nothing replaces the pod soon.</summary>
+    NodeDown,
+
     /// <summary>A permanent failure: of a pod, a job, or a rollout that exceeded its own deadline.</summary>
     Failed,
 }

@@ -27,7 +27,7 @@ internal static class WorkloadRules
         var progress = hasAllPods ? $"{desired - outdated.Count} of {desired} pods updated" : "";
         var state = Waiting(progress, desired, pods, related.Events, refusals);
         var reasons = state.Reasons.Select(reason => outdated.Contains(reason.About) ? OfOldPod(reason, set) : reason);
-        return state with { Reasons = [.. reasons.OfType<NotReadyReason>()] };
+        return state with { Reasons = [.. PodDiagnosis.DiagnoseNodes(pods), .. reasons.OfType<NotReadyReason>()] };
     }
 
     public static ReadinessState Check(V1Deployment deployment, RelatedObjects related)
@@ -66,7 +66,8 @@ internal static class WorkloadRules
         var reasons = job.Condition("Failed") is { Status: "True" } failure
             ? [new(ReasonKind.Failed, job.Name(), failure.Message ?? "")]
             : FindRefusals(job, related);
-        return Waiting("", desired: 1, OwnedBy(job, related.Pods), related.Events, reasons);
+        var pods = OwnedBy(job, related.Pods);
+        return Waiting("", desired: 1, pods, related.Events, [.. reasons, .. PodDiagnosis.DiagnoseNodes(pods)]);
     }
 
     /// <summary>The summary "2 of 6 pods ready; orders-1-0: ContainerCreating", with the reasons of the pods.</summary>

@@ -11,10 +11,17 @@ public sealed partial class KubeClient
     /// <param name="cancellationToken">Ends the attempt to connect.</param>
     /// <exception cref="KubeException">The server refused: no such pod, not running, no permission.</exception>
     /// <exception cref="IOException">On reads: nothing listens on the port, or the connection was lost.</exception>
-    public async Task<Stream> PortForwardAsync(
+    public Task<Stream> PortForwardAsync(
         string pod, int port, string? @namespace = null, CancellationToken cancellationToken = default)
     {
         var podNamespace = @namespace ?? Context.Namespace;
+        return Outages.OpenTunnelAsync(
+            podNamespace, pod, attempt => OpenTunnelAsync(podNamespace, pod, port, attempt), cancellationToken);
+    }
+
+    private async Task<Stream> OpenTunnelAsync(
+        string podNamespace, string pod, int port, CancellationToken cancellationToken)
+    {
         var path = new KubeResource("v1", "Pod", "pods", true).Path(podNamespace, pod, "portforward")
             + Query(("ports", port.ToString(CultureInfo.InvariantCulture)));
         var (socket, status, error) = await ChannelSocket.TryOpenAsync(

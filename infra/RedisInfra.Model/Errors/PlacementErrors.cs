@@ -99,4 +99,25 @@ public static class PlacementErrors
         Text: "The stack has no single deployment with this name.",
         Cause: "",
         Remedy: "Correct the name, or select another stack with --stack.");
+
+    public static readonly DiagnosticDescriptor PodsLeftOut = new(
+        "RI5140",
+        Text: "A node isn't ready, and up goes on without its pods.",
+        Cause: "The message says what these pods miss. They may be down, or may still serve clients.",
+        Remedy: "Bring the node back. Only if its machine is off for good, run redisinfra replace-node.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ChangeNeedsNode = new(
+        "RI5141",
+        Text: "A change needs pods on a node that isn't ready or can't be reached.",
+        Cause: "Without these pods, the change isn't safe or can't finish.",
+        Remedy: "Bring the node back. Only if its machine is off for good, run redisinfra replace-node. Until then, "
+            + "leave this change out.");
+
+    public static readonly DiagnosticDescriptor StoppedByNode = new(
+        "RI5142",
+        Text: "A step has stopped, because it needs pods on a node that isn't ready.",
+        Cause: "The message says what was done and what is left.",
+        Remedy: "Bring the node back. Only if its machine is off for good, run redisinfra replace-node. The next up "
+            + "continues as far as is safe.");
 }

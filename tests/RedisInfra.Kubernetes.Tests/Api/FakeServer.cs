@@ -13,6 +13,8 @@ internal sealed class FakeServer(Func<HttpRequestMessage, int, (HttpStatusCode S
          {"name":"namespaces","kind":"Namespace","namespaced":false}]}
         """;
 
+    public string Kinds { get; init; } = CoreKinds;
+
     public List<string> Asked { get; } = [];
 
     public KubeClient Client() => new(
@@ -25,7 +27,7 @@ internal sealed class FakeServer(Func<HttpRequestMessage, int, (HttpStatusCode S
         (HttpStatusCode Status, string Body) given;
         if (path == "/api/v1")
         {
-            given = (HttpStatusCode.OK, CoreKinds);
+            given = (HttpStatusCode.OK, Kinds);
         }
         else
         {

@@ -1,0 +1,160 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Kubernetes.Tests.Api;
+using RedisInfra.Model.Placement;
+
+namespace RedisInfra.Kubernetes.Tests.Placement;
+
+public sealed class NodeOutagesTests
+{
+    private const string Kinds = """
+        {"resources":[{"name":"pods","kind":"Pod","namespaced":true},{"name":"nodes","kind":"Node","namespaced":false},
+         {"name":"persistentvolumeclaims","kind":"PersistentVolumeClaim","namespaced":true},
+         {"name":"persistentvolumes","kind":"PersistentVolume","namespaced":false}]}
+        """;
+
+    private const string Volume = """
+        {"spec":{"nodeAffinity":{"required":{"nodeSelectorTerms":[{"matchExpressions":
+         [{"key":"kubernetes.io/hostname","operator":"In","values":["node-b"]}]}]}}}}
+        """;
+
+    private const string PendingPod = """
+        {"metadata":{"name":"cache-0","namespace":"prod"},
+         "spec":{"volumes":[{"name":"data","persistentVolumeClaim":{"claimName":"data-cache-0"}}]},
+         "status":{"phase":"Pending","conditions":[{"type":"PodScheduled","status":"False"}]}}
+        """;
+
+    private string _pod = Pod(ready: "False", containersReady: "True");
+
+    /// <summary>The status of the node's condition Ready; null if Nodes may not be read.</summary>
+    private string? _nodeStatus = "Unknown";
+
+    [Theory]
+    [InlineData("Unknown", "False", true)]
+    [InlineData("True", "False", false)]
+    [InlineData(null, "True", true)]
+    [InlineData(null, "False", false)]
+    public async Task Find_UnreadyPod_IsAbsentOnlyIfItsNodeIsDown(string? node, string containersReady, bool isAbsent)
+    {
+        _nodeStatus = node;
+        _pod = Pod(ready: "False", containersReady);
+        await using var client = Server().Client();
+
+        var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
+
+        Assert.Equal(isAbsent, absent.Any(pod => pod is { Node: "node-b", Reason: Absence.NodeNotReady }));
+    }
+
+    [Fact]
+    public async Task Find_ReadyPods_ReadsNoNode()
+    {
+        _pod = Pod(ready: "True", containersReady: "True");
+        var server = Server();
+        await using var client = server.Client();
+
+        Assert.Empty(await client.Outages.FindAsync("prod", null, CancellationToken.None));
+        Assert.Single(server.Asked);
+    }
+
+    [Theory]
+    [InlineData("Unknown", true)]
+    [InlineData("True", false)]
+    [InlineData(null, false)]
+    public async Task Find_PendingPod_IsAbsentOnlyIfTheNodeOfItsVolumeIsDown(string? node, bool isAbsent)
+    {
+        _nodeStatus = node;
+        _pod = PendingPod;
+        await using var client = Server().Client();
+
+        var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
+
+        Assert.Equal(isAbsent, absent.Any(pod => pod is { Node: "node-b", MayRun: false }));
+    }
+
+    [Fact]
+    public async Task OpenTunnel_NodeIsDown_NamesTheNode_AndOnlyWaitsOnce()
+    {
+        await using var client = Server().Client();
+        var attempts = 0;
+        async Task<Stream> HangAsync(CancellationToken cancellationToken)
+        {
+            attempts++;
+            await Task.Delay(TimeSpan.FromMinutes(1), cancellationToken);
+            return Stream.Null;
+        }
+
+        for (var call = 0; call < 2; call++)
+        {
+            var failure = await Assert.ThrowsAsync<KubeException>(
+                () => client.Outages.OpenTunnelAsync("prod", "cache-0", HangAsync, CancellationToken.None));
+            Assert.Contains("node-b", failure.Message);
+        }
+
+        Assert.Equal(1, attempts);
+    }
+
+    [Fact]
+    public async Task OpenTunnel_UnreadyNodeStillAnswers_Opens()
+    {
+        await using var client = Server().Client();
+
+        var tunnel = await client.Outages.OpenTunnelAsync(
+            "prod", "cache-0", _ => Task.FromResult(Stream.Null), CancellationToken.None);
+
+        Assert.Same(Stream.Null, tunnel);
+    }
+
+    [Fact]
+    public void Check_PodHasLostItsNode_GivesAReasonThatEndsTheWait()
+    {
+        var state = ReadinessRules.Check(JsonNode.Parse(_pod)!.AsObject(), new RelatedObjects());
+
+        var reason = Assert.Single(state.Reasons);
+        Assert.Equal(TimeSpan.FromSeconds(5), new ReadinessOptions().GraceOf(reason));
+        Assert.Contains("node-b", reason.Message);
+    }
+
+    [Fact]
+    public void HasLostNode_OnlyAReadinessGateIsClosed_IsFalse()
+    {
+        var pod = JsonNode.Parse(_pod)!.As<V1Pod>();
+        pod.Condition("Ready")!.Reason = "ReadinessGatesNotReady";
+
+        Assert.False(PodDiagnosis.HasLostNode(pod));
+    }
+
+    private static string Pod(string ready, string containersReady) => $$"""
+        { "apiVersion": "v1", "kind": "Pod", "metadata": { "name": "cache-0", "namespace": "prod" },
+          "spec": { "nodeName": "node-b" },
+          "status": { "phase": "Running", "conditions": [{ "type": "Ready", "status": "{{ready}}" },
+            { "type": "ContainersReady", "status": "{{containersReady}}" }] } }
+        """;
+
+    private static string ListOf(string item) =>
+        $$"""{ "metadata": { "resourceVersion": "1" }, "items": [{{item}}] }""";
+
+    private FakeServer Server() => new((request, _) => Answer(request.RequestUri!.AbsolutePath)) { Kinds = Kinds };
+
+    private (HttpStatusCode Status, string Body) Answer(string path)
+    {
+        if (path.Contains("/nodes") && _nodeStatus is null)
+            return (HttpStatusCode.Forbidden, """{"kind":"Status","reason":"Forbidden","message":"forbidden"}""");
+
+        var node = $$"""
+            { "metadata": { "name": "node-b", "labels": { "kubernetes.io/hostname": "node-b" } },
+              "status": { "conditions": [{ "type": "Ready", "status": "{{_nodeStatus}}" }] } }
+            """;
+        var body = path.Split('/')[^1] switch
+        {
+            "pods" => ListOf(_pod),
+            "nodes" => ListOf(node),
+            "node-b" => node,
+            "data-cache-0" => """{"spec":{"volumeName":"local"}}""",
+            "local" => Volume,
+            _ => _pod,
+        };
+        return (HttpStatusCode.OK, body);
+    }
+}
