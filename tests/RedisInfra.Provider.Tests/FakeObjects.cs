@@ -43,15 +43,14 @@ internal sealed class FakeObjects : IKubernetesObjects
             new(home, null, null, null, true) { Deployment = deployment });
     }
 
-    /// <summary>Its pods; null if nothing may ask for them.</summary>
+    /// <summary>Its pods; null if it has none.</summary>
     public FakePods? Pods { get; init; }
 
     /// <summary>A provider for one run in this cluster.</summary>
     public RedisInfraProvider Provider(FakeEngine engine) => new(
         engine,
         new ProviderEnvironment(
-            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(Pods ?? throw new NotSupportedException()),
-            default)
+            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(Pods ?? new FakePods()), default)
         {
             OpenObjects = (at, _) => Task.FromResult<IKubernetesObjects>(Others.GetValueOrDefault(at.Namespace, this)),
         },

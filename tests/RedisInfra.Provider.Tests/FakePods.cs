@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 
@@ -14,6 +15,16 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     public Dictionary<string, string> Ips { get; } = [];
 
     public List<PodState> Running { get; } = [];
+
+    /// <summary>The pods that are absent because of their nodes, whatever the selector is.</summary>
+    public IReadOnlyList<AbsentPod> Absent { get; set; } = [];
+
+    /// <summary>A pod of a StatefulSet on node-b, which isn't ready.</summary>
+    public static AbsentPod OnDeadNode(string pod) =>
+        new(pod, "node-b", Absence.NodeNotReady) { StatefulSet = pod[..pod.LastIndexOf('-')] };
+
+    public Task<IReadOnlyList<AbsentPod>> AbsentAsync(string selector, CancellationToken cancellationToken) =>
+        Task.FromResult(Absent);
 
     /// <summary>The reply of the agent in a pod.</summary>
     public Func<string, AgentCall, AgentReply>? Agent { get; set; }

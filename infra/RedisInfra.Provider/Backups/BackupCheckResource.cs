@@ -1,9 +1,11 @@
+using System.Runtime.CompilerServices;
 using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -23,6 +25,13 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// them.
     /// </summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
+
+    protected override async IAsyncEnumerable<Drift> WatchAsync(
+        DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var stuck = await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken);
+        yield return stuck.Count > 0 ? Drift.Work : Drift.None;
+    }
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
 
@@ -53,6 +62,14 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
+        {
+            await StuckBackupJobs.DeleteAsync(objects, inputs.Job.Namespace, stuck, cancellationToken);
+            var warning = stuck.Warning(
+                $"CronJob {inputs.Job.Name}", "The Jobs of these pods were deleted, so that backups start again.");
+            await log.WarnAsync(change.Urn, warning.ToString());
+        }
+
         if (change.OldInputs is null || !inputs.HasSameStorageAs(change.OldInputs))
         {
             if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
@@ -116,8 +133,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     private static async Task ReleasePvcAsync(
         IKubernetesObjects objects, BackupJob job, CancellationToken cancellationToken)
     {
-        var selector = string.Join(',', job.Labels.Select(label => $"{label.Key}={label.Value}"));
-        foreach (var pod in await objects.ListAsync<V1Pod>(selector, cancellationToken))
+        foreach (var pod in await objects.ListAsync<V1Pod>(job.PodSelector, cancellationToken))
         {
             if (pod.HasEnded())
                 await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);

@@ -13,6 +13,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
@@ -61,6 +62,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Id); // An earlier preview is outdated.
+        await environment.TryAsync(
+            Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(environment, change, deadline),
+            _ => Task.CompletedTask, cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
@@ -70,6 +74,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
+        await AbsentMembers.RefuseResizeAsync(environment, change, cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
         if (RequestOf(change) is not { } request)
@@ -78,7 +83,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             return;
         }
 
-        await DrainAsync(change, change.OldInputs!, request, cancellationToken);
+        var old = change.OldInputs!;
+        var staying = old.Spec.Pods.Intersect(change.Inputs.Spec.Pods).ToHashSet();
+        await NodeCheck.For(environment, change.Inputs).GuardAsync(
+            pod => staying.Contains(pod.Name), stop => DrainAsync(change, old, request, stop),
+            () => "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
     }
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(

@@ -12,7 +12,9 @@ using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -83,7 +85,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await ReconcileAsync(change, linked.Token);
+        await ReconcileAroundAbsentAsync(change, linked.Token);
         await new PvcKeeper(environment, log).RemoveLeftAsync(
             change.Urn, change.Inputs.Kubernetes, change.OldInputs?.Spec.Pods, change.Inputs.Spec.Pods,
             cancellationToken);
@@ -125,13 +127,41 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     private static bool? WasAdopted(PropertyBag outputs) =>
         outputs.Find("adopted") is { } value && value.TryGetBool(out var adopted) ? adopted : null;
 
-    private async Task ReconcileAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
+    private async Task ReconcileAroundAbsentAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var absent = await AbsentMembers.FindAsync(environment, inputs, inputs, cancellationToken);
+        var hasSameMembers = change.OldInputs is { } old && old.Spec.Pods.SequenceEqual(inputs.Spec.Pods);
+        if (hasSameMembers && absent is { AreOnlyOutOfReach: true, Blocked: { } observed })
+        {
+            var warning = absent.Pods.Warning(
+                inputs.Where, "The other members report that all slots are served. No slot or role was changed.");
+            await log.WarnAsync(change.Urn, warning.ToString());
+            TopologyOutputs.AddObserved(change.Outputs, observed, "degraded", WasAdopted(change.OldOutputs) is true);
+            return;
+        }
+
+        var needed = inputs.Spec.Pods.Except(absent.Pods.Select(pod => pod.Name)).ToHashSet();
+        await NodeCheck.For(environment, inputs).GuardAsync(
+            pod => needed.Contains(pod.Name), stop => ReconcileAsync(change, absent, stop),
+            () => "Slots that have moved stay at their new masters.", cancellationToken);
+        if (absent.Pods.Count > 0)
+        {
+            var warning = absent.Pods.Warning(inputs.Where, "These members catch up when their node is back.");
+            await log.WarnAsync(change.Urn, warning.ToString());
+        }
+    }
+
+    private async Task ReconcileAsync(
+        Change<ClusterInputs> change, AbsentMembers absent, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Update, cancellationToken);
         var dead = await FindDeadAsync(urn, session, inputs.Spec.Desired, cancellationToken);
+        if (dead.Count == 0 && absent.Blocked is not null)
+            throw absent.Stop(inputs.Where);
         var desired = inputs.Spec.Desired.Without(dead);
         var former = new ClusterFormer(session.Connections, desired, new FormerOptions
         {

@@ -3,6 +3,8 @@ using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -23,7 +25,8 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
 
     /// <summary>
     /// The names of the StatefulSet pods that aren't ready; empty if the cluster doesn't answer. The time limit is
-    /// longer than for merely informative queries, because a pod that is missed here could block the update.
+    /// longer than for merely informative queries, because a pod that is missed here could block the update. Pods that
+    /// are absent because of their nodes are left out, because no new revision repairs them.
     /// </summary>
     public async Task<IReadOnlyList<string>> FindAsync(
         Urn urn, KubernetesSettings settings, string selector, CancellationToken cancellationToken)
@@ -38,7 +41,12 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
                     .Select(pod => pod.Name()).Order(StringComparer.Ordinal).ToList();
             },
             why => log.UncheckedAsync(urn, new Unchecked("its pods", why)), cancellationToken);
-        return names ?? [];
+        if (names is null or [])
+            return [];
+
+        var nodes = new NodeCheck(environment, settings, selector) { Selector = selector };
+        var absent = (await nodes.FindAsync(cancellationToken)).Confirmed();
+        return [.. names.Except(absent.Select(pod => pod.Name))];
     }
 
     /// <summary>

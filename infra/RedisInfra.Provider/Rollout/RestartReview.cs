@@ -5,6 +5,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
@@ -71,6 +72,17 @@ internal sealed class RestartReview(
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
             .ToList();
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
+        if (workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted))
+        {
+            // The servers were asked first, because a stalled tunnel shows a dead node before Kubernetes reports it.
+            var absent = await pods.AbsentAsync(inputs.Spec.Pods, cancellationToken);
+            if (absent.Count > 0)
+            {
+                var refusal = absent.Refusal(inputs.Subject, RolloutWork.NeedsAllPods);
+                return new(inputs, old, restarting) { Risks = [new Risk(RiskKind.Outage, refusal)] };
+            }
+        }
+
         var volumeRisks = await VolumeRisksAsync(restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
@@ -188,6 +200,11 @@ internal sealed class RestartReview(
             return PodCapacityRules.Refused(inputs.Subject, exception);
         }
     }
+
+    /// <summary>False after an interrupted restart, whose rest the Rollout postpones while pods are absent.</summary>
+    private bool HasOtherTemplate(JsonObject workload) =>
+        inputs.Digests?.GetValueOrDefault(workload.Name()) is { } declared
+        && declared != Annotation(workload, TemplateAnnotation.Key);
 
     private string NameFor(string purpose) =>
         $"{inputs.Digests?.Keys.Min(StringComparer.Ordinal) ?? inputs.Kubernetes.Deployment}-{purpose}";

@@ -80,6 +80,14 @@ internal sealed class RolloutPods : IAsyncDisposable
             ?? RestartRule.Restarts(pod, digests[set.Name()], set.GetAnnotation(TemplateAnnotation.Key), set);
     }
 
+    /// <summary>For a preview: whether a StatefulSet doesn't have its declared template yet.</summary>
+    public async Task<bool> HasNewTemplateAsync(CancellationToken cancellationToken)
+    {
+        var digests = _inputs.Digests;
+        var sets = await SetsAsync(cancellationToken);
+        return sets.Any(set => digests[set.Name()] != set.GetAnnotation(TemplateAnnotation.Key));
+    }
+
     /// <summary>Asks pods for their roles, which the order depends on within a workload.</summary>
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -13,6 +15,8 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Rollout, RolloutSpec>
 {
+    private const string Postponed = "The rest of the restart is postponed until an up finds all pods again.";
+
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -39,6 +43,15 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 var outdated = await pods.PredictRestartsAsync(deadline);
                 if (outdated.Length == 0)
                     return;
+                if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
+                {
+                    var where = Where(change.Inputs);
+                    if (await pods.HasNewTemplateAsync(deadline))
+                        throw new DiagnosticException(absent.Refusal(where, RolloutWork.NeedsAllPods));
+                    await log.WarnAsync(change.Urn, absent.Warning(where, Postponed).ToString());
+                    return;
+                }
+
                 var rounds = RolloutPlan.Rounds(
                     await pods.WithRolesAsync(outdated, deadline), change.Inputs.Spec.MaxUnavailable);
                 var names = Amounts.List(
@@ -64,6 +77,28 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 $"StatefulSet {Amounts.List(missing, RolloutWork.MaxPodsInPlan)}"));
         }
 
-        await new RolloutWork(environment, log, pods, change).RunAsync(either.Token);
+        // An interrupted restart must not keep the later steps from repairing what they can.
+        var inputs = change.Inputs;
+        if (await FindAbsentAsync(inputs, either.Token) is [_, ..] absent)
+        {
+            if (await pods.OutdatedAsync(either.Token) is [_, ..])
+                await log.WarnAsync(change.Urn, absent.Warning(Where(inputs), Postponed).ToString());
+            return;
+        }
+
+        var work = new RolloutWork(environment, log, pods, change);
+        await NodesOf(inputs).GuardAsync(pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, either.Token);
     }
+
+    private async Task<IReadOnlyList<AbsentPod>> FindAbsentAsync(
+        Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) =>
+        (await NodesOf(inputs).FindAsync(cancellationToken)).Where(pod => IsOwn(inputs, pod)).Confirmed();
+
+    private NodeCheck NodesOf(Inputs<RolloutSpec> inputs) =>
+        new(environment, inputs.Kubernetes, Where(inputs)) { Selector = inputs.Spec.Pods };
+
+    private static bool IsOwn(Inputs<RolloutSpec> inputs, AbsentPod pod) =>
+        pod.StatefulSet is { } set && inputs.Spec.Workloads.Contains(set);
+
+    private static string Where(Inputs<RolloutSpec> inputs) => $"restart of \"{inputs.Spec.Deployment}\"";
 }

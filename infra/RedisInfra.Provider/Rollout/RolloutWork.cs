@@ -21,6 +21,9 @@ internal sealed class RolloutWork(
     /// <summary>The most pods that a message names.</summary>
     public const int MaxPodsInPlan = 12;
 
+    /// <summary>The reason why no pod restarts while another pod is absent.</summary>
+    public const string NeedsAllPods = "The change restarts pods, and a pod only restarts while all others are ready.";
+
     /// <summary>The time limit for one pod, as in the official provider for Kubernetes.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(10);
 
@@ -36,6 +39,12 @@ internal sealed class RolloutWork(
 
     /// <summary>The pods whose deletion was refused.</summary>
     private readonly HashSet<string> _kept = [];
+
+    /// <summary>The pods that were outdated when this round began.</summary>
+    private ImmutableArray<RolloutPod> _left = [];
+
+    /// <summary>Sentences that say what was done and what is left.</summary>
+    public string DescribeState() => State(_left);
 
     /// <summary>How many pods restart together, in words.</summary>
     public static string Pace(int maxAtOnce) =>
@@ -53,6 +62,7 @@ internal sealed class RolloutWork(
         Diagnostic? refusal = null;
         while (await pods.OutdatedAsync(cancellationToken) is [_, ..] left)
         {
+            _left = left;
             _deleted.Clear();
             var limit = _done.IsEmpty || refusal is not null ? 1 : change.Inputs.Spec.MaxUnavailable;
             var candidates = RolloutPlan.Candidates(RolloutPlan.WithoutKept(left, _kept), limit);

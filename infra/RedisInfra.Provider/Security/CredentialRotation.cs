@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
@@ -8,7 +9,7 @@ namespace RedisInfra.Provider.Security;
 
 /// <summary>
 /// Gives the users and passwords of a Secret to the running pods that mount it, all at the same time. Pods that
-/// start read the Secret by themselves.
+/// start read the Secret by themselves, and so do the pods of a node that returns.
 /// </summary>
 internal sealed class CredentialRotation(
     ProviderEnvironment environment, IKubernetesPods pods, Inputs<CredentialsSpec> inputs)
@@ -25,6 +26,9 @@ internal sealed class CredentialRotation(
 
     /// <summary>Pods that didn't answer in time. They aren't waited for again.</summary>
     private readonly HashSet<string> _unreachable = [];
+
+    /// <summary>The pods that may run with an older content because of their nodes, as last observed.</summary>
+    public IReadOnlyList<AbsentPod> Absent { get; private set; } = [];
 
     /// <summary>Asks running servers whether they accept the users and settings that have changed.</summary>
     /// <param name="current">The current content of the Secret.</param>
@@ -152,11 +156,18 @@ internal sealed class CredentialRotation(
         return new PodAnswer(pod.Name, pod.IsReady, reply ?? new AgentReply(AgentOutcome.Unavailable, reason));
     }
 
-    /// <summary>The running pods that mount the Secret.</summary>
-    private async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken)
+    /// <summary>The running pods that mount the Secret, without the <see cref="Absent"/> pods.</summary>
+    public async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken)
     {
         var selected = await pods.PodsAsync(inputs.Spec.Pods, cancellationToken);
-        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name));
-        return [.. mounting.Where(pod => !_unreachable.Contains(pod.Name))];
+        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name)).ToList();
+        Absent = [];
+        if (mounting.Any(pod => !pod.IsReady))
+        {
+            var absent = await pods.AbsentAsync(inputs.Spec.Pods, cancellationToken);
+            Absent = absent.Among(mounting.Select(pod => pod.Name)).Confirmed();
+        }
+
+        return [.. mounting.ExceptBy(_unreachable.Concat(Absent.Select(pod => pod.Name)), pod => pod.Name)];
     }
 }

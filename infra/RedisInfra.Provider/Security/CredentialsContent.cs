@@ -61,6 +61,20 @@ internal sealed record CredentialsContent(
         return !HasHaproxy && changesPassword;
     }
 
+    /// <summary>
+    /// Whether a change to <paramref name="desired"/> alters how pods log in to each other, or which CA they trust. A
+    /// running pod that misses such a change is locked out: a master would lose its replicas, and still take writes.
+    /// </summary>
+    public bool NeedsAllPods(CredentialsContent desired) => Files.Any(
+        file => IsForPeers(file.Key) && desired.Files.GetValueOrDefault(file.Key, file.Value) != file.Value);
+
+    /// <summary>A pod can keep its old certificate, because the other pods only check the certificate's CA.</summary>
+    private static bool IsForPeers(string file)
+    {
+        var isForClients = file == "external" || file.StartsWith("proxy-", StringComparison.Ordinal);
+        return !isForClients && !IsSettings(file) && file is not ("tls.crt" or "tls.key");
+    }
+
     /// <summary>The digest of the content. It contains random passwords, so it reveals nothing.</summary>
     public string Revision
     {

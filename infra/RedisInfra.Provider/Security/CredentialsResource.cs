@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Shared;
@@ -18,6 +19,13 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     : Resource<Components.Credentials, CredentialsSpec>
 {
     private const string Progress = "running pods get the new users, certificates and settings";
+
+    private const string Lockout =
+        "These pods may still run, and new passwords or another CA between the pods would lock them out.";
+
+    private const string LateArrival =
+        "These pods keep their old users, certificates and settings until their node is back, and then get the new "
+        + "ones by themselves.";
 
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
@@ -60,6 +68,8 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     {
         if (change.OldInputs is not { } old || old.Content.Revision == change.Inputs.Content.Revision)
             return;
+        if (old.Content.NeedsAllPods(change.Inputs.Content))
+            await PreviewAbsentPodsAsync(change, cancellationToken);
         var closesConnections = old.Content.ClosesConnections(change.Inputs.Content);
         var effect = closesConnections ? "clients of twemproxy are disconnected once" : "nothing restarts";
         await log.InfoAsync(change.Urn, $"{Progress}: {effect}");
@@ -73,9 +83,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
             var credentials = new CredentialRotation(environment, pods, inputs);
-            var current = await objects.GetAsync(inputs.Secret, cancellationToken) is { } found
-                ? CredentialsContent.Read(found, inputs.Content.Users.Keys)
-                : null;
+            var current = await ReadContentAsync(objects, inputs, cancellationToken);
             if (change.OldInputs is null && current?.IsOfSameDeployment(inputs.Content) is false)
             {
                 throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
@@ -84,7 +92,11 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             }
 
             if (current is not null)
+            {
                 await CheckAsync(inputs, credentials, current, cancellationToken);
+                RefuseLockout(change, current, credentials.Absent);
+            }
+
             List<CredentialsContent> steps = [.. current?.StepsTo(inputs.Content) ?? [inputs.Content]];
             var revision = inputs.Content.Revision;
             var isUnchanged = current?.Revision == revision && change.OldInputs?.Content.Revision == revision;
@@ -94,7 +106,16 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
                 log.Progress(change.Urn, Progress);
                 var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
                 await RequireConfirmationAsync(change, failed, index + 1, steps.Count);
+                var hasNextStep = index + 1 < steps.Count;
+                if (hasNextStep && credentials.Absent.Count > 0 && NeedsAllPods(change, current))
+                {
+                    var state = $"Step {index + 1} of {steps.Count} is written, with all settings. {Lockout}";
+                    throw new DiagnosticException(credentials.Absent.Stop(inputs.Where, state));
+                }
             }
+
+            if (credentials.Absent.Count > 0)
+                await log.WarnAsync(change.Urn, credentials.Absent.Warning(inputs.Where, LateArrival).ToString());
         });
 
     protected override Task RemoveAsync(Urn urn, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken) =>
@@ -103,6 +124,52 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
             await objects.DeleteAsync(inputs.Secret, cancellationToken);
         });
+
+    private static async Task<CredentialsContent?> ReadContentAsync(
+        IKubernetesObjects objects, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+    {
+        var secret = await objects.GetAsync(inputs.Secret, cancellationToken);
+        return secret is null ? null : CredentialsContent.Read(secret, inputs.Content.Users.Keys);
+    }
+
+    private Task PreviewAbsentPodsAsync(Change<Inputs<CredentialsSpec>> change, CancellationToken cancellationToken) =>
+        environment.TryAsync(
+            Timeouts.Plan,
+            async deadline =>
+            {
+                var inputs = change.Inputs;
+                await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, deadline);
+                var credentials = new CredentialRotation(environment, pods, inputs);
+                await credentials.RunningAsync(deadline);
+                if (credentials.Absent.Count == 0)
+                    return;
+
+                await using var objects = await environment.OpenObjects(inputs.Kubernetes, deadline);
+                RefuseLockout(change, await ReadContentAsync(objects, inputs, deadline), credentials.Absent);
+                var consequence = $"{Lockout} So up only applies the settings, and then stops.";
+                await log.WarnAsync(change.Urn, credentials.Absent.Warning(inputs.Where, consequence).ToString());
+            },
+            // The Preflight reports an unreachable cluster, and the update repeats this check.
+            _ => Task.CompletedTask, cancellationToken);
+
+    /// <summary>
+    /// Refuses to begin a change that would lock absent pods out. A change that has already begun may repeat its first
+    /// step, which locks nobody out, and which applies the settings.
+    /// </summary>
+    private static void RefuseLockout(
+        Change<Inputs<CredentialsSpec>> change, CredentialsContent? current, IReadOnlyList<AbsentPod> absent)
+    {
+        var hasNotBegun = current?.Revision == change.OldInputs?.Content.Revision;
+        if (absent.Count > 0 && hasNotBegun && NeedsAllPods(change, current))
+            throw new DiagnosticException(absent.Refusal(change.Inputs.Where, Lockout));
+    }
+
+    /// <summary>After an interrupted change, an absent pod may have the old content or the current content.</summary>
+    private static bool NeedsAllPods(Change<Inputs<CredentialsSpec>> change, CredentialsContent? current)
+    {
+        CredentialsContent?[] earlier = [current, change.OldInputs?.Content];
+        return earlier.OfType<CredentialsContent>().Any(content => content.NeedsAllPods(change.Inputs.Content));
+    }
 
     /// <summary>
     /// Has a running server check users and settings before anything is written: with a rule that Redis refuses, no

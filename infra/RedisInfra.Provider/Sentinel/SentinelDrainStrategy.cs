@@ -2,6 +2,7 @@ using Pulumi;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -20,13 +21,14 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
 
     protected override IEnumerable<string> SafePods(DeclaredSet spec) => spec.AllPods;
 
-    protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    protected override async Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
         environment.Plans.Take(PlanKey(change.Urn), inputs.Id); // An earlier preview is outdated.
+        await RefuseResizeAsync(change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
-            return Task.CompletedTask;
+            return;
         SentinelSetPlan Plan(ObservedSet observed)
         {
             if (observed.Master is { } master)
@@ -34,7 +36,7 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             return SentinelDrainPlanner.Plan(observed, old.Spec, inputs.Spec);
         }
 
-        return _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
+        await _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
             $"{FormatLeaving(old, inputs)} leave; the steps before that are unknown until deployed", Plan,
             cancellationToken);
     }
@@ -42,8 +44,22 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
     protected override async Task RunAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {
-        if (change.OldInputs is { } old && !change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
-            await DrainAsync(change, old, cancellationToken);
+        await RefuseResizeAsync(change, cancellationToken);
+        if (change.OldInputs is not { } old || change.Inputs.Spec.Leaving(old.Spec).IsEmpty)
+            return;
+
+        var staying = old.Spec.AllPods.Intersect(change.Inputs.Spec.AllPods).ToHashSet();
+        await NodeCheck.For(environment, change.Inputs).GuardAsync(
+            pod => staying.Contains(pod.Name), stop => DrainAsync(change, old, stop), () => "No pod was removed.",
+            cancellationToken);
+    }
+
+    private async Task RefuseResizeAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.OldInputs is not { } old)
+            return;
+        await NodeCheck.For(environment, change.Inputs).RefuseResizeAsync(
+            [.. old.Spec.AllPods], [.. change.Inputs.Spec.AllPods], cancellationToken);
     }
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(SentinelDrainStrategy), urn);

@@ -1,8 +1,10 @@
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Sentinel;
@@ -13,9 +15,12 @@ internal sealed class SentinelSession : IAsyncDisposable
     private readonly IKubernetesPods? _pods;
     private readonly ClusterConnections _servers;
     private readonly ClusterConnections _sentinels;
+    private readonly NodeCheck _nodeCheck;
 
-    private SentinelSession(IKubernetesPods? pods, ClusterConnections servers, ClusterConnections sentinels)
+    private SentinelSession(
+        IKubernetesPods? pods, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
     {
+        _nodeCheck = nodeCheck;
         _pods = pods;
         _servers = servers;
         _sentinels = sentinels;
@@ -23,6 +28,9 @@ internal sealed class SentinelSession : IAsyncDisposable
     }
 
     public SentinelNodes Nodes { get; }
+
+    /// <summary>The declared pods that were absent because of their nodes in the last observation.</summary>
+    public IReadOnlyList<AbsentPod> Absent { get; private set; } = [];
 
     /// <param name="others">Servers and Sentinels that were declared before.</param>
     /// <param name="timeout">The limit for one connection or command.</param>
@@ -38,16 +46,23 @@ internal sealed class SentinelSession : IAsyncDisposable
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new SentinelSession(
             pods, new ClusterConnections(connector, access, environment.Time),
-            new ClusterConnections(connector, access, environment.Time));
+            new ClusterConnections(connector, access, environment.Time), NodeCheck.For(environment, inputs));
     }
 
     /// <summary>
     /// Observes all declared servers and Sentinels, and the members of <paramref name="before"/> if it isn't null.
     /// </summary>
-    public Task<ObservedSet> ObserveAsync(
-        DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken) => SentinelSetReader.ReadAsync(
-        Nodes, set.MasterName, set.Members.Concat(before?.Members ?? []).Distinct(),
-        set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
+    public async Task<ObservedSet> ObserveAsync(
+        DeclaredSet set, DeclaredSet? before, CancellationToken cancellationToken)
+    {
+        var observed = await SentinelSetReader.ReadAsync(
+            Nodes, set.MasterName, set.Members.Concat(before?.Members ?? []).Distinct(),
+            set.Sentinels.Concat(before?.Sentinels ?? []).Distinct(), cancellationToken);
+        var doAllAnswer = observed.Servers.All(server => server.Problem is null)
+            && observed.Sentinels.All(sentinel => sentinel.Problem is null);
+        Absent = doAllAnswer ? [] : (await _nodeCheck.FindAsync(cancellationToken)).Among(set.AllPods).Confirmed();
+        return observed;
+    }
 
     /// <summary>Whether Kubernetes says that no pod of the set's members and Sentinels exists.</summary>
     public async Task<bool> ArePodsGoneAsync(DeclaredSet set, CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Sentinel.Declared;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -18,6 +19,9 @@ namespace RedisInfra.Provider.Sentinel;
 internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, EngineLog log)
     : TopologyStrategy<Components.Topology, DeclaredSet>
 {
+    private const string LeftOut =
+        "The rest of the set has a master. The first up after the node is back verifies these pods.";
+
     private readonly SentinelWork _work = new(environment, log);
 
     protected override bool IsIdentifiedByName => true;
@@ -71,11 +75,16 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         await using (var session = await SentinelSession.OpenAsync(
             environment, inputs, leaving, Timeouts.Update, cancellationToken))
         {
-            var outcome = await _work.RunAsync(
-                change, session, null, observed => SentinelSetPlanner.Plan(observed, inputs.Spec, leaving),
-                cancellationToken);
-            await log.InfoAsync(change.Urn, Summary(inputs, outcome));
-            SentinelOutputs.AddObserved(change.Outputs, inputs.Spec, outcome.Seen, "ok");
+            SentinelSetPlan Plan(ObservedSet observed) =>
+                AbsentInstances.Plan(observed, inputs.Spec, leaving, [.. session.Absent.Select(pod => pod.Name)]);
+
+            var outcome = await _work.RunAsync(change, session, null, Plan, cancellationToken);
+            var isComplete = session.Absent.Count == 0;
+            if (isComplete)
+                await log.InfoAsync(change.Urn, Summary(inputs, outcome));
+            else
+                await log.WarnAsync(change.Urn, session.Absent.Warning(inputs.Where, LeftOut).ToString());
+            SentinelOutputs.AddObserved(change.Outputs, inputs.Spec, outcome.Seen, isComplete ? "ok" : "degraded");
         }
 
         await new PvcKeeper(environment, log).RemoveLeftAsync(

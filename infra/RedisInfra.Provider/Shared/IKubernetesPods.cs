@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Shared;
@@ -16,6 +17,9 @@ internal interface IKubernetesPods : IAsyncDisposable
 
     /// <summary>The pods that the selector matches.</summary>
     Task<IReadOnlyList<PodState>> PodsAsync(string selector, CancellationToken cancellationToken);
+
+    /// <summary>The pods that the selector matches, and that are absent because of their nodes.</summary>
+    Task<IReadOnlyList<AbsentPod>> AbsentAsync(string selector, CancellationToken cancellationToken);
 
     /// <summary>Asks the agent in a pod.</summary>
     /// <exception cref="IOException">It doesn't answer.</exception>

@@ -3,6 +3,7 @@ using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Provider.Shared;
@@ -40,6 +41,9 @@ internal sealed class KubernetesPods : IKubernetesPods
         var pods = await _client.ListAsync<V1Pod>(_namespace, selector, cancellationToken);
         return [.. pods.Select(Read)];
     }
+
+    public Task<IReadOnlyList<AbsentPod>> AbsentAsync(string selector, CancellationToken cancellationToken) =>
+        _client.Outages.FindAsync(_namespace, selector, cancellationToken);
 
     public async Task<AgentReply> CallAsync(PodAgent agent, AgentCall call, CancellationToken cancellationToken)
     {

@@ -2,7 +2,9 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -86,6 +88,8 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         var missingPermissions = plan.IsEmpty ? [] : await client.MissingPermissionsAsync(
             plan.ReplacesStatefulSet, cancellationToken);
         List<string> refusals = [.. plan.Refusals.Select(refusal => refusal.ToString()), .. missingPermissions];
+        if (await CheckNodesAsync(inputs, plan, cancellationToken) is { } needsNode)
+            refusals.Add(needsNode.ToString());
         if (refusals.Count == 0)
             await _growth.ReportAsync(urn, inputs, plan);
         return refusals;
@@ -110,6 +114,22 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         }
         if (!plan.Refusals.IsEmpty)
             throw new DiagnosticException(plan.Refusals);
+        if (await CheckNodesAsync(inputs, plan, cancellationToken) is { } needsNode)
+            throw new DiagnosticException(needsNode);
         await _growth.RunAsync(change, client, plan, cancellationToken);
+    }
+
+    /// <summary>The refusal to grow the volumes of absent pods; null if no such pod mounts a declared PVC.</summary>
+    private async Task<Diagnostic?> CheckNodesAsync(
+        Inputs<VolumesSpec> inputs, ExpansionPlan plan, CancellationToken cancellationToken)
+    {
+        if (plan.IsEmpty)
+            return null;
+
+        var spec = inputs.Spec;
+        var pvcs = spec.Claims.SelectMany(spec.NamesOf).ToHashSet();
+        var absent = await new NodeCheck(environment, inputs.Kubernetes, spec.Where).FindAsync(cancellationToken);
+        var needed = absent.Where(pod => pvcs.Overlaps(pod.Pvcs)).ToList();
+        return needed.Count == 0 ? null : needed.Refusal(spec.Where, "A volume only grows while its node works.");
     }
 }

@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -27,6 +28,13 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
         var failed = answers.OfType<string>().ToList();
         if (failed.Count == 0)
             return;
+        var absent = await pods.AbsentAsync(selector, cancellationToken);
+        if (absent.Count > 0)
+        {
+            throw new UnreachableException(absent.Stop(
+                $"proxies of pool \"{pool}\"", "These proxies may still use the old ring, so it wasn't switched."));
+        }
+
         throw new UnreachableException(TwemproxyErrors.ProxyNotStopped.At(
             $"proxies of pool \"{pool}\"",
             $"These proxies may still use the old ring: {string.Join("; ", failed)}.",

@@ -2,9 +2,11 @@ using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -27,13 +29,17 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         return request.NewInputs;
     }
 
-    protected override Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken) =>
-        _work.PreviewAsync(change, cancellationToken);
+    protected override async Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    {
+        await RefuseAbsentPodsAsync(change, cancellationToken);
+        await _work.PreviewAsync(change, cancellationToken);
+    }
 
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
+        await RefuseAbsentPodsAsync(change, cancellationToken);
         await using var session = await RingSession.OpenAsync(
             environment, inputs, old, inputs.Access, Timeouts.Update, cancellationToken);
         if (await _work.ObserveAsync(session, inputs, old, cancellationToken) is not { } view)
@@ -45,6 +51,40 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         else
             RefuseLoss(inputs, view);
     }
+
+    /// <summary>
+    /// Refuses to begin a change of the ring while a server or a proxy is absent. A move that has begun may go on,
+    /// because only the next run opens the fences that an interrupted run has closed.
+    /// </summary>
+    private async Task RefuseAbsentPodsAsync(Change<RingInputs> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        if (change.OldInputs is not { } old || RingForecast.Differences(old.Spec.Ring, inputs.Spec.Ring).IsEmpty)
+            return;
+
+        var members = old.Spec.Members.Values.SelectMany(shard => shard).Select(member => member.Name);
+        var servers = await NodeCheck.For(environment, inputs).FindAsync(cancellationToken);
+        var proxyNodes = new NodeCheck(environment, inputs.Kubernetes, inputs.Where) { Selector = old.Spec.Proxies };
+        var proxies = await proxyNodes.FindAsync(cancellationToken);
+        var absent = servers.Among(old.Spec.Pods.Concat(members)).UnionBy(proxies, pod => pod.Name).ToList();
+        if (absent.Count == 0 || await HasBegunAsync(inputs, old, cancellationToken))
+            return;
+
+        throw new DiagnosticException(absent.Refusal(
+            inputs.Where, "The ring changes, and every server and every proxy has to take part in the switch."));
+    }
+
+    private Task<bool> HasBegunAsync(RingInputs inputs, RingInputs old, CancellationToken cancellationToken) =>
+        environment.AskAsync(
+            Timeouts.Plan,
+            async deadline =>
+            {
+                await using var session = await RingSession.OpenAsync(
+                    environment, inputs, old, inputs.Access, Timeouts.Preview, deadline);
+                var view = await _work.ObserveAsync(session, inputs, old, deadline);
+                return view is { Phase: not RingMovePhase.None };
+            },
+            _ => Task.CompletedTask, cancellationToken);
 
     /// <summary>Refuses to remove shards whose keys can't be moved first.</summary>
     private static void RefuseLoss(RingInputs inputs, RingView view)

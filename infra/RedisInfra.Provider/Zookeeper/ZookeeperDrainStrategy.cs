@@ -1,4 +1,5 @@
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Zookeeper;
@@ -9,12 +10,27 @@ internal sealed class ZookeeperDrainStrategy(ProviderEnvironment environment, En
 {
     private readonly ZookeeperWork _work = new(environment, log);
 
-    protected override Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
-        Shrinks(change) ? _work.PreviewAsync(change, joins: false, cancellationToken) : Task.CompletedTask;
+    protected override async Task PreviewAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
+    {
+        await RefuseResizeAsync(change, cancellationToken);
+        if (Shrinks(change))
+            await _work.PreviewAsync(change, joins: false, cancellationToken);
+    }
 
-    protected override Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken) =>
-        Shrinks(change) ? _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken)
-            : Task.CompletedTask;
+    protected override async Task RunAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
+    {
+        await RefuseResizeAsync(change, cancellationToken);
+        if (Shrinks(change))
+            await _work.RunAsync(change, change.OldInputs!.Access.Password, joins: false, cancellationToken);
+    }
+
+    private async Task RefuseResizeAsync(Change<ZookeeperInputs> change, CancellationToken cancellationToken)
+    {
+        if (change.OldInputs is not { } old)
+            return;
+        await NodeCheck.For(environment, change.Inputs).RefuseResizeAsync(
+            [.. old.Spec.Pods], [.. change.Inputs.Spec.Pods], cancellationToken);
+    }
 
     private static bool Shrinks(Change<ZookeeperInputs> change) =>
         change.OldInputs?.Spec.Servers.Length > change.Inputs.Spec.Servers.Length;

@@ -3,6 +3,7 @@ using Pulumi;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -24,10 +25,21 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
         var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Update), inputs.Where);
-        var done = await resizer.RunAsync(
-            inputs.Spec.Servers, joins, s_stepTimeout, step => log.Progress(urn, step), linked.Token);
-        if (done.Count > 0)
-            await log.InfoAsync(urn, $"{inputs.Where}: {string.Join(", ", done)}: done");
+        var nodes = NodeCheck.For(environment, inputs);
+        // Without a change of the votes, a server that is already absent isn't needed.
+        var absent = await nodes.FindAsync(linked.Token);
+        var needed = inputs.Spec.Pods.Except(absent.Select(pod => pod.Name)).ToHashSet();
+        await nodes.GuardAsync(
+            pod => needed.Contains(pod.Name), ResizeAsync, () => "Votes only change while all servers are up.",
+            linked.Token);
+
+        async Task ResizeAsync(CancellationToken stop)
+        {
+            var done = await resizer.RunAsync(
+                inputs.Spec.Servers, joins, s_stepTimeout, step => log.Progress(urn, step), stop);
+            if (done.Count > 0)
+                await log.InfoAsync(urn, $"{inputs.Where}: {string.Join(", ", done)}: done");
+        }
     }
 
     /// <summary>Reports what would be done.</summary>

@@ -215,6 +215,25 @@ public class SentinelSetPlannerTests
         Assert.IsType<SentinelSetPlan.Steps>(Plan(Running(), Declared() with { MinReplicas = 2 }));
     }
 
+    [Fact]
+    public void Plan_ReplicaIsAbsent_NeitherWaitsForItNorForgetsIt()
+    {
+        var declared = Declared(members: 4);
+
+        Assert.IsType<SentinelSetPlan.Settled>(AbsentInstances.Plan(WithoutReplica3(), declared, [], ["data-3"]));
+        Assert.IsType<SentinelSetPlan.NotReady>(AbsentInstances.Plan(WithoutReplica3(), declared, [], ["data-2"]));
+    }
+
+    [Fact]
+    public void Plan_MasterIsAbsent_OnlyWaitsIfTheSentinelsMissItToo()
+    {
+        var set = Running().With(new ObservedServer("d0:1") { Problem = "no" });
+        var down = set.Each(sentinel => sentinel with { MasterFlags = ["master", "s_down"] });
+
+        Assert.IsType<SentinelSetPlan.Settled>(AbsentInstances.Plan(set, Declared(), [], ["data-0"]));
+        Assert.IsType<SentinelSetPlan.NotReady>(AbsentInstances.Plan(down, Declared(), [], ["data-0"]));
+    }
+
     /// <summary>A set whose fourth member is gone, and is down for every Sentinel.</summary>
     private static ObservedSet WithoutReplica3(int sentinels = 3) =>
         Running(members: 4, sentinels).With(new ObservedServer("d3:1") { Problem = "no" })

@@ -39,6 +39,14 @@ public sealed class UnreadyPodsTests : IDisposable
     }
 
     [Fact]
+    public async Task Check_PodOnADeadNode_IsNeitherWatchedNorAChange()
+    {
+        _pods.Absent = [FakePods.OnDeadNode("cache-0")];
+
+        Assert.False((await CheckAsync()).ContainsKey("unready"));
+    }
+
+    [Fact]
     public async Task Update_PodThatCantStart_IsReplacedOnceItsStatefulSetHasAnotherRevision()
     {
         var inputs = await CheckAsync();

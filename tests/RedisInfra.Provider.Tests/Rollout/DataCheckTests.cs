@@ -16,15 +16,16 @@ public sealed class DataCheckTests
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:DataCheck::cache-data-check");
     private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet", "v1/ResourceQuota" } };
     private readonly FakeEngine _engine = new();
+    private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
     private string _info = "aof_enabled:1\naof_last_write_status:ok\ndb0:keys=5";
 
     public DataCheckTests()
     {
-        var pods = new FakePods { Agent = (_, _) => FakePods.Reporting($"role:master\n{_info}\n") };
+        _pods.Agent = (_, _) => FakePods.Reporting($"role:master\n{_info}\n");
         _provider = new(
             _engine,
-            new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default)
+            new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), default)
             {
                 OpenObjects = (_, _) => _cluster.IsThere
                     ? Task.FromResult<IKubernetesObjects>(_cluster) : throw new IOException("nobody answers"),
@@ -36,6 +37,14 @@ public sealed class DataCheckTests
             { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
               "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
             """);
+    }
+
+    [Fact]
+    public async Task Check_RestartWhileANodeIsDead_IsRefusedWithTheNode()
+    {
+        _pods.Absent = [FakePods.OnDeadNode("cache-0")];
+
+        Assert.Matches("^RI5141 .*node-b.*cache-0", Assert.Single(await RefusalsAsync(Inputs())));
     }
 
     [Fact]

@@ -37,6 +37,10 @@ public static class DeadReplicas
         }
     }
 
+    /// <summary>Whether the members that answer agree that the owners of all slots work.</summary>
+    public static bool AreAllOwnersUp(ObservedCluster observed) => observed.Live.Any() && observed.Live.All(
+        view => view.IsStateOk && !view.Peers.Any(record => record.IsFailing && !record.Slots.IsEmpty));
+
     /// <summary>The warning that an update continues without them.</summary>
     public static Diagnostic Warning(string cluster, IEnumerable<Member> dead) => ServerErrors.LittleRedundancy.At(
         $"Redis Cluster \"{cluster}\"",

@@ -1,0 +1,52 @@
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Placement;
+using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>
+/// Finds scheduled backups that have their result, but never finish: Kubernetes waits for their pods on a node that is
+/// down. The CronJob starts no further backup as long as such a Job exists.
+/// </summary>
+internal static class StuckBackupJobs
+{
+    /// <summary>The absent pods of these Jobs.</summary>
+    public static async Task<IReadOnlyList<AbsentPod>> FindAsync(
+        ProviderEnvironment environment, DeclaredBackups backups, CancellationToken cancellationToken)
+    {
+        var declared = backups.Job;
+        var nodes = new NodeCheck(environment, backups.Kubernetes, declared.Name) { Selector = declared.PodSelector };
+        var stuck = new List<AbsentPod>();
+        foreach (var pod in (await nodes.FindAsync(cancellationToken)).Confirmed())
+        {
+            if (pod.Job is not { } name)
+                continue;
+            await using var objects = await environment.OpenObjects(backups.Kubernetes, cancellationToken);
+            var job = await objects.GetAsync<V1Job>(declared.Namespace, name, cancellationToken);
+            if (job is not null && IsStuck(job, declared.Name))
+                stuck.Add(pod);
+        }
+
+        return stuck;
+    }
+
+    /// <summary>Deletes the Jobs. Their pods stay until their nodes confirm that the pods have stopped.</summary>
+    public static async Task DeleteAsync(
+        IKubernetesObjects objects, string @namespace, IEnumerable<AbsentPod> stuck,
+        CancellationToken cancellationToken)
+    {
+        foreach (var name in stuck.Select(pod => pod.Job).OfType<string>().Distinct())
+            await objects.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name, ""), cancellationToken);
+    }
+
+    private static bool IsStuck(V1Job job, string cronJob)
+    {
+        var isScheduled = (job.OwnerReferences() ?? []).Any(owner => owner.Kind == "CronJob" && owner.Name == cronJob);
+        var hasResult = job.IsTrue("FailureTarget") || job.IsTrue("SuccessCriteriaMet");
+        var hasFinished = job.IsTrue("Failed") || job.IsTrue("Complete");
+        return isScheduled && hasResult && !hasFinished;
+    }
+}

@@ -1,0 +1,107 @@
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Placement;
+
+/// <summary>Finds the pods that are absent because of their nodes, before a step and while the step runs.</summary>
+/// <param name="settings">The cluster; null if the servers aren't on Kubernetes.</param>
+/// <param name="where">The subject of the step, for messages.</param>
+internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSettings? settings, string where)
+{
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The label selector of the pods; by default it matches the pods of all deployments.</summary>
+    public string Selector { get; init; } = "app.kubernetes.io/managed-by=redisinfra";
+
+    public static NodeCheck For<TSpec>(ProviderEnvironment environment, TopologyInputs<TSpec> inputs)
+        where TSpec : ITopologySpec<TSpec> => new(environment, inputs.Kubernetes, inputs.Where);
+
+    /// <summary>
+    /// The absent pods. Without an answer there are none: the step then needs every pod, and reports the failure of the
+    /// API server by itself.
+    /// </summary>
+    public async Task<IReadOnlyList<AbsentPod>> FindAsync(CancellationToken cancellationToken)
+    {
+        if (settings is not { } kubernetes)
+            return [];
+
+        var absent = await environment.AskAsync(
+            Timeouts.Read,
+            async deadline =>
+            {
+                await using var pods = await environment.OpenKubernetes(kubernetes, deadline);
+                return await pods.AbsentAsync(Selector, deadline);
+            },
+            _ => Task.CompletedTask, cancellationToken);
+        return absent ?? [];
+    }
+
+    /// <exception cref="DiagnosticException">Pods are added or removed, and that needs an absent pod.</exception>
+    public async Task RefuseResizeAsync(
+        IReadOnlyCollection<string> before, IReadOnlyCollection<string> declared, CancellationToken cancellationToken)
+    {
+        if (before.ToHashSet().SetEquals(declared))
+            return;
+
+        var needed = (await FindAsync(cancellationToken)).NeededToResize(before, declared);
+        if (needed.Count > 0)
+        {
+            throw new DiagnosticException(
+                needed.Refusal(where, "The change adds or removes pods, and can't finish without these pods."));
+        }
+    }
+
+    /// <summary>Runs work that may be interrupted, and interrupts the work when a needed pod becomes absent.</summary>
+    /// <param name="describeState">Returns sentences that say what was done and what is left.</param>
+    /// <exception cref="DiagnosticException">A needed pod has become absent.</exception>
+    public async Task GuardAsync(
+        Func<AbsentPod, bool> isNeeded, Func<CancellationToken, Task> work, Func<string> describeState,
+        CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var watching = WatchAsync(isNeeded, stop);
+        try
+        {
+            await work(stop.Token);
+        }
+        catch (Exception exception) when (stop.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        {
+            var lost = await watching;
+            var stopped = lost.Stop(where, describeState());
+            throw new DiagnosticException([stopped, .. FailureReason.From(exception).Findings]);
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await watching;
+        }
+    }
+
+    /// <returns>The pods because of which the work was stopped; empty if the work has ended by itself.</returns>
+    private async Task<IReadOnlyList<AbsentPod>> WatchAsync(
+        Func<AbsentPod, bool> isNeeded, CancellationTokenSource stop)
+    {
+        var wait = new Wait("the step to end", TimeSpan.MaxValue, s_pollInterval, environment.Time);
+        try
+        {
+            while (true)
+            {
+                await wait.PauseAsync(stop.Token);
+                var lost = (await FindAsync(stop.Token)).Where(isNeeded).Confirmed();
+                if (lost.Count > 0)
+                {
+                    await stop.CancelAsync();
+                    return lost;
+                }
+            }
+        }
+        catch (Exception exception) when (exception is not OutOfMemoryException)
+        {
+            // The work has ended, or the pods can't be watched. The work has time limits of its own.
+            return [];
+        }
+    }
+}
