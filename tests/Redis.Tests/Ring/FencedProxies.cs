@@ -17,6 +17,9 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
     /// <summary>Of the next calls, so many fail.</summary>
     public int Failures { get; set; }
 
+    /// <summary>Whether a start fails, which ends a run right after its switch.</summary>
+    public bool FailsToStart { get; set; }
+
     /// <summary>Whether one serves.</summary>
     public bool Serves => _proxy is not null;
 
@@ -28,6 +31,8 @@ public sealed class FencedProxies(PlainServers servers, RingPool first) : IRingP
     public Task StartAsync(CancellationToken cancellationToken)
     {
         WasStartedWithoutLimit |= !cancellationToken.CanBeCanceled;
+        if (FailsToStart)
+            throw new IOException("the pod isn't there");
         return AgainAsync(cancellationToken);
     }
 

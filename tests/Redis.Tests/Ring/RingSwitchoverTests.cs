@@ -73,6 +73,28 @@ public sealed class RingSwitchoverTests : RingServingScene
         await AssertAllAsync(Large);
     }
 
+    /// <summary>The next run would delete what clients write with the old ring.</summary>
+    [Fact]
+    public async Task RunAsync_AProxyCantBeStoppedAfterTheSwitch_NeverServesTheOldRingAgain()
+    {
+        await WriteSomeKeysAsync();
+        Proxies.FailsToStart = true;
+        await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectConnector()));
+        Proxies.FailsToStart = false;
+        // The fence of a run that was killed after its switch, before it could allow the new ring.
+        var open = (await Proxies.ReadAsync(Token))!;
+        var closed = new RingFence(open.Generation + 1, IsClosed: true, open.Other!, open.Ring);
+        for (var server = 0; server < Large.Servers.Length; server++)
+            await Servers.SendAsync(server, ServerMarker.Fence.Write(RingFenceText.Format(closed)), Token);
+
+        Proxies.Failures = 1;
+        await Assert.ThrowsAsync<RingMoveStoppedException>(() => RunAsync(Large, new DirectConnector()));
+
+        Assert.True((await Proxies.ReadAsync(Token))!.IsClosed);
+        await RunAsync(Large, new DirectConnector());
+        await AssertAllAsync(Large);
+    }
+
     /// <summary>The ring was set back before anything was switched: copies go, and nothing else.</summary>
     [Fact]
     public async Task RunAsync_SetBackBeforeTheSwitch_GivesUp()

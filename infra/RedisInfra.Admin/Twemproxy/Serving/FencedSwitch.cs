@@ -3,6 +3,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy.Serving;
 
@@ -13,12 +14,18 @@ namespace RedisInfra.Admin.Twemproxy.Serving;
 internal sealed class FencedSwitch(
     INodes nodes, IRingProxies proxies, ImmutableArray<Member> members, RingPool from, RingPool to) : IRingSwitch
 {
+    private bool _hasClosedFence;
+
+    /// <summary>Whether an earlier run has switched. That run has seen all proxies stop before it switched.</summary>
+    public bool IsSwitched { get; init; }
+
     /// <summary>Whether an old proxy may not have stopped. Then the new ring isn't used.</summary>
     public bool HasFailedToStop { get; private set; }
 
     /// <summary>Prevents proxies from starting to serve; those that already do continue.</summary>
     public async Task AnnounceStopAsync(CancellationToken cancellationToken)
     {
+        _hasClosedFence = true;
         var fence = await RingFences.ReadAsync(to.Name, nodes, members, cancellationToken);
         await RingFences.WriteAsync(nodes, members, fence, isClosed: true, from, to, cancellationToken);
     }
@@ -34,6 +41,10 @@ internal sealed class FencedSwitch(
         try
         {
             await proxies.StopAsync(cancellationToken);
+        }
+        catch (UnreachableException) when (IsSwitched && !_hasClosedFence)
+        {
+            // The fence has been closed since all proxies stopped, so not even an unreachable proxy uses the old ring.
         }
         catch
         {

@@ -217,7 +217,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             throw new DiagnosticException(refusals);
         var change = RingChange.Between(move.From, move.To);
         await StoreBothRingsAsync(move, change.Members, cancellationToken);
-        var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To);
+        var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To)
+        {
+            IsSwitched = isSwitched,
+        };
         if (!isSwitched)
             await proxySwitch.ReopenOldAsync(cancellationToken);
         var mover = new RingMover(nodes, connector, change, proxySwitch, options);
@@ -226,9 +229,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         {
             outcome = await mover.RunAsync(cancellationToken);
         }
-        catch when (proxySwitch.HasFailedToStop)
+        catch when (proxySwitch.HasFailedToStop && !isSwitched)
         {
-            // The proxies that have stopped can use the old ring again.
+            // The proxies that have stopped can use the old ring again. After the switch they must not, because the
+            // next run deletes the moved keys from their old servers.
             using var deadline = new CancellationTokenSource(s_reopenTimeout, nodes.Time);
             await proxySwitch.ReopenOldAsync(deadline.Token);
             throw;
