@@ -10,6 +10,7 @@ switch (args)
         return NfsFolder.Create(mount, folder, location);
     case [PodLayout.GateCommand]:
         SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
+        HostsFile.Create(pod);
         return 0;
     case [PodLayout.LeaveCommand]:
         pod.Files.WriteEmpty(pod.PathOf(PodLayout.Leaving));

@@ -1,5 +1,4 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
@@ -13,7 +12,6 @@ internal static class ClusterPod
         var pod = new AgentPod(scope, args.Resources, ServerKind.Cluster)
         {
             Set = (scope.Layout.SetName, scope.Domain),
-            Env = [ContainerBuilder.FromField(PodLayout.PodIp, "status.podIP")],
             Ports = [ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort)],
             Folders = ClusterIps.Folders(scope),
         };

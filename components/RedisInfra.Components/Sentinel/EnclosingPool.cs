@@ -7,4 +7,6 @@ namespace RedisInfra.Components;
 /// <param name="Drain">The pool's drain, which all objects of the shard wait for.</param>
 /// <param name="Auth">The password of the pool's clients.</param>
 /// <param name="Credentials">The users of the pool's servers.</param>
-internal sealed record EnclosingPool(Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials);
+/// <param name="Proxies">The selector of the pool's proxies.</param>
+internal sealed record EnclosingPool(
+    Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials, Dictionary<string, string> Proxies);

@@ -51,7 +51,8 @@ internal static class ReplicatedShards
     private static RedisSentinelArgs Args(TwemproxyScope scope, RingLayout ring, RedisAuth auth, Drain drain)
     {
         var args = Shape(ring);
-        args.Pool = new EnclosingPool(scope.Parent, drain, auth, TwemproxyUsers.ForRing(scope, ring));
+        args.Pool = new EnclosingPool(
+            scope.Parent, drain, auth, TwemproxyUsers.ForRing(scope, ring), Labels.ProxySelector(scope.Name));
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;

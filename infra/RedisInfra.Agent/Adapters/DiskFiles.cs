@@ -60,6 +60,12 @@ internal sealed class DiskFiles : IFiles
         File.Move(draft, path, overwrite: true);
     }
 
+    public void Overwrite(string path, string text)
+    {
+        using var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+        RandomAccess.Write(file, Encoding.UTF8.GetBytes(text), fileOffset: 0);
+    }
+
     public void WriteEmpty(string path) => File.WriteAllBytes(path, []);
 
     public void Probe(string path)

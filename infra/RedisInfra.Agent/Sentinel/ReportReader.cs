@@ -46,6 +46,16 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         };
     }
 
+    /// <summary>The host name under which the server knows itself; empty if it has none.</summary>
+    public async Task<string> ReadAnnouncedHostAsync(bool isSentinel)
+    {
+        var command = isSentinel
+            ? RespCommand.Create("SENTINEL", "CONFIG", "GET", "announce-ip")
+            : RespCommand.Create("CONFIG", "GET", "replica-announce-ip");
+        var replies = await send([command]);
+        return Require(replies[0]).Items is [_, var value] ? value.Text : "";
+    }
+
     /// <summary>The other Sentinels that a Sentinel knows.</summary>
     public async Task<List<(SentinelAddress Address, bool IsDown)>> ReadKnownSentinelsAsync(string masterName)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
@@ -29,6 +30,16 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     private string MasterName => Pod.Variable(PodLayout.MasterName);
 
     public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
+
+    /// <summary>Tells the agent of a twemproxy the address of a member, because Sentinels only tell names.</summary>
+    public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken)
+    {
+        if (!path.StartsWith(PodLayout.AddressPath, StringComparison.Ordinal))
+            return null;
+        var address = _peers.FindAddress(path[PodLayout.AddressPath.Length..]);
+        var code = address is null ? HttpStatusCode.NotFound : HttpStatusCode.OK;
+        return Task.FromResult(new HttpReply(code, $"{address}"));
+    }
 
     protected override async Task<TimeSpan> StepAsync()
     {

@@ -4,7 +4,7 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Agent;
 
 /// <summary>Another pod of the Sentinel set.</summary>
-internal sealed class SetPeer(ServerFiles files, string host)
+internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string host)
 {
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
 
@@ -12,8 +12,6 @@ internal sealed class SetPeer(ServerFiles files, string host)
     private static readonly TimeSpan s_timeoutWhileUnreachable = TimeSpan.FromMilliseconds(100);
 
     private readonly Pod _pod = files.Pod;
-    private Task<IPAddress>? _lookup;
-    private bool _hasAgentAnswered;
     private bool _hasTimedOut;
 
     /// <summary>The peer's report; null if the peer doesn't answer in time.</summary>
@@ -30,25 +28,19 @@ internal sealed class SetPeer(ServerFiles files, string host)
     private async Task<PeerMessage?> QueryAgentOrServerAsync(bool isSentinel, bool hasNews)
     {
         using var deadline = new CancellationTokenSource(s_answerTimeout, _pod.Time);
-        // The name is only resolved again after a failure, so the set keeps working while DNS is down.
-        var reusesAddress = _hasAgentAnswered;
-        if (!reusesAddress && _lookup is not { IsCompleted: false })
-            _lookup = _pod.Network.ResolveAsync(host, CancellationToken.None);
-
-        var answer = await Requests.TryAsync(() => QueryAgentAsync(hasNews, deadline.Token));
-        _hasAgentAnswered = answer is not null;
-        // An old address may belong to another pod by now, and a server doesn't say which pod it runs in.
-        if (answer is null && !reusesAddress)
-            answer = await Requests.TryAsync(() => QueryServerAsync(isSentinel, deadline.Token));
+        var answer = await directory.QueryAsync(host, QueryAddressAsync, deadline.Token);
         _hasTimedOut = answer is null && deadline.IsCancellationRequested;
         return answer;
+
+        async Task<PeerMessage?> QueryAddressAsync(IPAddress address) =>
+            await Requests.TryAsync(() => QueryAgentAsync(address, hasNews, deadline.Token))
+            ?? await Requests.TryAsync(() => QueryServerAsync(address, isSentinel, deadline.Token));
     }
 
-    private async Task<PeerMessage?> QueryAgentAsync(bool hasNews, CancellationToken cancellationToken)
+    private Task<PeerMessage?> QueryAgentAsync(IPAddress address, bool hasNews, CancellationToken cancellationToken)
     {
-        var endPoint = await EndPointAsync(PodLayout.PeerPort, cancellationToken);
-        var answer = await _pod.QueryPeerAsync(endPoint, new(_pod.Host) { HasNews = hasNews }, cancellationToken);
-        return answer?.Host == host ? answer : null;
+        var question = directory.Question with { HasNews = hasNews };
+        return _pod.QueryPeerAsync(new IPEndPoint(address, PodLayout.PeerPort), question, cancellationToken);
     }
 
     /// <summary>
@@ -56,20 +48,21 @@ internal sealed class SetPeer(ServerFiles files, string host)
     /// the term of its data, and without the term the data can't be compared. So a member only counts if it is a
     /// master.
     /// </summary>
-    private async Task<PeerMessage?> QueryServerAsync(bool isSentinel, CancellationToken cancellationToken)
+    private async Task<PeerMessage?> QueryServerAsync(
+        IPAddress address, bool isSentinel, CancellationToken cancellationToken)
     {
         var port = files.Access.InternalPort(isSentinel ? PodLayout.SentinelPort : PodLayout.ServerPort);
-        var endPoint = await EndPointAsync(port, cancellationToken);
         await using var server = await _pod.Network.ConnectToRedisAsync(
-            endPoint, host, files.AdminLogin, files.InternalTls, cancellationToken);
+            new IPEndPoint(address, port), host, files.AdminLogin, files.InternalTls, cancellationToken);
         var reader = new ReportReader(host, commands => server.ExecuteManyAsync(commands, cancellationToken));
+        // An old address may belong to another pod by now.
+        var announcedHost = await reader.ReadAnnouncedHostAsync(isSentinel);
+        if (announcedHost != host)
+            return new(announcedHost);
         if (isSentinel)
             return new(host) { Sentinel = await reader.ReadSentinelAsync(_pod.Variable(PodLayout.MasterName), port) };
 
         var member = await reader.ReadMemberAsync(files.Access.PingSeconds);
         return new(host) { Member = member.IsMaster ? member : null };
     }
-
-    private async Task<IPEndPoint> EndPointAsync(int port, CancellationToken cancellationToken) =>
-        new(await _lookup!.WaitAsync(cancellationToken), port);
 }

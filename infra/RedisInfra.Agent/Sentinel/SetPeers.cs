@@ -1,21 +1,24 @@
 using System.Collections.Concurrent;
+using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
 
 /// <summary>Queries the other pods of a Sentinel set for their reports, and answers their questions.</summary>
-/// <param name="files">The files of this pod's server.</param>
-/// <param name="report">Creates this pod's answer.</param>
-/// <param name="wake">Called when another pod has news.</param>
-internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report, Action wake)
+internal sealed class SetPeers
 {
     /// <summary>
     /// While all is well, the peers are only queried at this interval, in case a notification from them was lost.
     /// </summary>
     public static readonly TimeSpan SettledInterval = TimeSpan.FromSeconds(10);
 
-    private readonly Pod _pod = files.Pod;
+    private readonly ServerFiles _files;
+    private readonly Pod _pod;
+    private readonly Func<Task<PeerMessage>> _report;
+    private readonly Action _wake;
+    private readonly PeerDirectory _directory;
     private readonly Dictionary<string, SetPeer> _peers = [];
 
     /// <summary>
@@ -26,11 +29,29 @@ internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report
     private long? _queriedAt;
     private string _latestMaster = "";
 
+    /// <param name="files">The files of this pod's server.</param>
+    /// <param name="report">Creates this pod's answer.</param>
+    /// <param name="wake">Called when another pod has news.</param>
+    public SetPeers(ServerFiles files, Func<Task<PeerMessage>> report, Action wake)
+    {
+        _files = files;
+        _pod = files.Pod;
+        _report = report;
+        _wake = wake;
+        // A member only gets the address of a peer that answers, because a replica would copy any server that has got
+        // the address since. A Sentinel keeps the address. Otherwise, after one lost answer, it would think that the
+        // replicas follow another master, and disconnect their clients.
+        _directory = new PeerDirectory(_pod, listsUnconfirmed: files.Kind == ServerKind.Sentinel, NoteNews);
+    }
+
     public string[] DeclaredMembers => _pod.ReadMountedList(PodLayout.Members);
 
     /// <summary>Whether a peer has news, or the last query is older than the interval.</summary>
     public bool IsQueryDue(TimeSpan interval) =>
         !_hostsWithNews.IsEmpty || _queriedAt is null || _pod.Time.GetElapsedTime(_queriedAt.Value) >= interval;
+
+    /// <inheritdoc cref="PeerDirectory.FindConfirmed"/>
+    public IPAddress? FindAddress(string host) => _directory.FindConfirmed(host);
 
     public Task ListenAsync() => _pod.ServePeersAsync(AnswerAsync);
 
@@ -68,14 +89,21 @@ internal sealed class SetPeers(ServerFiles files, Func<Task<PeerMessage>> report
         foreach (var gone in _peers.Keys.Except(hosts).ToList())
             _peers.Remove(gone);
         foreach (var host in hosts.Where(host => !_peers.ContainsKey(host)))
-            _peers[host] = new SetPeer(files, host);
+            _peers[host] = new SetPeer(_files, _directory, host);
         return hosts;
     }
 
     private Task<PeerMessage> AnswerAsync(PeerMessage question)
     {
-        if (question.HasNews && _hostsWithNews.TryAdd(question.Host, true))
-            wake();
-        return report();
+        _directory.Learn(question);
+        if (question.HasNews)
+            NoteNews(question.Host);
+        return _report();
+    }
+
+    private void NoteNews(string host)
+    {
+        if (_hostsWithNews.TryAdd(host, true))
+            _wake();
     }
 }

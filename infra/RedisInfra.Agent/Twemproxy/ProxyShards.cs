@@ -14,6 +14,7 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     private const int MaxConcurrentQueries = 32;
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_addressTimeout = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan s_followInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>"host:port" of each Sentinel, with * in place of the name of its shard.</summary>
@@ -22,7 +23,8 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
 
     private readonly IReadOnlyList<ProxyPool> _declared = ProxyPool.Parse(pod.ReadMounted(PodLayout.ProxyConfig));
     private readonly ConcurrentDictionary<string, string> _masters = ReadMasters(pod);
-    private readonly ConcurrentDictionary<DnsEndPoint, IRedisConnection> _sentinelConnections = [];
+    private readonly ShardSentinels _sentinels = new(pod);
+    private readonly PinnedMasters _pins = new(pod);
     private readonly SemaphoreSlim _querySlots = new(MaxConcurrentQueries);
     private readonly SemaphoreSlim _followLock = new(1);
     private int _nextSentinel;
@@ -120,11 +122,15 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
     {
         var sentinels = SentinelsOf(shard);
         var known = _masters.GetValueOrDefault(shard);
+        if (known is not null && _pins.NeedsAddress(shard))
+            _pins.Confirm(shard, await QueryAddressAsync(known, sentinels));
         if (known is not null && known == await QueryMasterAsync(shard, sentinels[_nextSentinel]))
             return;
         var answers = await Task.WhenAll(sentinels.Select(sentinel => QueryMasterAsync(shard, sentinel)));
         if (ProxyPlanner.MasterBy(answers) is not { } master || master == known)
             return;
+        if (known is not null)
+            _pins.Begin(shard, master, await QueryAddressAsync(master, sentinels));
         SaveMaster(shard, master);
         if (known is not null)
             await DisconnectFromAsync(known);
@@ -152,24 +158,16 @@ internal sealed class ProxyShards(Pod pod, ProxyProcesses processes)
         }
     }
 
-    /// <summary>The connection to the Sentinel is kept open, unless it fails.</summary>
-    private Task<string?> QueryMasterAsync(string shard, DnsEndPoint sentinel) => QueryAsync(async deadline =>
+    private Task<string?> QueryMasterAsync(string shard, DnsEndPoint sentinel) =>
+        QueryAsync(deadline => _sentinels.QueryMasterAsync(shard, sentinel, deadline));
+
+    /// <summary>The address of a member; null unless the Sentinels' agents know exactly one.</summary>
+    private async Task<IPAddress?> QueryAddressAsync(string member, DnsEndPoint[] sentinels)
     {
-        if (!_sentinelConnections.TryRemove(sentinel, out var connection) || !connection.IsOpen)
-            connection = await ConnectAsync(sentinel, deadline);
-        try
-        {
-            var command = RespCommand.Create("SENTINEL", "GET-MASTER-ADDR-BY-NAME", shard);
-            var reply = await connection.ExecuteAsync(command, deadline);
-            _sentinelConnections[sentinel] = connection;
-            return reply.Items is [var host, _] ? host.Text : null;
-        }
-        catch
-        {
-            await connection.DisposeAsync();
-            throw;
-        }
-    });
+        var answers = await Task.WhenAll(sentinels.Select(sentinel => Requests.TryAsync(
+            pod.Time, s_addressTimeout, deadline => _sentinels.QueryAddressAsync(member, sentinel, deadline))));
+        return answers.OfType<IPAddress>().Distinct().ToList() is [var address] ? address : null;
+    }
 
     private Task<IRedisConnection> ConnectAsync(DnsEndPoint server, CancellationToken cancellationToken) =>
         pod.Network.ConnectToRedisAsync(server, server.Host, LoginOf(pod), tls: null, cancellationToken);

@@ -17,6 +17,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
     private readonly ZookeeperFiles _files = new(pod);
     private readonly VolumeMeter _volumes = new(pod, new ZookeeperFiles(pod).Volumes);
+    private readonly PeerDirectory _directory = new(pod, listsUnconfirmed: true);
+    private Task _greeting = Task.CompletedTask;
 
     private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
     {
@@ -38,8 +40,24 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     /// <summary>
     /// Tells another agent what the volumes hold. The server itself can't say that as long as it has no leader.
     /// </summary>
-    private Task<PeerMessage> AnswerPeerAsync(PeerMessage question) =>
-        Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = _files.Read(Ordinal + 1) });
+    private Task<PeerMessage> AnswerPeerAsync(PeerMessage question)
+    {
+        _directory.Learn(question);
+        return Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = _files.Read(Ordinal + 1) });
+    }
+
+    /// <summary>
+    /// Queries the peers that haven't answered at their present address, in the background. They may have missed this
+    /// pod's address, or have a new address themselves.
+    /// </summary>
+    private void GreetUnconfirmedPeers()
+    {
+        if (!_greeting.IsCompleted)
+            return;
+        var hosts = OtherHosts(_files.DeclaredSize).FindAll(host => _directory.FindConfirmed(host) is null);
+        if (hosts.Count > 0)
+            _greeting = QueryAllAsync(hosts, QueryAgentAsync);
+    }
 
     private async Task<TimeSpan> WatchAsync()
     {
@@ -64,6 +82,9 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         }
 
         UpdateCertificates();
+        // A test pod has no ordinal, and no list of servers.
+        if (Pod.Files.Exists(Pod.PathOf($"{PodLayout.SetFolder}/{PodLayout.Servers}")))
+            GreetUnconfirmedPeers();
         return mode is null ? BackOff(_state.StartedAt) : 2 * ServingInterval;
     }
 
@@ -109,19 +130,22 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private async Task<JoinInput> ObserveAsync(SavedState own)
     {
         var declared = _files.DeclaredSize;
-        var others = Enumerable.Range(0, declared).Except([Ordinal]).Select(HostOf).ToList();
-        var configurations = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "conf", deadline));
-        var statuses = QueryAllAsync(others, (host, deadline) => QueryServerAsync(host, "srvr", deadline));
-        var peers = QueryAllAsync(others, QueryAgentAsync);
+        var others = OtherHosts(declared);
+        // The agents come first, because their answers confirm the addresses of the servers.
+        var peers = await QueryAllAsync(others, QueryAgentAsync);
+        var configurations = QueryAllAsync(others, (host, deadline) => QueryPeerServerAsync(host, "conf", deadline));
+        var statuses = QueryAllAsync(others, (host, deadline) => QueryPeerServerAsync(host, "srvr", deadline));
         return new JoinInput(own, HostOf(Ordinal), declared)
         {
             Configurations = await configurations,
             Statuses = await statuses,
-            Peers = await peers,
+            Peers = peers,
             FormedSize = _files.FormedSize,
             WasAhead = _state.IsAhead,
         };
     }
+
+    private List<string> OtherHosts(int size) => [.. Enumerable.Range(0, size).Except([Ordinal]).Select(HostOf)];
 
     private string HostOf(int ordinal)
     {
@@ -133,10 +157,17 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private async Task<string?> QueryServerAsync(string host, string command, CancellationToken cancellationToken) =>
         await Pod.Network.ExchangeAsync(new DnsEndPoint(host, ZookeeperServer.ClientPort), command, cancellationToken);
 
+    /// <summary>A server doesn't say which pod it runs in, so an address that isn't confirmed isn't used.</summary>
+    private Task<string?> QueryPeerServerAsync(string host, string command, CancellationToken cancellationToken) =>
+        QueryServerAsync(_directory.FindConfirmed(host)?.ToString() ?? host, command, cancellationToken);
+
     private async Task<SavedState?> QueryAgentAsync(string host, CancellationToken cancellationToken)
     {
-        var endPoint = new DnsEndPoint(host, PodLayout.PeerPort);
-        return (await Pod.QueryPeerAsync(endPoint, new(Pod.Host), cancellationToken))?.Zookeeper;
+        var answer = await _directory.QueryAsync(host, QueryAddressAsync, cancellationToken);
+        return answer?.Zookeeper;
+
+        Task<PeerMessage?> QueryAddressAsync(IPAddress address) => Requests.TryAsync(() => Pod.QueryPeerAsync(
+            new IPEndPoint(address, PodLayout.PeerPort), _directory.Question, cancellationToken));
     }
 
     /// <summary>Queries all hosts at the same time, and returns the answers that arrive in time.</summary>

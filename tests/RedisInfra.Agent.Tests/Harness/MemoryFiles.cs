@@ -56,6 +56,9 @@ internal sealed class MemoryFiles(World world) : IFiles
         Put(path, text);
     }
 
+    public void Overwrite(string path, string text) =>
+        Put(path, text + string.Concat((Read(path) ?? "").Skip(text.Length)));
+
     public void WriteEmpty(string path) => Put(path, "");
 
     public DiskUse MeasureVolume(string folder) => new(TotalBytes: 1, FreeBytes: IsFull ? 0 : 1);

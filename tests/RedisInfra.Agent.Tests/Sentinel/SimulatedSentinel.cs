@@ -111,6 +111,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
     protected override RespValue? ExecuteOwn(string[] words) => words switch
     {
         ["SENTINEL", "MYID"] => RespValue.Bulk(Host),
+        ["SENTINEL", "CONFIG", "GET", "announce-ip"] => Replies.Texts("announce-ip", Host),
         ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", _] => Replies.Texts(Term.Master, $"{PodLayout.ServerPort}"),
         ["SENTINEL", "MASTER", _] => DescribeMaster(),
         ["SENTINEL", "SENTINELS", _] => RespValue.Create([.. _knownSentinels.Select(Describe)]),
