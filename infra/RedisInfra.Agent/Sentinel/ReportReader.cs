@@ -43,6 +43,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
             IsMasterDown = flags.Contains("s_down"),
             IsPromoting = flags.Contains("failover_in_progress"),
             HasSeenReplica = describesMaster && fields["role-reported"] == "slave",
+            DownAfterMs = (int)ParseNumber(fields["down-after-milliseconds"]),
         };
     }
 

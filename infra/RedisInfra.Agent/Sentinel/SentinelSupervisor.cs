@@ -21,7 +21,7 @@ internal sealed class SentinelSupervisor : RedisSupervisor
     public SentinelSupervisor(Pod pod) : base(pod, ServerKind.Sentinel)
     {
         _reader = new ReportReader(pod.Host, Server.SendManyAsync);
-        _peers = new SetPeers(Files, async () => new(pod.Host) { Sentinel = await ReportAsync() }, Wake);
+        _peers = new SetPeers(Files, AnswerPeerAsync, Wake);
         _state = new(new AgentStatus(Files.IsServerRunning, "the agent has just started"));
     }
 
@@ -137,6 +137,12 @@ internal sealed class SentinelSupervisor : RedisSupervisor
             "PUBLISH", "__sentinel__:hello",
             $"{sender.Host},{sender.Port},{sender.Id},{term.Number},{MasterName},{term.Master},{port},{term.Number}");
     }
+
+    /// <summary>
+    /// The agent also answers while its Sentinel doesn't run, so that the members know that they aren't cut off.
+    /// </summary>
+    private async Task<PeerMessage> AnswerPeerAsync() =>
+        new(Pod.Host) { Sentinel = await Requests.TryAsync(ReportAsync) };
 
     private async Task<SentinelReport?> ReportAsync()
     {

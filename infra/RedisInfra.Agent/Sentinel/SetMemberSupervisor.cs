@@ -27,6 +27,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly MemberReporter _reporter;
     private readonly ProxyResponder _proxies;
     private readonly SetPeers _peers;
+    private readonly MemberFence _fence;
     private State _state;
 
     public SetMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Member, planner)
@@ -41,6 +42,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _terms = new TermFile(pod);
         _reporter = new MemberReporter(Files, Server, _terms);
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning, () => _state.HasClientsOfMaster);
+        _fence = new MemberFence(Files, Server);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
     }
 
@@ -66,6 +68,20 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
         ProxyCheck.Parse(path) is { } check ? _proxies.RespondAsync(check, cancellationToken) : null;
+
+    public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
+    {
+        AgentCall.IgnoreLost lost => ChangeAsync(() => IgnoreLostAsync(lost.Hosts)),
+        AgentCall.SwitchOver switchover => ChangeAsync(() => SwitchOverAsync(switchover.Replica)),
+        _ => base.AnswerAsync(call),
+    };
+
+    protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
+    {
+        Fence = _fence.Reason,
+        MissingQuorum = _state.MissingQuorum,
+        MinReplicas = MinReplicas,
+    };
 
     protected override async Task<TimeSpan> StepAsync()
     {
@@ -95,11 +111,20 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         var news = MemberNews.From(self);
         var hasNews = news != _state.Announced;
-        if (!hasNews && !_peers.IsQueryDue(QueryIntervalFor(self)))
+        var queryInterval = QueryIntervalFor(self);
+        if (queryInterval == SetPeers.SettledInterval)
+            _fence.NoteSettled(self);
+        if (!hasNews && !_peers.IsQueryDue(queryInterval))
             return ServingInterval;
 
-        var set = await _peers.QueryAsync(new(Pod.Host) { Member = self, HasNews = hasNews });
-        _state = _state with { Announced = news, OtherCopy = MemberPlanner.CopyOf(self, set) };
+        var set = await ObserveAsync(self, hasNews);
+        _state = _state with
+        {
+            Announced = news,
+            OtherCopy = MemberPlanner.CopyOf(self, set),
+            MissingQuorum = MemberPlanner.CannotElect(self, set) ? set.DescribeUnreachable() : null,
+        };
+        await _fence.UpdateAsync(self, set, startedAt, MinReplicas);
         if (MemberPlanner.IsAwaited(self, set))
             await Server.AcknowledgeAsync();
         var decision = Decide(self, set);
@@ -113,6 +138,49 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         // Poll quickly right after a new decision, because most waits are short.
         return Clamp(Pod.Time.GetElapsedTime(_state.DecidedAt) / 2, s_minPollInterval, ServingInterval);
+    }
+
+    /// <summary>Queries the peers, and saves what their answers change in the roster.</summary>
+    private async Task<SentinelObservation> ObserveAsync(MemberReport self, bool hasNews)
+    {
+        var set = await _peers.QueryAsync(new(Pod.Host) { Member = self, HasNews = hasNews });
+        var roster = (Files.State.Roster ?? set.Roster).After(set);
+        Files.Save(Files.State with { Roster = roster });
+        return set with { Roster = roster };
+    }
+
+    /// <summary>The query takes the news of the peers away from the loop, so the loop must query them again.</summary>
+    private Task<SentinelObservation> ObserveForCallAsync(MemberReport self)
+    {
+        _state = _state with { Announced = null };
+        Wake();
+        return ObserveAsync(self, hasNews: false);
+    }
+
+    private async Task<AgentReply> IgnoreLostAsync(IReadOnlyList<string> hosts)
+    {
+        var set = await ObserveForCallAsync(await ReportAsync());
+        if (hosts.Except(set.DeclaredHosts).FirstOrDefault() is { } unknown)
+            return new(AgentOutcome.Refused, $"{unknown} is no member or Sentinel of this set");
+        if (hosts.FirstOrDefault(set.Reaches) is { } alive)
+            return new(AgentOutcome.Refused, $"{alive} isn't lost: it still answers {Pod.Name}");
+
+        Files.Save(Files.State with { Roster = set.Roster.WithLost(hosts, Pod.Time.GetUtcNow()) });
+        Pod.Log.Write("ignore-lost", $"a person has confirmed that these pods are off: {string.Join(", ", hosts)}");
+        return AgentReply.Done;
+    }
+
+    private async Task<AgentReply> SwitchOverAsync(string? replica)
+    {
+        var self = await ReportAsync();
+        var set = await ObserveForCallAsync(self);
+        var decision = MemberPlanner.PlanRequestedSwitchover(InputOf(self, set), replica);
+        if (decision.Step == MemberStep.Wait)
+            return new(AgentOutcome.Refused, decision.Reason);
+
+        Pod.Log.Write($"{decision.Step}", decision.Reason);
+        await ExecuteAsync(decision, self);
+        return new(AgentOutcome.Done, decision.Reason);
     }
 
     /// <summary>Updates the state that depends only on this member's own report.</summary>
@@ -136,20 +204,15 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         if (self.Phase != MemberPhase.Running)
             return ServingInterval;
-        var isSettled = _state.Decision.Step == MemberStep.Stay
-            && MemberPlanner.IsSettled(self, _peers.DeclaredMembers.Length, Port);
+        var isFenced = _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
+        var isSettled = _state.Decision.Step == MemberStep.Stay && !isFenced
+            && MemberPlanner.IsSettled(self, _peers.DeclaredMembers, Port);
         return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
     }
 
     private MemberDecision Decide(MemberReport self, SentinelObservation set)
     {
-        var decision = s_undecided;
-        if (self.Phase == MemberPhase.Running)
-        {
-            var unchangedFor = Pod.Time.GetElapsedTime(_state.DecidedAt);
-            decision = MemberPlanner.Next(new(self, set, Port, _state.Decision, unchangedFor, Pod.Time.GetUtcNow()));
-        }
-
+        var decision = self.Phase == MemberPhase.Running ? MemberPlanner.Next(InputOf(self, set)) : s_undecided;
         if (decision == _state.Decision)
             return decision;
         _state = _state with { Decision = decision, DecidedAt = Pod.Time.GetTimestamp() };
@@ -157,6 +220,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             Pod.Log.Write($"{decision.Step}", decision.Reason);
         return decision;
     }
+
+    private MemberInput InputOf(MemberReport self, SentinelObservation set) =>
+        new(self, set, Port, _state.Decision, Pod.Time.GetElapsedTime(_state.DecidedAt), Pod.Time.GetUtcNow());
 
     private async Task ExecuteAsync(MemberDecision decision, MemberReport self)
     {
@@ -236,7 +302,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         return report with { IsCandidate = _state.Decision.Step is MemberStep.Campaign or MemberStep.Promote };
     }
 
-    /// <summary>Only the supervisor's loop writes this state.</summary>
+    /// <summary>Only the supervisor's loop, and calls that hold its lock, write this state.</summary>
     /// <param name="Decision">The latest decision.</param>
     /// <param name="DecidedAt">The timestamp since which the decision has been the same.</param>
     private sealed record State(MemberDecision Decision, long DecidedAt)
@@ -252,6 +318,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
         public string? OtherCopy { get; init; }
+
+        /// <inheritdoc cref="HealthReport.MissingQuorum"/>
+        public string? MissingQuorum { get; init; }
 
         /// <summary>Whether the member has given up the role of master, and still has its clients.</summary>
         public bool HasClientsOfMaster { get; init; }

@@ -66,9 +66,13 @@ internal sealed class SetPeers
             hosts.Select(host => _peers[host].QueryAsync(sentinels.Contains(host), own.HasNews)));
 
         var reports = answers.Append(own).ToList();
+        var acknowledging = own.Member is { Phase: MemberPhase.Running, IsMaster: true } ? own.Member.InSync! : [];
         var set = new SentinelObservation(
             members, sentinels, [.. reports.Select(message => message?.Member).OfType<MemberReport>()],
-            [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()]);
+            [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()])
+        {
+            Contacts = [.. reports.OfType<PeerMessage>().Select(message => message.Host), .. acknowledging],
+        };
         _queriedAt = _pod.Time.GetTimestamp();
         _latestMaster = set.LatestTerm.Master;
         return set;

@@ -36,6 +36,9 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     protected virtual string? OtherCopy => null;
 
+    /// <summary>The server's min-replicas-to-write, when the server last served; null before that.</summary>
+    protected int? MinReplicas { get; private set; }
+
     /// <summary>
     /// What a server needs in order to load this data; null unless the server has loaded all of the data.
     /// </summary>
@@ -179,7 +182,9 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     private async Task SaveFenceAsync()
     {
-        var fence = WriteFence.In(await Server.GetSettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting));
+        var settings = await Server.GetSettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting);
+        MinReplicas = WriteFence.ReplicasIn(settings);
+        var fence = WriteFence.In(settings);
         if (_state.IsFenceSaved && fence == _state.Fence)
             return;
         Files.Data.WriteFenceFile(fence);
@@ -189,6 +194,7 @@ internal class ServerSupervisor : RedisSupervisor
     /// <summary>Writes the configuration for a server that waits at the gate.</summary>
     private void Prepare(ServerProcess process)
     {
+        MinReplicas = null;
         Files.Data.DeleteTemporaryFiles();
         var dataFiles = Files.Data.List();
         if (dataFiles is { HasAof: false, HasSnapshot: false })

@@ -5,6 +5,27 @@ namespace RedisInfra.Model.Errors;
 /// <summary>The errors about nodes and zones.</summary>
 public static class PlacementErrors
 {
+    public static readonly DiagnosticDescriptor MasterFenced = new(
+        "RI5110",
+        Text: "The master of a Sentinel set is fenced, and refuses writes.",
+        Cause: "Another member may have been promoted, and then these writes would be lost.",
+        Remedy: "Bring the unreachable pods or their network back: the fence is then lifted by itself. Only if their "
+            + "machines are off, run `redisinfra failover NAME --lost`.");
+
+    public static readonly DiagnosticDescriptor NoQuorum = new(
+        "RI5111",
+        Text: "A replica of a Sentinel set reaches no master, and too few pods to elect one.",
+        Cause: "The master may still take writes where this replica can't reach it.",
+        Remedy: "Bring the unreachable pods or their network back. Only if their machines are off, run "
+            + "`redisinfra failover NAME --lost`.");
+
+    public static readonly DiagnosticDescriptor TooFewReplicasToWrite = new(
+        "RI5112",
+        Text: "A master refuses writes, because it has fewer replicas than `minReplicasToWrite`.",
+        Cause: "",
+        Remedy: "Bring the replicas back. Or decrease `minReplicasToWrite` and run `redisinfra up`, which restarts "
+            + "nothing: new writes then have fewer copies.");
+
     public static readonly DiagnosticDescriptor NodeIsReady = new(
         "RI5150",
         Text: "The node is ready, so its machine isn't off.",

@@ -149,8 +149,17 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
                 changes[name] = fallback;
         }
 
+        // A reload lifts no fence. And it only lowers the number of replicas that a master needs, because new replicas
+        // may not exist yet: the resource Topology raises the number when they do.
+        var needsFewerReplicas = WriteFence.ReplicasIn(changes) < WriteFence.ReplicasIn(now.Settings);
+        if (!needsFewerReplicas || WriteFence.IsAnyIn(now.Settings))
+            changes.Remove(WriteFence.ReplicasSetting);
         return changes;
     }
+
+    /// <summary>The min-replicas-to-write of a server that isn't fenced.</summary>
+    public string DeclaredMinReplicas() =>
+        ConfigText.Settings($"{Config}\n{Access.Settings}").GetValueOrDefault(WriteFence.ReplicasSetting, "0");
 
     /// <summary>The directives for ports and TLS, which are set together; none if the server has them all.</summary>
     /// <param name="hasNewCertificates">Whether the server must read <see cref="TlsFiles"/> again.</param>

@@ -50,6 +50,7 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             IsFromAof = files.HasAof,
             Conversion = files.ConversionTo(isAofDeclared),
             Certificates = state.Certificates,
+            Roster = state.Roster,
         };
 
     /// <summary>What is remembered of a server that has answered.</summary>

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Security;
+using RedisInfra.Model.Sentinel.Failover;
 
 namespace RedisInfra.Model.Servers;
 
@@ -26,6 +27,9 @@ public sealed record ServerState(string Password)
 
     /// <summary>Whether this member of a Sentinel set has had the set's data since the server started.</summary>
     public bool HasJoined { get; init; }
+
+    /// <summary>The pods that count for this member of a Sentinel set; null before its first query.</summary>
+    public SetRoster? Roster { get; init; }
 
     /// <summary>
     /// The pending conversion between RDB and AOF. Except in a Redis Cluster, the server's ports stay closed until the

@@ -16,6 +16,12 @@ public sealed record WriteFence(int Replicas, int Lag)
     /// <summary>The value of <see cref="Replicas"/> that stops all writes.</summary>
     public const int Closed = 99;
 
+    /// <summary>
+    /// The value of <see cref="Replicas"/> with which an agent stops the writes of a master that is cut off from its
+    /// Sentinel set. Unlike a takeover's fence, this value is never saved, and only that agent may revert it.
+    /// </summary>
+    public const int CutOff = 98;
+
     /// <summary>The names of both settings.</summary>
     public const string ReplicasSetting = "min-replicas-to-write";
     public const string LagSetting = "min-replicas-max-lag";
@@ -40,5 +46,28 @@ public sealed record WriteFence(int Replicas, int Lag)
 
         var hasLag = int.TryParse(settings.GetValueOrDefault(LagSetting), CultureInfo.InvariantCulture, out var lag);
         return hasLag ? new(Closed, lag) : null;
+    }
+
+    /// <summary>The min-replicas-to-write in the settings of a server; null if it isn't among them.</summary>
+    public static int? ReplicasIn(IReadOnlyDictionary<string, string> settings) =>
+        int.TryParse(settings.GetValueOrDefault(ReplicasSetting), CultureInfo.InvariantCulture, out var replicas)
+            ? replicas
+            : null;
+
+    /// <summary>Whether a takeover or an agent has fenced the server, so that nobody else may change it.</summary>
+    public static bool IsAnyIn(IReadOnlyDictionary<string, string> settings) =>
+        ReplicasIn(settings) is Closed or CutOff;
+
+    /// <summary>The settings that a server still needs in order to refuse writes as a master that is cut off.</summary>
+    public static Dictionary<string, string> ChangesToCutOff(IReadOnlyDictionary<string, string> settings)
+    {
+        Dictionary<string, string> changes = [];
+        if (!IsAnyIn(settings))
+            changes[ReplicasSetting] = $"{CutOff}";
+
+        // With a lag of 0, Redis ignores the number of replicas.
+        if (settings.GetValueOrDefault(LagSetting) == "0")
+            changes[LagSetting] = $"{None.Lag}";
+        return changes;
     }
 }

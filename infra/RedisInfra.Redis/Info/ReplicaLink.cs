@@ -16,7 +16,7 @@ public static class ReplicaLink
     public const int DefaultPingSeconds = 2;
 
     /// <summary>A replica confirms its offset every second.</summary>
-    private const int MaxLagSeconds = 2;
+    public const int MaxLagSeconds = 2;
 
     /// <summary>
     /// The value of <see cref="PingSetting"/> in these lines of redis.conf, or the default. Only that line is

@@ -125,7 +125,8 @@ internal sealed class SimulatedSentinel : SimulatedPod
         var flags = $"master{(_master.IsDown ? ",s_down" : "")}{(_isPromoting ? ",failover_in_progress" : "")}";
         var role = _master.DemotedAt is null ? "master" : "slave";
         return Replies.Texts(
-            "ip", Term.Master, "flags", flags, "config-epoch", $"{Term.Number}", "role-reported", role);
+            "ip", Term.Master, "flags", flags, "config-epoch", $"{Term.Number}", "role-reported", role,
+            "down-after-milliseconds", $"{_world.DownAfter}");
     }
 
     private RespValue Describe(SimulatedSentinel other) => Replies.Texts(

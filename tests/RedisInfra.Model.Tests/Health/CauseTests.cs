@@ -52,6 +52,18 @@ public sealed class CauseTests
     public void Evaluate_MasterRefusesWrites_QuotesTheServer() =>
         AssertReport(new HealthReport { WriteError = "NOREPLICAS" }, "RI4946 Failing", "NOREPLICAS");
 
+    [Fact]
+    public void Evaluate_MasterIsFenced_SaysWhy() => AssertReport(
+        new HealthReport { WriteError = "NOREPLICAS", Fence = "it is cut off" }, "RI5110 Failing", "it is cut off");
+
+    [Fact]
+    public void Evaluate_ReplicaCannotElect_NamesThePods() =>
+        AssertReport(new HealthReport { MissingQuorum = "Unreachable: s-1" }, "RI5111 Failing", "s-1");
+
+    [Fact]
+    public void Evaluate_MasterLacksDeclaredReplicas_NamesTheOption() => AssertReport(
+        new HealthReport { WriteError = "NOREPLICAS", MinReplicas = 2 }, "RI5112 Failing", "is 2");
+
     [Theory]
     [InlineData(4, "RI4941 AtRisk Warn Secret tls")]
     [InlineData(-4, "RI4940 Failing Warn cache-0")]

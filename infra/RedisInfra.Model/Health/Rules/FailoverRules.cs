@@ -54,7 +54,8 @@ internal sealed class FailoverRules(IReadOnlyList<ObservedPod> pods)
         foreach (var server in set.Views.Answering)
         {
             var pod = set.NameOf(server.Endpoint);
-            foreach (var finding in Compare(pod, server.Settings, set.Declared.ServerOptions))
+            var options = WriteFence.IsAnyIn(server.Settings) ? [] : set.Declared.ServerOptions;
+            foreach (var finding in Compare(pod, server.Settings, options))
                 yield return finding;
 
             var hasTheData = server.IsMaster || server.IsLinkUp;

@@ -47,6 +47,8 @@ internal static class ServerRules
             return Finding.About(pod.Name, level, CommandLineErrors.FilesNotLoaded);
         if (health.ClientError is { } clientError && info is not { IsLoading: true })
             return RefusesClients(pod.Name, level, clientError);
+        if (FindMissingPeers(pod.Name, health) is { } missingPeers)
+            return missingPeers;
         return health.WriteError is { } writeError ? RefusesWrites(pod.Name, info, writeError) : null;
     }
 
@@ -140,6 +142,29 @@ internal static class ServerRules
             return null;
         var text = $"A replica is {Amounts.Bytes(lag)} behind this master.";
         return Finding.About(pod, HealthLevel.AtRisk, HealthErrors.ReplicaLags, text);
+    }
+
+    /// <summary>Why a Sentinel set takes no writes, although this member works.</summary>
+    private static Finding? FindMissingPeers(string pod, HealthReport health)
+    {
+        if (health.Fence is { } fence)
+            return Failing(PlacementErrors.MasterFenced, $"The master is fenced, and refuses writes: {fence}.");
+        if (health.MissingQuorum is { } missing)
+        {
+            return Failing(
+                PlacementErrors.NoQuorum, $"This replica reaches no master, and too few pods to elect one. {missing}.");
+        }
+
+        var lacksReplicas = health.WriteError?.StartsWith("NOREPLICAS", StringComparison.Ordinal) is true;
+        if (!lacksReplicas || health.MinReplicas is not (> 0 and < WriteFence.CutOff))
+            return null;
+        return Failing(
+            PlacementErrors.TooFewReplicasToWrite,
+            $"The master refuses writes, because `minReplicasToWrite` is {health.MinReplicas}, and fewer replicas are "
+            + "connected.");
+
+        Finding Failing(DiagnosticDescriptor error, string text) =>
+            Finding.About(pod, HealthLevel.Failing, error, text);
     }
 
     private static Finding RefusesClients(string pod, HealthLevel level, string error)

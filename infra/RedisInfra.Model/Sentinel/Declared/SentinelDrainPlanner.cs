@@ -128,7 +128,7 @@ public static class SentinelDrainPlanner
         var quorum = view.Declared.Quorum;
         foreach (var sentinel in view.Watching.Where(sentinel => sentinel.Quorum > quorum))
             yield return new SentinelSetStep.Set(sentinel.Endpoint, "quorum", $"{quorum}", $"{sentinel.Quorum}");
-        foreach (var server in observed.Answering.Where(server => WriteFence.In(server.Settings) is null))
+        foreach (var server in observed.Answering.Where(server => !WriteFence.IsAnyIn(server.Settings)))
         {
             const string Setting = WriteFence.ReplicasSetting;
             var current = server.Settings.GetValueOrDefault(Setting, "");

@@ -70,7 +70,9 @@ public static class SentinelSetPlanner
     {
         foreach (var member in view.Members)
         {
-            foreach (var (option, value) in view.Declared.ServerOptions)
+            // The agent of a fenced master sets the declared value itself, when it lifts the fence.
+            var options = WriteFence.IsAnyIn(member.Settings) ? [] : view.Declared.ServerOptions;
+            foreach (var (option, value) in options)
             {
                 var current = member.Settings.GetValueOrDefault(option, "");
                 if (current.Length > 0 && current != value)
@@ -111,6 +113,8 @@ public static class SentinelSetPlanner
     {
         foreach (var finding in SentinelHealth.Check(view.Observation).Where(IsError))
             yield return finding;
+        if (WriteFence.IsAnyIn(master.Settings))
+            yield return PlacementErrors.MasterFenced.At($"master {master.Endpoint}");
         var leavingServers = view.Observation.Answering.Select(server => server.Endpoint).Where(view.IsLeaving);
         var leavingSentinels = view.LeavingSentinels.Where(sentinel => sentinel.IsWatching)
             .Select(sentinel => sentinel.Endpoint);

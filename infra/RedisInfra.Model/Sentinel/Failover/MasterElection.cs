@@ -9,6 +9,19 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// </summary>
 internal static class MasterElection
 {
+    /// <summary>Sentinels that have won a vote promote a replica within a second or two.</summary>
+    private const int SplitVoteSeconds = 4;
+
+    /// <summary>The time for a missing member to return, and for the Sentinels to act.</summary>
+    private const int PatienceSeconds = 30;
+
+    /// <summary>A master that is cut off is fenced at most this long after the Sentinels' down-after.</summary>
+    private const int FenceMarginSeconds = 5;
+
+    private const string NoQuorum = "no master answers, and not all members do. Most Sentinels are "
+        + "unreachable too, so the master may still take writes. If their machines are off, run redisinfra failover "
+        + "NAME --lost";
+
     private static readonly string s_missing = "no master answers, and not all members do. One that loads or is away "
         + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";
 
@@ -18,7 +31,8 @@ internal static class MasterElection
         var self = input.Self;
         var set = input.Set;
         var running = set.RunningMembers.ToList();
-        if (running.Any(replica => replica.IsLinkUp && running.All(member => member.Host != replica.Upstream)))
+        var linked = running.Where(replica => replica.IsLinkUp && !set.Roster.Lost.Contains(replica.Upstream));
+        if (linked.Any(replica => running.All(member => member.Host != replica.Upstream)))
             return Hold("no master answers, but a replica still has its link");
         if (running.Any(replica => HasBusyMaster(replica, set)))
             return Hold("no master answers, but its pod does, and a replica is still connected");
@@ -32,14 +46,31 @@ internal static class MasterElection
         // Sentinels whose votes are split take 10 seconds to give up, which is too long to wait if the master has
         // certainly crashed. If a Sentinel has won its election meanwhile, its term is earlier than the term of this
         // member's promotion.
-        if (set.IsPromoting && !HasSeenMasterEnd(self, set))
-            return Hold(s_missing);
+        var waitsForSentinels = set.IsPromoting && !HasSeenMasterEnd(self, set);
+        var decision = waitsForSentinels ? PlanAfterSplitVote(input) : PlanCampaign(input);
 
         // A candidate announces itself, and then queries its peers again. So of two candidates that hear each other, at
         // least one gives up.
-        var decision = PlanCampaign(input);
         var isConfirmed = decision.Step == MemberStep.Campaign && decision == input.Last;
         return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
+    }
+
+    /// <summary>
+    /// After a split vote, Sentinels wait for twice their failover-timeout. So a replica that they could have promoted
+    /// promotes itself. The old master is fenced by then, because most Sentinels have missed it for down-after.
+    /// </summary>
+    private static MemberDecision PlanAfterSplitVote(MemberInput input)
+    {
+        var self = input.Self;
+        var set = input.Set;
+        var isUpToDate = self is { HasJoined: true, IsPromotable: true, Contents: Contents.Keys }
+            && !set.LatestTerm.IsAfter(self.Term);
+        var witnesses = set.Sentinels.Count(sentinel => sentinel.IsMasterDown);
+        if (!isUpToDate || !set.IsSentinelMajority(witnesses) || MayNewerDataLoad(self, set))
+            return Hold(s_missing);
+
+        const string Voting = "no master answers, and the Sentinels vote";
+        return input.After(SplitVoteSeconds, Voting, Campaign("the Sentinels have promoted nobody"));
     }
 
     /// <summary>Whether the member with the newest known data may campaign, although others may be missing.</summary>
@@ -49,11 +80,13 @@ internal static class MasterElection
         var set = input.Set;
         if (set.IsComplete)
             return Campaign("it has the newest data of all members");
+        if (HaveAllSurvivorsAnswered(set) && (self.Contents == Contents.Keys || self.HasJoined))
+            return Campaign("it has the newest data of all members that aren't lost");
         if (self.Contents != Contents.Keys)
             return Hold(s_missing);
         if (HasSeenMasterEnd(self, set))
             return Campaign($"the server of {self.Term.Master} has ended, and it was up to date");
-        if (set.Members.Any(member => member.Phase == MemberPhase.Loading && !self.Term.IsAfter(member.Term)))
+        if (MayNewerDataLoad(self, set))
             return Hold("no master answers, and a member that may have newer data loads it");
 
         var named = set.LatestSentinelTerm;
@@ -67,16 +100,31 @@ internal static class MasterElection
         if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
             return input.After(10, s_missing, Campaign("the Sentinels haven't replaced it"));
 
+        // Without a quorum, the old master may still take writes, and this member would be fenced at once.
+        if (!set.HasQuorum)
+            return Hold(NoQuorum);
+
         // If nobody knows the last master, as after a destroy, the files of all members that answer may be outdated.
         if (named == Term.None && !set.RunningMembers.Any(member => member.HasJoined))
             return Hold(s_missing);
 
         // If all members that answer have restarted, the master may have taken writes after they had stopped.
         var hasWitness = set.RunningMembers.Any(member => member.HasJoined || member.Host == set.LatestTerm.Master);
-        if (hasWitness && IsMajority(set.RunningMembers.Count(), set.DeclaredMembers))
-            return input.After(30, s_missing, Campaign("it has the newest data of most members"));
-        return Hold(s_missing);
+        if (!hasWitness || !IsMajority(set.RunningMembers.Count(), [.. Survivors(set)]))
+            return Hold(s_missing);
+
+        var seconds = Math.Max(PatienceSeconds, (set.Roster.DownAfterMs / 1_000) + FenceMarginSeconds);
+        return input.After(seconds, s_missing, Campaign("it has the newest data of most members"));
     }
+
+    private static IEnumerable<string> Survivors(SentinelObservation set) =>
+        set.DeclaredMembers.Except(set.Roster.Lost);
+
+    private static bool HaveAllSurvivorsAnswered(SentinelObservation set) =>
+        Survivors(set).All(host => set.RunningMembers.Any(member => member.Host == host));
+
+    private static bool MayNewerDataLoad(MemberReport self, SentinelObservation set) =>
+        set.Members.Any(member => member.Phase == MemberPhase.Loading && !self.Term.IsAfter(member.Term));
 
     /// <summary>
     /// Whether the master's agent reports that its server has ended while this replica was in sync. Sentinels only
@@ -85,7 +133,7 @@ internal static class MasterElection
     private static bool HasSeenMasterEnd(MemberReport self, SentinelObservation set)
     {
         var isUpToDate = self.HasJoined && !set.LatestTerm.IsAfter(self.Term);
-        if (!isUpToDate || set.DeclaredMembers.Any(host => MayBeMaster(host, set)))
+        if (!isUpToDate || Survivors(set).Any(host => MayBeMaster(host, set)))
             return false;
         return set.Members.Any(master => master.Host == self.Term.Master && master.Phase != MemberPhase.Running
             && master.InSync?.Contains(self.Host) is true);

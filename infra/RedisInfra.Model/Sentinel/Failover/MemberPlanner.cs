@@ -15,14 +15,18 @@ public static class MemberPlanner
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(25);
 
     /// <summary>Whether nothing can be wrong with a member, so that its peers needn't be queried often.</summary>
-    public static bool IsSettled(MemberReport self, int members, int port)
+    public static bool IsSettled(MemberReport self, IReadOnlyList<string> members, int port)
     {
         if (self is not { Phase: MemberPhase.Running, HasJoined: true, IsLeaving: false, IsSwitchingOver: false })
             return false;
         var isTermCurrent =
             self.Term.ReplicationId == self.ReplicationId && self.Term.Master == (self.Upstream ?? self.Host);
         if (self.IsMaster)
-            return isTermCurrent && !self.HasDiskError && self.InSync?.Count >= members - 1;
+        {
+            var areAllInSync = members.All(host => host == self.Host || self.InSync!.Contains(host));
+            return isTermCurrent && !self.HasDiskError && areAllInSync;
+        }
+
         return isTermCurrent && self.IsLinkUp && self.UpstreamPort == port;
     }
 
@@ -36,6 +40,11 @@ public static class MemberPlanner
     /// <summary>Whether this replica's master has paused writes, and waits for a replica to confirm them.</summary>
     public static bool IsAwaited(MemberReport self, SentinelObservation set) =>
         self.IsLinkUp && set.RunningMembers.Any(member => member.IsSwitchingOver && member.Host == self.Upstream);
+
+    /// <summary>Whether this replica finds no master, and too few pods for an election.</summary>
+    public static bool CannotElect(MemberReport self, SentinelObservation set) =>
+        self.Phase == MemberPhase.Running && !set.HasQuorum && !set.RunningMembers.Any(member => member.IsMaster)
+        && set.LatestTerm != Term.None;
 
     /// <summary>The next step of a member whose server is running.</summary>
     public static MemberDecision Next(MemberInput input)
@@ -56,6 +65,24 @@ public static class MemberPlanner
         // delay is longer if a member doesn't answer, because perhaps only its agent is restarting.
         var haveAllAnswered = input.Set.Members.Count >= input.Set.DeclaredMembers.Count;
         return input.After(haveAllAnswered ? 1 : 5, "its pod stops", new(MemberStep.Stop, "no other member needs it"));
+    }
+
+    /// <summary>
+    /// The step for a switchover that a person has asked for: <see cref="MemberStep.SwitchOver"/>,
+    /// <see cref="MemberStep.Stay"/> if there is nothing left to do, or <see cref="MemberStep.Wait"/> to refuse.
+    /// </summary>
+    /// <param name="input">The member and its set.</param>
+    /// <param name="replica">The host to promote; null for the replica with the most data.</param>
+    public static MemberDecision PlanRequestedSwitchover(MemberInput input, string? replica)
+    {
+        var self = input.Self;
+        if (self.IsSwitchingOver)
+            return Hold("a switchover is already under way");
+        if (input.Set.Master is { } master && master.Host == replica)
+            return new(MemberStep.Stay, $"{replica} is already the master");
+        if (input.Set.Master?.Host != self.Host || !self.HasJoined)
+            return Hold("it isn't the master");
+        return PlanSwitchover(input, "a switchover was requested", replica);
     }
 
     private static MemberDecision PlanRole(MemberInput input)
@@ -112,6 +139,8 @@ public static class MemberPlanner
             .Any(sentinel => sentinel.Term.Number == term.Number && sentinel.Term.Master != self.Host);
         if (isDisputed)
             return RecordTerm(input.NextTerm, "a Sentinel names another master for the same term");
+        if (input.Set.MayLostPodsBeAfter(term) && input.Set.HasQuorum)
+            return RecordTerm(input.NextTerm, "it stays the master when the lost pods return");
         if (term != self.Term)
             return RecordTerm(term, "it is the master");
         if (!self.HasJoined)
@@ -123,14 +152,19 @@ public static class MemberPlanner
         return new(MemberStep.Stay, "it is the master");
     }
 
-    private static MemberDecision PlanSwitchover(MemberInput input, string cause)
+    private static MemberDecision PlanSwitchover(MemberInput input, string cause, string? wanted = null)
     {
         var successor = input.Others
+            .Where(replica => wanted is null || replica.Host == wanted)
             .Where(replica => replica is { IsLinkUp: true, IsPromotable: true, IsLeaving: false, HasDiskError: false })
             .Where(replica => input.Self.InSync!.Contains(replica.Host))
             .MaxBy(replica => replica.Offset);
         if (successor is null)
-            return Hold($"{cause}, but no replica can take over");
+            return Hold($"{cause}, but {(wanted is null ? "no replica can" : $"{wanted} can't")} take over");
+
+        // The successor's term would be later than the term of a master that the other side has elected.
+        if (!input.Set.HasQuorum)
+            return Hold($"{cause}, but it is cut off from most Sentinels");
         if (input.Set.IsPromoting)
             return Hold($"{cause}, and the Sentinels promote a replica");
         return new(MemberStep.SwitchOver, $"{cause}, so {successor.Host} takes over") { Other = successor.Host };
@@ -147,7 +181,7 @@ public static class MemberPlanner
         var latest = set.LatestTerm;
         var isFollowedByOldMaster = input.Others
             .Any(member => member.Host == latest.Master && member.Upstream == self.Host && !member.IsSwitchingOver);
-        if (isFollowedByOldMaster)
+        if (isFollowedByOldMaster && set.HasQuorum)
         {
             var hasMissedTerm = latest.IsAfter(self.Term);
             long? completeSince = hasMissedTerm ? null : self.Term.CompleteSince ?? self.Term.Number;
@@ -161,6 +195,8 @@ public static class MemberPlanner
             .FirstOrDefault(member => member.Contents > self.Contents || member.Term.IsAfter(self.Term));
         if (newer is not null)
             return input.After(5, Unnamed, new(MemberStep.Detach, $"{newer.Host} has newer data"));
+        if (!set.HasQuorum)
+            return Hold("it was promoted, but it is cut off from most Sentinels");
         if (self.Contents == Contents.Keys || set.IsComplete)
             return input.After(15, Unnamed, RecordTerm(input.NextTerm, "it was promoted, and no other master answers"));
         return input.After(15, Unnamed, new(MemberStep.Detach, "it has no keys, and a member that is away may have"));

@@ -12,6 +12,18 @@ public sealed record SentinelObservation(
     IReadOnlyList<MemberReport> Members, IReadOnlyList<SentinelReport> Sentinels)
 {
     /// <summary>
+    /// More hosts that were reached, although there may be no report about them: pods whose agents have answered, and
+    /// replicas that acknowledge the writes of the agent's own member.
+    /// </summary>
+    public IReadOnlyList<string> Contacts { get; init; } = [];
+
+    /// <summary>The pods that count for majorities; all declared pods unless set.</summary>
+    public SetRoster Roster { get; init; } = SetRoster.From([.. DeclaredMembers, .. DeclaredSentinels]);
+
+    /// <summary>The host names of all members and Sentinels.</summary>
+    public IEnumerable<string> DeclaredHosts => DeclaredMembers.Concat(DeclaredSentinels);
+
+    /// <summary>
     /// The members whose servers answer, except those for which <see cref="HasForeignTerm"/> is true.
     /// </summary>
     public IEnumerable<MemberReport> RunningMembers =>
@@ -34,7 +46,43 @@ public sealed record SentinelObservation(
     public bool IsPromoting =>
         Sentinels.Any(sentinel => sentinel.IsPromoting && !LatestSentinelTerm.IsAfter(sentinel.Term));
 
+    /// <summary>
+    /// Whether no member that is unreachable can be promoted: a promotion needs most Sentinels, and a member. A master
+    /// without a quorum is fenced, so a member only begins a term while it has a quorum.
+    /// </summary>
+    public bool HasQuorum => ReachesMostSentinels || ReachesAllMembers;
+
+    /// <summary>Whether the pods of most Sentinels were reached. Their Sentinels needn't run.</summary>
+    public bool ReachesMostSentinels => IsSentinelMajority(DeclaredSentinels.Count(Reaches));
+
+    /// <summary>
+    /// Whether the pods of all members were reached. A second master may have been promoted by Sentinels that are
+    /// unreachable, so it doesn't count.
+    /// </summary>
+    public bool ReachesAllMembers =>
+        DeclaredMembers.Where(Roster.Counts).All(Reaches) && RunningMembers.Count(member => member.IsMaster) <= 1;
+
     private IEnumerable<MemberReport> TrustedMembers => Members.Where(member => !HasForeignTerm(member));
+
+    /// <summary>Whether the pod of a member or a Sentinel was reached.</summary>
+    public bool Reaches(string host) => Contacts.Contains(host) || Members.Any(member => member.Host == host)
+        || Sentinels.Any(sentinel => sentinel.Address.Host == host);
+
+    /// <summary>Whether so many Sentinels are a majority of the Sentinels that count.</summary>
+    public bool IsSentinelMajority(int count) => 2 * count > DeclaredSentinels.Count(Roster.Counts);
+
+    /// <summary>
+    /// Whether the pods that a person has confirmed to be lost may know a later term, because they elected a master
+    /// before they went off.
+    /// </summary>
+    public bool MayLostPodsBeAfter(Term term) => Roster.Lost.Count > 0 && term.Number < Roster.LostAt;
+
+    /// <summary>Names the pods that count and weren't reached, in a sentence without its full stop.</summary>
+    public string DescribeUnreachable()
+    {
+        var pods = DeclaredHosts.Where(host => Roster.Counts(host) && !Reaches(host)).ToList();
+        return pods.Count == 0 ? "Another member is a master, too" : $"Unreachable: {string.Join(", ", pods)}";
+    }
 
     /// <summary>
     /// Whether a member has just started with a later term than the serving members, although its data has never been

@@ -16,4 +16,7 @@ public sealed record SentinelReport(SentinelAddress Address, Term Term)
 
     /// <summary>Whether the Sentinel tries to promote a replica.</summary>
     public bool IsPromoting { get; init; }
+
+    /// <summary>The Sentinel's down-after-milliseconds; 0 if an agent of an earlier version has reported.</summary>
+    public int DownAfterMs { get; init; }
 }

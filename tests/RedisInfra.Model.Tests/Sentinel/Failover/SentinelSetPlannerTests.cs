@@ -78,7 +78,7 @@ public sealed class SentinelSetPlannerTests
     {
         var self = Replica("m0", s_second);
         var set = Set(s_sentinel with { IsMasterDown = true }, self, self with { Host = "m2", HasJoined = hasJoined });
-        Assert.Equal(step, StepAfterWaiting(self, set, 3_600));
+        Assert.Equal(step, StepAfterWaiting(self, set with { Contacts = ["s1"] }, 3_600));
     }
 
     [Fact]

@@ -1,0 +1,79 @@
+using RedisInfra.Model.Sentinel.Failover;
+using RedisInfra.Model.Servers;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Executes the decisions of <see cref="MasterFence"/>. The fence is only a setting of the running server, so it
+/// outlasts the agent and ends with the server.
+/// </summary>
+internal sealed class MemberFence(ServerFiles files, LocalServer server)
+{
+    private readonly Pod _pod = files.Pod;
+
+    /// <summary>A new agent can't know the last contact, and must not fence a master after one lost message.</summary>
+    private long _quorumAt = files.Pod.Time.GetTimestamp();
+
+    /// <summary>Why the server is fenced; null if it isn't.</summary>
+    public string? Reason { get; private set; }
+
+    /// <summary>Notes that nothing is wrong with the member, so that its peers aren't queried.</summary>
+    public void NoteSettled(MemberReport self) =>
+        NoteQuorum(_pod.Time.GetTimestamp(), isFromAcknowledgements: self.IsMaster);
+
+    /// <param name="self">The member.</param>
+    /// <param name="set">What the others have answered.</param>
+    /// <param name="askedAt">The timestamp before the others were asked.</param>
+    /// <param name="minReplicas">The server's min-replicas-to-write, when it was last read; null if never.</param>
+    public async Task UpdateAsync(MemberReport self, SentinelObservation set, long askedAt, int? minReplicas)
+    {
+        var mayBeMaster = self.Phase == MemberPhase.Unreachable
+            || (self.Phase == MemberPhase.Running && (self.IsMaster || self.IsSwitchingOver));
+        if (!mayBeMaster || set.HasQuorum)
+            NoteQuorum(askedAt, isFromAcknowledgements: mayBeMaster && !set.ReachesMostSentinels);
+        if (self.Phase != MemberPhase.Running)
+        {
+            Reason = mayBeMaster ? Reason : null;
+            return;
+        }
+
+        // The server may have a fence of the previous agent. A fence that somebody else has lifted is closed again.
+        var mayHaveFence = minReplicas is null or WriteFence.CutOff;
+        var isClosed = Reason is not null || (mayHaveFence && await HasFenceAsync());
+        var step = MasterFence.Next(self, set, _pod.Time.GetElapsedTime(_quorumAt));
+        if (step == FenceStep.Open && isClosed)
+            await OpenAsync(self.IsMaster ? "it is still the master" : "it is a replica");
+        else if (step == FenceStep.Close || isClosed)
+            await CloseAsync(MasterFence.Explain(self, set));
+    }
+
+    private void NoteQuorum(long timestamp, bool isFromAcknowledgements)
+    {
+        var age = isFromAcknowledgements ? MasterFence.AcknowledgementAge : TimeSpan.Zero;
+        _quorumAt = Math.Max(_quorumAt, timestamp - (long)(age.TotalSeconds * _pod.Time.TimestampFrequency));
+    }
+
+    private async Task<bool> HasFenceAsync() =>
+        WriteFence.ReplicasIn(await server.GetSettingsAsync(WriteFence.ReplicasSetting)) == WriteFence.CutOff;
+
+    private async Task CloseAsync(string reason)
+    {
+        var settings = await server.GetSettingsAsync(WriteFence.ReplicasSetting, WriteFence.LagSetting);
+        await server.SetAsync(WriteFence.ChangesToCutOff(settings));
+        if (reason != Reason)
+            _pod.Log.Write("fence", reason);
+        Reason = reason;
+    }
+
+    private async Task OpenAsync(string reason)
+    {
+        // A takeover may have replaced this fence with its own fence, which must stay.
+        if (await HasFenceAsync())
+        {
+            await server.SetAsync(WriteFence.ReplicasSetting, files.Configure(files.State).DeclaredMinReplicas());
+            _pod.Log.Write("unfence", reason);
+        }
+
+        Reason = null;
+    }
+}
