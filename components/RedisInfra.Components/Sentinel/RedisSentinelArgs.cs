@@ -46,10 +46,11 @@ public sealed class RedisSentinelArgs : RedisServerArgs
 
     /// <summary>
     /// The number of connected replicas that the master needs to accept writes (min-replicas-to-write, with
-    /// min-replicas-max-lag 10). So a master that is cut off from its replicas stops accepting writes.
+    /// min-replicas-max-lag 10). A master that is cut off is fenced with any value. Above 0, writes also stop when too
+    /// many replicas fail.
     /// </summary>
-    /// <value>0 to <see cref="ReplicasPerShard"/>; 1 unless set, and 0 with a single replica.</value>
-    [OnChange(ChangeKind.Restart)]
+    /// <value>0 to <see cref="ReplicasPerShard"/>; 0 unless set.</value>
+    [OnChange(ChangeKind.Live)]
     public int? MinReplicasToWrite { get; set; }
 
     /// <summary>Memory and CPU of each Sentinel.</summary>

@@ -18,7 +18,7 @@ internal sealed record RedisSentinelSpec(
         Quorum: args.Quorum ?? Majority(args.Sentinels),
         args.DownAfter,
         args.FailoverTimeout,
-        MinReplicasToWrite: args.MinReplicasToWrite ?? DefaultMinReplicas(args.Members),
+        MinReplicasToWrite: args.MinReplicasToWrite ?? 0,
         args.Storage,
         args.Persistence,
         args.Spread,
@@ -35,12 +35,6 @@ internal sealed record RedisSentinelSpec(
     };
 
     public static int Majority(int sentinels) => (sentinels / 2) + 1;
-
-    /// <summary>
-    /// The default of MinReplicasToWrite: 0 with a single replica, because otherwise each restart of that replica would
-    /// stop writes.
-    /// </summary>
-    public static int DefaultMinReplicas(int members) => members > 2 ? 1 : 0;
 }
 
 /// <summary>The names of the objects, computed from the spec.</summary>

@@ -11,16 +11,14 @@ internal static class SentinelConfigs
         PodScripts.Load("Pods/scripts/cli.sh", "Sentinel/scripts/sentinel");
 
     /// <summary>The redis.conf of a member. It doesn't name a master: the agent finds the master.</summary>
-    public static string Member(
-        RedisStorage storage, RedisPersistence persistence, int minReplicasToWrite, ServerConfigValues values)
+    public static string Member(RedisStorage storage, RedisPersistence persistence, ServerConfigValues values)
     {
         var conf = new RedisConf();
         conf.Network();
 
         conf.Section("Replication. Replicas copy without a delay.");
         conf.Line("repl-diskless-sync-delay", "0");
-        conf.Section("A master that is cut off stops accepting writes, which would be lost.");
-        conf.Line("min-replicas-to-write", minReplicasToWrite);
+        conf.Section("The lag up to which a replica counts for min-replicas-to-write, which is a live setting.");
         conf.Line("min-replicas-max-lag", SentinelDefaults.MaxLagSeconds);
 
         conf.Memory(values);
@@ -61,7 +59,7 @@ internal static class SentinelConfigs
         return VersionedConfig.Create(
             scope, "config", scope.Layout.WorkloadName, Labels.Create(scope.Name, "config"), "redis.conf",
             ServerConfig.ValuesOf(scope.Namespace, scope.Args).Apply(
-                values => Member(spec.Storage, spec.Persistence, spec.MinReplicasToWrite, values)),
+                values => Member(spec.Storage, spec.Persistence, values)),
             ServerConfig.Scripts);
     }
 

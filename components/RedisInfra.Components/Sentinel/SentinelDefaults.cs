@@ -45,7 +45,7 @@ internal static class SentinelDefaults
     /// <summary>The time that a proxy continues to serve after it has been removed from its Services.</summary>
     public const int ProxyDrainSeconds = 5;
 
-    public static readonly TimeSpan DownAfter = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan DownAfter = TimeSpan.FromMilliseconds(SetRoster.DefaultDownAfterMs);
     public static readonly TimeSpan MinDownAfter = TimeSpan.FromSeconds(1);
     public static readonly TimeSpan MaxDownAfter = TimeSpan.FromSeconds(60);
     public static readonly TimeSpan FailoverTimeout = TimeSpan.FromSeconds(60);

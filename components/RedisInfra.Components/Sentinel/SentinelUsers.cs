@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Components;
 
@@ -67,6 +68,8 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
             layout.WriteName, layout.ReadName, layout.SentinelName, $"*.{layout.NodesName}",
             $"*.{layout.SentinelNodesName}",
         ];
+        var settings = LiveSettings.Render(scope, scope.Args)
+            .Apply(lines => $"{lines}{WriteFence.ReplicasSetting} {scope.Spec.MinReplicasToWrite}\n");
         return PodCredentials.Declare(scope, new CredentialsContent
         {
             Pods = Labels.Text([scope.Name], Labels.NodeComponent, Labels.SentinelComponent, Labels.ProxyComponent),
@@ -75,7 +78,7 @@ internal sealed record SentinelUsers(ServerUsers Members, RedisUsers? Sentinels,
                 SystemUser.Admin, SystemUser.Provider, SystemUser.Replica, SystemUser.Sentinel, .. scope.OptionalUsers,
             ],
             UserLines = memberLines,
-            Settings = [(LiveSettings.File, LiveSettings.Render(scope, scope.Args))],
+            Settings = [(LiveSettings.File, settings)],
             SentinelUserLines = sentinelLines,
             Tls = ServerTls.Create(scope, scope.Args.Tls, services, external.Hosts),
         });

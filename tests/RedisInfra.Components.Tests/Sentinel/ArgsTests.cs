@@ -29,7 +29,7 @@ public sealed class ArgsTests
         ["Quorum"] = args => (args.Sentinels, args.Quorum) = (5, 4),
         ["DownAfter"] = args => args.DownAfter = TimeSpan.FromSeconds(20),
         ["FailoverTimeout"] = args => args.FailoverTimeout = TimeSpan.FromSeconds(200),
-        ["MinReplicasToWrite"] = args => args.MinReplicasToWrite = 0,
+        ["MinReplicasToWrite"] = args => args.MinReplicasToWrite = 1,
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
         ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
