@@ -2,6 +2,7 @@ using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Commands;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 
@@ -31,7 +32,7 @@ internal sealed class SetMember : SimulatedPod
     {
         _world = world;
         _volume = new(Files);
-        Declare(world.Persistence);
+        Declare(world.Persistence, $"{WriteFence.ReplicasSetting} {(world.NeedsReplica ? 1 : 0)}");
     }
 
     /// <summary>The host that a replica follows; null for a master.</summary>
@@ -49,6 +50,8 @@ internal sealed class SetMember : SimulatedPod
     public bool IsRunning => IsStarted && !_isLoading;
 
     public bool IsMaster => IsRunning && Upstream is null;
+
+    public bool IsFenced => IsMaster && !_world.IgnoresFences && WriteFence.IsAnyIn(Settings);
 
     public bool HasPriority => IsStarted && Settings.GetValueOrDefault("replica-priority") != "0";
 
@@ -95,7 +98,9 @@ internal sealed class SetMember : SimulatedPod
         var lacksReplica = _world.NeedsReplica && !InSyncReplicas.Any();
         if (_hasWaitingWrite || !IsMaster || HasDiskError || lacksReplica)
             return;
-        if (_world.Acknowledge(this) is { } write)
+        if (IsFenced)
+            _world.NoteFencedWrite(this);
+        else if (_world.Acknowledge(this) is { } write)
             Take(write, Position with { Offset = Position.Offset + 1 });
     }
 
@@ -188,6 +193,7 @@ internal sealed class SetMember : SimulatedPod
         {
             info.Append($"master_host:{Upstream}\nmaster_port:{PodLayout.ServerPort}\n");
             info.Append($"master_link_status:{(IsLinkUp ? "up" : "down")}\nslave_priority:{(HasPriority ? 100 : 0)}\n");
+            info.Append($"master_last_io_seconds_ago:{(IsLinkUp ? (Now - _heardAt) / 1_000 : -1)}\n");
         }
 
         foreach (var (index, replica) in Replicas.Index())

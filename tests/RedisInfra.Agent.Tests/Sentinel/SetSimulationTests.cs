@@ -1,4 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Agent.Tests.Placement;
 using RedisInfra.Model.Pods;
 using Xunit.Abstractions;
 
@@ -73,9 +74,18 @@ public sealed class SetSimulationTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Of ten seeds, one crashes the master, four stop pods as planned, and five have any faults.</summary>
+    /// <summary>
+    /// Of twenty seeds, ten have faults of nodes and zones, one crashes the master, four stop pods as planned, and five
+    /// have any faults of single pods.
+    /// </summary>
     private static void Run(SetWorld world)
     {
+        if (world.Seed % 20 >= 10)
+        {
+            new SetOnNodes(world).Run();
+            return;
+        }
+
         Start(world);
         switch (world.Seed % 10)
         {

@@ -7,7 +7,7 @@ namespace RedisInfra.Agent.Tests.Sentinel;
 internal sealed class SetWorld : World
 {
     private readonly Dictionary<SimulatedPod, long> _cutOffUntil = [];
-    private int _acknowledged;
+    private readonly List<AcknowledgedWrite> _writes = [];
     private int _replicationIds;
 
     public SetWorld(int seed) : base(seed)
@@ -40,10 +40,19 @@ internal sealed class SetWorld : World
     /// <summary>Whether min-replicas-to-write is 1.</summary>
     public bool NeedsReplica { get; }
 
-    public int DownAfter { get; init; }
+    public int DownAfter { get; set; }
 
     /// <summary>Whether crashes and partitions may cost acknowledged writes, as replication is asynchronous.</summary>
     public bool MayLoseWrites { get; set; }
+
+    /// <summary>Whether the faults are a reason to fence a master.</summary>
+    public bool MayFence { get; set; } = true;
+
+    /// <summary>Whether servers take writes although they are fenced, to show what the fence prevents.</summary>
+    public bool IgnoresFences { get; init; }
+
+    /// <summary>The member to which a second client keeps its connection, whatever the Sentinels say.</summary>
+    public SetMember? ConnectedMember { get; set; }
 
     /// <summary>Whether a crash may have cost the writes before the next one.</summary>
     public bool HasJustCrashed { get; set; }
@@ -53,7 +62,7 @@ internal sealed class SetWorld : World
         && Sentinels.All(sentinel => sentinel.Term.Master == master.Host) ? master : null;
 
     private bool IsWhole => Master is { } master && master.InSyncReplicas.Count() == Members.Length - 1
-        && Members.All(member => member.IsHealthy) && !master.HasDiskError;
+        && Members.All(member => member.IsHealthy) && !master.HasDiskError && !master.IsFenced;
 
     /// <summary>Pods that are cut off hear each other, so a partition can have any two sides.</summary>
     public override bool Connects(SimulatedPod first, SimulatedPod second) =>
@@ -73,7 +82,7 @@ internal sealed class SetWorld : World
     public void Recover()
     {
         var deadline = Now + 600_000;
-        while (!IsWhole || (_acknowledged == 0 && Master!.Data == 0))
+        while (!IsWhole || (_writes.Count == 0 && Master!.Data == 0))
         {
             if (Now > deadline)
                 throw Fail("the set doesn't recover");
@@ -86,12 +95,52 @@ internal sealed class SetWorld : World
     /// <summary>The number of a new write. A set that has lost all keys gets none, as they would hide a loss.</summary>
     public int? Acknowledge(SetMember master)
     {
-        if (!MayLoseWrites && !HasJustCrashed && master.Data != _acknowledged)
-            throw Fail($"acknowledged writes are lost: {master.Host} has {master.Data} of {_acknowledged}");
+        if (!MayLoseWrites && !HasJustCrashed && master.Data != _writes.Count)
+            throw Fail($"acknowledged writes are lost: {master.Host} has {master.Data} of {_writes.Count}");
         if (master.Data == 0 && Members.FirstOrDefault(member => member.HasKeysAnywhere) is { } other)
             throw Fail($"the keys of {other.Host} are lost: clients use {master.Host}, which has none");
         HasJustCrashed = false;
-        return master.Data > 0 || _acknowledged == 0 ? ++_acknowledged : null;
+        if (master.Data == 0 && _writes.Count > 0)
+            return null;
+        _writes.Add(new(master, Now, Previous: master.Data));
+        return _writes.Count;
+    }
+
+    public void NoteFencedWrite(SetMember master)
+    {
+        if (!MayFence)
+            throw Fail($"{master.Host} is fenced without need");
+    }
+
+    /// <summary>The acknowledged writes that the master doesn't have.</summary>
+    public List<AcknowledgedWrite> FindLostWrites()
+    {
+        HashSet<int> kept = [];
+        for (var number = Master!.Data; number > 0; number = _writes[number - 1].Previous)
+            kept.Add(number);
+        return [.. _writes.Where((_, index) => !kept.Contains(index + 1))];
+    }
+
+    /// <summary>Calls the agent of a pod, as the command line does, and waits for the reply.</summary>
+    public AgentReply Call(SimulatedPod pod, AgentCall call)
+    {
+        AgentReply? reply = null;
+        Agenda.After(0, () => _ = CallAsync());
+        while (reply is null)
+            Pass(50);
+        return reply;
+
+        async Task CallAsync()
+        {
+            try
+            {
+                reply = await pod.Agent!.Supervisor.AnswerAsync(call);
+            }
+            catch (Exception exception)
+            {
+                Fail($"the call {call} to {pod.Host} has failed: {exception}");
+            }
+        }
     }
 
     private bool IsCutOff(SimulatedPod pod) => _cutOffUntil.Count > 0 && Now < _cutOffUntil.GetValueOrDefault(pod);
@@ -104,6 +153,7 @@ internal sealed class SetWorld : World
                 pod.RunKubelet();
             foreach (var member in Members)
                 member.Tick();
+            ConnectedMember?.Write();
             var sentinel = Pick(Sentinels);
             if (FindMember(sentinel.Term.Master) is { IsRunning: true } master && sentinel.Reaches(master))
             {
@@ -117,3 +167,9 @@ internal sealed class SetWorld : World
         }
     }
 }
+
+/// <summary>A write that a client was told has succeeded. Its number is its place in the list of all writes.</summary>
+/// <param name="Master">The member that took the write.</param>
+/// <param name="At">The time of the write.</param>
+/// <param name="Previous">The number of the last write that the member had before.</param>
+internal sealed record AcknowledgedWrite(SetMember Master, long At, int Previous);

@@ -1,0 +1,71 @@
+using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Agent.Tests.Sentinel;
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Agent.Tests.Placement;
+
+/// <summary>Single cases of the fence and the calls. <see cref="SetSimulationTests"/> has random faults.</summary>
+public sealed class SetFenceSimulationTests
+{
+    [Fact]
+    public void Simulation_WhenServersIgnoreTheFence_FindsTheLoss()
+    {
+        Seeds.AllPass(0, 10, seed => new SetOnNodes(new(seed)).CutOffMaster());
+
+        Seeds.OneFailsWith(
+            "ms after the fault", seed => new SetOnNodes(new(seed) { IgnoresFences = true }).CutOffMaster());
+    }
+
+    [Fact]
+    public void Master_WhenNewPodsAreDeclaredAndDoNotExist_IsNotFenced_AlsoAfterItsAgentRestarts()
+    {
+        var world = Start(seed: 1);
+        var master = world.Master!;
+        master.MountList(PodLayout.Members, [.. world.Members.Select(member => member.Host), "m-8", "m-9"]);
+        master.MountList(PodLayout.Sentinels, Enumerable.Range(0, 7).Select(ordinal => $"s-{ordinal}"));
+
+        world.Pass(15_000);
+        master.KillAgent(1_000);
+        world.Pass(15_000);
+
+        Assert.False(master.IsFenced);
+    }
+
+    [Fact]
+    public void Master_WhenAReplicaIsGoneAndOnlyTheAgentsOfTheSentinelsRun_IsNotFenced()
+    {
+        var world = Start(seed: 2);
+        var master = world.Master!;
+
+        world.Members.First(member => member != master).Replace(60_000);
+        Array.ForEach(world.Sentinels, sentinel => sentinel.Crash(60_000));
+        world.Pass(30_000);
+
+        Assert.False(master.IsFenced);
+    }
+
+    [Fact]
+    public void SwitchOver_ToANamedReplica_LosesNoWrite_AndCanBeRepeated() => Seeds.AllPass(0, 10, seed =>
+    {
+        var world = Start(seed);
+        var master = world.Master!;
+        var replica = world.Members.Last(member => member != master);
+        var call = new AgentCall.SwitchOver(replica.Host);
+        Assert.Equal(AgentOutcome.Refused, world.Call(replica, new AgentCall.SwitchOver(null)).Outcome);
+
+        Assert.Equal(AgentOutcome.Done, world.Call(master, call).Outcome);
+        world.Pass(5_000);
+        world.Recover();
+
+        Assert.Same(replica, world.Master);
+        Assert.Equal(AgentOutcome.Done, world.Call(master, call).Outcome);
+    });
+
+    private static SetWorld Start(int seed)
+    {
+        var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };
+        world.Recover();
+        world.Pass(3_000);
+        return world;
+    }
+}
