@@ -10,9 +10,12 @@ internal sealed record CliResult(int Exit, string Output)
     /// Whether status has found nothing, except the full syncs that a test's own faults have caused. Status reports
     /// those for ten minutes.
     /// </summary>
-    public bool HasHealed => Exit is 0 or 3 && Output.Split('\n')
+    public bool HasHealed => HasNoProblemExcept("RI4948");
+
+    /// <summary>Whether status is ok, or only at risk with these codes.</summary>
+    public bool HasNoProblemExcept(params string[] risks) => Exit is 0 or 3 && Output.Split('\n')
         .Where(line => line.TrimEnd().EndsWith("(at risk)", StringComparison.Ordinal))
-        .All(line => line.StartsWith("RI4948", StringComparison.Ordinal));
+        .All(line => risks.Any(code => line.StartsWith(code, StringComparison.Ordinal)));
 
     public CliResult Succeeded()
     {

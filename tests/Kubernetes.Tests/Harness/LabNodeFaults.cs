@@ -4,11 +4,13 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Harness;
 
 /// <summary>
-/// The operations of <c>redisinfra lab node</c> on one node. Disposing of it undoes them, and removes a node that it
-/// has added. Pods of all tests would notice, so only tests of <see cref="WholeLabCollection"/> may use it.
+/// The operations of <c>redisinfra lab node</c> and of kubectl on one node. Disposing of it undoes them, and removes a
+/// node that it has added. Pods of all tests would notice, so only tests of <see cref="WholeLabCollection"/> may use
+/// it.
 /// </summary>
 internal sealed class LabNodeFaults : IAsyncDisposable
 {
+    private const string OutOfService = "node.kubernetes.io/out-of-service";
     private readonly ConcurrentQueue<string> _output = new();
     private readonly LabNode _node;
     private bool _isAdded;
@@ -37,6 +39,23 @@ internal sealed class LabNodeFaults : IAsyncDisposable
 
     public Task RemoveAsync() => SucceedAsync(_node.RemoveAsync(default));
 
+    /// <summary>Cordons the node, and evicts its pods as their disruption budgets allow.</summary>
+    public Task DrainAsync() =>
+        Lab.KubectlAsync("drain", Name, "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=240s");
+
+    public Task UncordonAsync() => Lab.KubectlAsync("uncordon", Name);
+
+    /// <summary>Tells Kubernetes that the machine is off.</summary>
+    public Task TaintOutOfServiceAsync() =>
+        Lab.KubectlAsync("taint", "node", Name, $"{OutOfService}=nodeshutdown:NoExecute", "--overwrite");
+
+    /// <summary>Does nothing if the node doesn't have the taint.</summary>
+    public Task UntaintAsync() => Lab.TryKubectlAsync("taint", "node", Name, $"{OutOfService}-");
+
+    /// <summary>Waits until Kubernetes has noticed that the node is off or cut off, which takes about 40 s.</summary>
+    public Task WaitUntilNotReadyAsync() =>
+        Lab.KubectlAsync("wait", $"node/{Name}", "--for=condition=Ready=Unknown", "--timeout=120s");
+
     public async ValueTask DisposeAsync()
     {
         if (_isAdded)
@@ -45,6 +64,8 @@ internal sealed class LabNodeFaults : IAsyncDisposable
             return;
         }
 
+        await UntaintAsync();
+        await Lab.TryKubectlAsync("uncordon", Name);
         await HealAsync();
         await PowerOnAsync();
     }

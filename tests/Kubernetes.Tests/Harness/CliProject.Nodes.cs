@@ -1,0 +1,94 @@
+using System.Text;
+
+namespace Kubernetes.Tests.Harness;
+
+// What tests with node faults need: the places of pods, the return to health, and a report that explains a failure.
+internal sealed partial class CliProject
+{
+    private const string RepeatedFullSyncs = "RI4948";
+    private const string SinglePointOfFailure = "RI4985";
+
+    /// <summary>Each call of status takes seconds of CPU time, and load causes failovers.</summary>
+    private static readonly TimeSpan s_statusPause = TimeSpan.FromSeconds(10);
+
+    /// <summary>The pods with these labels, also pending and terminating ones, but not completed ones.</summary>
+    public async Task<IReadOnlyList<NodePod>> NodePodsAsync(string labels = "") =>
+    [
+        .. from pod in await ListAsync("Pod", labels)
+           where (string?)pod["status"]!["phase"] != "Succeeded"
+           let metadata = pod["metadata"]!
+           let isRunning = metadata["deletionTimestamp"] is null && pod["status"]!["conditions"] is not null
+           select new NodePod(
+               (string)metadata["name"]!,
+               (string?)metadata["labels"]?["app.kubernetes.io/component"] ?? "",
+               (string?)pod["spec"]!["nodeName"] ?? "",
+               (string?)pod["status"]!["podIP"] ?? "",
+               isRunning && IsReady(pod)),
+    ];
+
+    /// <summary>Waits until all pods work. The masters may still be in the wrong places.</summary>
+    public Task WaitUntilWholeAsync() => WaitForStatusAsync(Poll.Healing, RepeatedFullSyncs, SinglePointOfFailure);
+
+    /// <summary>
+    /// Waits until <c>status</c> is ok, which may need the agents to spread the masters. The full syncs that the test's
+    /// own faults have caused don't count, because status reports them for ten minutes.
+    /// </summary>
+    public Task WaitUntilOkAsync() => WaitForStatusAsync(TimeSpan.FromMinutes(7), RepeatedFullSyncs);
+
+    /// <summary>Runs the steps of a test, and prints the report if they fail. Undo faults outside of it.</summary>
+    public async Task ReportOnFailureAsync(Func<Task> steps)
+    {
+        var startedAt = Timeline.Now;
+        try
+        {
+            await steps();
+        }
+        catch (Exception failure)
+        {
+            Timeline.Print($"failed: {failure.Message}");
+            Console.WriteLine(await ReportAsync(startedAt));
+            throw;
+        }
+    }
+
+    /// <summary>The nodes, the pods, <c>status</c>, and the last lines that each container logged since then.</summary>
+    public async Task<string> ReportAsync(DateTimeOffset since)
+    {
+        var report = new StringBuilder();
+        var nodes = await Lab.TryKubectlAsync("get", "nodes");
+        var pods = await Lab.TryKubectlAsync("-n", Namespace, "get", "pods", "-o", "wide");
+        report.AppendLine(nodes.Output).AppendLine(pods.Output);
+        report.AppendLine((await RunAsync("status")).Output);
+
+        // A node that is off or cut off doesn't answer, so all pods are asked at the same time.
+        var logs = await Task.WhenAll((await NodePodsAsync()).Select(pod => Lab.TryKubectlAsync(
+            "-n", Namespace, "logs", pod.Name, "--all-containers", "--prefix", "--timestamps", "--ignore-errors",
+            "--tail=80", $"--since-time={since:yyyy-MM-ddTHH:mm:ss}Z", "--request-timeout=20s")));
+        return report.AppendJoin('\n', logs.Select(log => log.Output)).ToString();
+    }
+
+    private async Task WaitForStatusAsync(TimeSpan limit, params string[] acceptedRisks)
+    {
+        var problem = "";
+        await Poll.UntilAsync(
+            async () =>
+            {
+                var unready = (await NodePodsAsync()).Where(pod => !pod.IsReady).Select(pod => pod.Name).ToList();
+                if (unready.Count > 0)
+                {
+                    problem = $"ready pods {string.Join(' ', unready)}";
+                    await Task.Delay(TimeSpan.FromSeconds(1));
+                    return false;
+                }
+
+                var status = await RunAsync("status");
+                if (status.HasNoProblemExcept(acceptedRisks))
+                    return true;
+
+                problem = $"a good status, but it is:\n{status.Output}";
+                await Task.Delay(s_statusPause);
+                return false;
+            },
+            limit, () => problem);
+    }
+}
