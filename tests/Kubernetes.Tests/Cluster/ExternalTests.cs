@@ -18,7 +18,9 @@ public sealed class ExternalTests : ProjectFixture
         await using var applications = await Applications.OutsideAsync(Project, "balanced/external", "ports/external");
 
         await UpAsync(shards: 4);
-        await Project.DeletePodsAsync("balanced-3-0", "ports-3-0");
+        await Project.DeletePodsAsync(
+            (await new LiveCluster(Project, "balanced").ShardAsync(3)).Master,
+            (await new LiveCluster(Project, "ports").ShardAsync(3)).Master);
         await applications.GoOnAsync();
         await UpAsync(shards: 3);
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();

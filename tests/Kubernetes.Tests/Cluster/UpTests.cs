@@ -97,6 +97,8 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
             await workload.GoesOnAsync(Poll.Healing);
         }
 
+        // The deletions may have crowded the masters, and other tests expect that up has nothing to do.
+        (await Project.UpAsync()).Succeeded();
         Assert.Empty(await workload.FindLostAsync());
     }
 

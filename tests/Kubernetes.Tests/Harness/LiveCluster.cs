@@ -39,6 +39,15 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
         return [.. masters.Order(StringComparer.Ordinal)];
     }
 
+    /// <summary>The pods of a shard with one replica. Either may be the master. It also works with TLS.</summary>
+    public async Task<(string Master, string Replica)> ShardAsync(int shard)
+    {
+        var first = $"{name}-{shard}-0";
+        var second = $"{name}-{shard}-1";
+        var isFirstMaster = (await project.RedisAsync(first, "ROLE")).StartsWith("master", StringComparison.Ordinal);
+        return isFirstMaster ? (first, second) : (second, first);
+    }
+
     public async Task<string> PasswordAsync() => _password ??= await project.SecretAsync($"{name}-auth", "password");
 
     public async Task<RespConnection> ConnectAsync(string address, int port = RedisPort)

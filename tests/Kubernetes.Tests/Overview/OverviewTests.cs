@@ -30,8 +30,9 @@ public sealed class OverviewTests : ProjectFixture
         await using var zookeeperWriter = await ZookeeperWorkload.StartAsync(await ConnectToZookeeperAsync());
         await ClientsGoOnAsync();
 
-        // The fault. These pods have the first master of each Redis deployment. All recover without an update.
-        await Project.ReplacePodsAsync("orders-0-0", "sessions-0", "counters-0", "cache-main-0", "locks-0");
+        // The fault. These pods have a master of each Redis deployment. All recover without an update.
+        var clusterMaster = (await new LiveCluster(Project, "orders").ShardAsync(0)).Master;
+        await Project.ReplacePodsAsync(clusterMaster, "sessions-0", "counters-0", "cache-main-0", "locks-0");
         await ClientsGoOnAsync();
         await Project.WaitUntilHealthyAsync();
 

@@ -5,7 +5,6 @@ namespace Kubernetes.Tests.Reliability;
 [Trait("Category", "Soak")]
 public sealed class FaultTests : ClusterTrial
 {
-    private const string Master = "orders-0-0";
     private static readonly TimeSpan s_fault = TimeSpan.FromSeconds(30);
 
     [LabTheory]
@@ -13,8 +12,11 @@ public sealed class FaultTests : ClusterTrial
     [InlineData("both pods of a shard are deleted", 2)]
     [InlineData("all pods are deleted", 6)]
     public Task Pods_Deleted_ComeBackWithEveryKey(string fault, int count) => ThroughAsync(
-        $"fault: {fault}", 0,
-        () => Project.KubectlAsync(["delete", "pod", .. LiveCluster.Pods.Take(count), "--wait=false"]));
+        $"fault: {fault}", 0, async () =>
+        {
+            var pods = LiveCluster.Pods.Prepend(await MasterAsync()).Distinct();
+            await Project.KubectlAsync(["delete", "pod", .. pods.Take(count), "--wait=false"]);
+        });
 
     [LabFact]
     public Task Masters_AllKilled_Heal() => ThroughAsync("fault: all masters are killed", 3 * NotReplicated, async () =>
@@ -28,9 +30,10 @@ public sealed class FaultTests : ClusterTrial
     public Task Master_OutOfMemory_Heals() => ThroughAsync(
         "fault: the kernel kills a master for its memory", NotReplicated, async () =>
         {
+            var master = await MasterAsync();
             await Project.RedisAsync(
-                Master, "EVAL 'local s = \"x\" for i = 1, 29 do s = s .. s end' 0 > /dev/null 2>&1 &");
-            await RestartsAsync("OOMKilled");
+                master, "EVAL 'local s = \"x\" for i = 1, 29 do s = s .. s end' 0 > /dev/null 2>&1 &");
+            await RestartsAsync(master, "OOMKilled");
         });
 
     [LabTheory]
@@ -39,7 +42,7 @@ public sealed class FaultTests : ClusterTrial
     public Task Master_SilentForAWhile_Heals(string fault, bool isLink) =>
         ThroughAsync($"fault: {fault}", NotReplicated, async () =>
         {
-            var master = await Project.UidAsync(Master);
+            var master = await Project.UidAsync(await MasterAsync());
             await using (isLink ? await PodFaults.CutLinkAsync(master) : await PodFaults.StopProcessAsync(master))
                 await Task.Delay(s_fault);
         });
@@ -48,8 +51,9 @@ public sealed class FaultTests : ClusterTrial
     public Task Master_DamagedFile_CopiesFromItsReplica() => ThroughAsync(
         "fault: a master's append-only file is damaged", NotReplicated, async () =>
         {
-            await PodFaults.DamageAsync(Project, Master);
-            var volume = await Project.VolumeAsync(Master);
+            var master = await MasterAsync();
+            await PodFaults.DamageAsync(Project, master);
+            var volume = await Project.VolumeAsync(master);
             await Poll.UntilAsync(
                 () => Task.FromResult(Directory.GetDirectories(volume, "damaged-*").Length == 1), Poll.Healing,
                 () => "the damaged files are kept");
@@ -61,7 +65,7 @@ public sealed class FaultTests : ClusterTrial
         Project.Write(claims: Disks);
         return ThroughAsync("fault: a master's disk is full for 30 s", 0, async () =>
         {
-            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync(Master)))
+            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync(await MasterAsync())))
                 await Task.Delay(s_fault);
         });
     }
@@ -72,9 +76,10 @@ public sealed class FaultTests : ClusterTrial
         Project.Write(claims: Disks);
         return ThroughAsync("fault: a master's disk stalls 10 times for 3 s", 0, async () =>
         {
+            var volume = await Project.VolumeAsync(await MasterAsync());
             for (var stall = 0; stall < 10; stall++)
             {
-                await using (await PodFaults.FreezeDiskAsync(await Project.VolumeAsync(Master)))
+                await using (await PodFaults.FreezeDiskAsync(volume))
                     await Task.Delay(s_fault / 10);
             }
         });
@@ -115,16 +120,19 @@ public sealed class FaultTests : ClusterTrial
         Project.Write(Image("7.2"));
         await ThroughAsync("fault: a master's clock jumps an hour ahead, and back", NotReplicated, async () =>
         {
-            await Project.ShellAsync(Master, "touch /tmp/clock-ahead");
+            var master = await MasterAsync();
+            await Project.ShellAsync(master, "touch /tmp/clock-ahead");
             await Task.Delay(s_fault / 2);
-            var seconds = long.Parse((await Project.RedisAsync(Master, "TIME")).Split('\n')[0]);
+            var seconds = long.Parse((await Project.RedisAsync(master, "TIME")).Split('\n')[0]);
             Assert.InRange(seconds - TimeProvider.System.GetUtcNow().ToUnixTimeSeconds(), 3000, 4000);
-            await Project.ShellAsync(Master, "rm /tmp/clock-ahead");
+            await Project.ShellAsync(master, "rm /tmp/clock-ahead");
             await Task.Delay(s_fault / 2);
         });
     }
 
-    private Task RestartsAsync(string reason) => Poll.UntilAsync(
-        async () => (await Project.KubectlAsync("get", "pod", Master, "-o", "jsonpath={.status}")).Contains(reason),
+    private async Task<string> MasterAsync() => (await Cluster.ShardAsync(0)).Master;
+
+    private Task RestartsAsync(string pod, string reason) => Poll.UntilAsync(
+        async () => (await Project.KubectlAsync("get", "pod", pod, "-o", "jsonpath={.status}")).Contains(reason),
         Poll.Healing, () => reason);
 }

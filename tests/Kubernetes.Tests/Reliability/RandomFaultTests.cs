@@ -13,7 +13,8 @@ public sealed class RandomFaultTests : ClusterTrial
     {
         var random = new Random(20);
         // With the default, a fault would end before a replica takes over.
-        Project.Write("nodeTimeout: 5s", claims: Disks);
+        // The faults leave the masters anywhere, and the preview at the end must not plan switchovers for that.
+        Project.Write("nodeTimeout: 5s\n      spreadMasters: false", claims: Disks);
         await ThroughAsync("fault: a random one every 20 s, for 30 min", Faults * NotReplicated, async () =>
         {
             for (var number = 0; number < Faults; number++)

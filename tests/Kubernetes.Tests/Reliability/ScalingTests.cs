@@ -36,16 +36,17 @@ public sealed class ScalingTests : ClusterTrial
     [LabFact]
     public Task Out_DeadReplica_EndsAsDeclared() => ScaleAsync("a replica is dead", async () =>
     {
-        await using (await PodFaults.KeepDeadAsync(Project, "orders-1-1"))
+        await using (await PodFaults.KeepDeadAsync(Project, (await Cluster.ShardAsync(1)).Replica))
             (await UpAsync(shards: "4")).Says("RI3033", "4,096 slots");
     });
 
     [LabFact]
     public Task Out_PodsEvicted_EndsAsDeclared() => ScaleAsync("two masters are evicted meanwhile", async () =>
     {
+        var source = (await Cluster.ShardAsync(0)).Master;
         await using var run = await StartAsync("4");
         await HasSlotsAsync(count => count > 0);
-        await Project.DeletePodsAsync("orders-0-0", New);
+        await Project.DeletePodsAsync(source, New);
         (await run.EndAsync(CliProject.Limit)).Succeeded();
     });
 
@@ -68,7 +69,8 @@ public sealed class ScalingTests : ClusterTrial
         Project.Write(claims: Disks);
         return ThroughAsync("scaling: a master's disk is full", 0, async () =>
         {
-            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync("orders-0-0")))
+            var master = (await Cluster.ShardAsync(0)).Master;
+            await using (await PodFaults.FillDiskAsync(await Project.VolumeAsync(master)))
                 await UpAsync(shards: "4", claims: Disks);
             await UpAsync(claims: Disks);
         });

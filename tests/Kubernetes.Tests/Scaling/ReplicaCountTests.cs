@@ -4,7 +4,8 @@ namespace Kubernetes.Tests.Scaling;
 
 /// <summary>
 /// Replicas come and go in two clusters while clients write. "orders" has a StatefulSet for each shard. "single" has
-/// one StatefulSet, which numbers all pods consecutively, and also gets and loses a shard.
+/// one StatefulSet, which numbers all pods consecutively, and also gets and loses a shard. The plans of "single"
+/// depend on which pods are masters, so its masters aren't spread.
 /// </summary>
 public sealed class ReplicaCountTests : ProjectFixture
 {
@@ -60,6 +61,7 @@ public sealed class ReplicaCountTests : ProjectFixture
         single:
           topology: cluster
           workload: single
+          spreadMasters: false
           shards: {{shardsOfSingle}}
           replicasPerShard: {{replicas}}
           {{Small}}

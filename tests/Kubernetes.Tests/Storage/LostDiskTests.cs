@@ -21,17 +21,20 @@ public sealed class LostDiskTests
                 await client.SetAsync($"key:{i}", $"{i}");
         }
 
-        foreach (var pod in (string[])["orders-1-1", "orders-2-0"])
-        {
-            await project.LoseDiskAsync(pod);
-            (await project.RunAsync("up", "--yes")).Succeeded();
-            await cluster.IsWholeAsync(Poll.Healing);
-        }
+        await LosesItsDiskAsync((await cluster.ShardAsync(1)).Replica);
+        await LosesItsDiskAsync((await cluster.ShardAsync(2)).Master);
 
         await KeepsClaimsAsync(project, "data-orders-", LiveCluster.Members);
         await using var reader = new KeyClient(cluster);
         for (var i = 0; i < Keys; i++)
             Assert.Equal($"{i}", await reader.GetAsync($"key:{i}"));
+
+        async Task LosesItsDiskAsync(string pod)
+        {
+            await project.LoseDiskAsync(pod);
+            (await project.RunAsync("up", "--yes")).Succeeded();
+            await cluster.IsWholeAsync(Poll.Healing);
+        }
     }
 
     [LabFact]

@@ -16,7 +16,8 @@ public sealed class ValkeyTests : ProjectFixture
         await using var applications = await Applications.InsideAsync(Project, Connections);
         await applications.GoOnAsync();
 
-        await Project.ReplacePodsAsync([.. Names.Select(FirstPod)]);
+        var clusterMaster = (await new LiveCluster(Project, "cluster").ShardAsync(0)).Master;
+        await Project.ReplacePodsAsync([clusterMaster, .. Names.Where(name => name != "cluster").Select(FirstPod)]);
         await applications.GoOnAsync();
         await Project.WaitUntilHealthyAsync();
 
