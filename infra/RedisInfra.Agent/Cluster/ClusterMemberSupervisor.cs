@@ -9,7 +9,7 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// Supervises a member of a Redis Cluster. It holds the server back until <see cref="StartPlanner"/> allows the start.
-/// While all is well, it queries no other member.
+/// While all is well, only the <see cref="SpreadCoordinator"/> queries other members, once an hour.
 /// </summary>
 internal sealed class ClusterMemberSupervisor : ServerSupervisor
 {
@@ -29,6 +29,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterFiles _clusterFiles;
     private readonly ClusterPeers _peers;
     private readonly ClusterActions _actions;
+    private readonly RoleReporter _roles;
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
     private readonly CopyWatcher _copy;
@@ -42,7 +43,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _clusterFiles = Files.Cluster;
         _peers = new ClusterPeers(Files);
         _actions = new ClusterActions(pod, _clusterFiles, _peers);
-        _responder = new ClusterResponder(Files, Server, () => _state.StatusWithoutServer, Wake);
+        _roles = new RoleReporter(Files, Server);
+        _responder = new ClusterResponder(Files, Server, _roles, () => _state.StatusWithoutServer, Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions);
         _copy = new CopyWatcher(Files, Server, _peers);
     }
@@ -67,7 +69,11 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     protected override string? OtherCopy => _state.OtherCopy;
 
     public override async Task RunAsync() => await await Task.WhenAny(
-        _responder.ListenAsync(), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync());
+        _responder.ListenAsync(), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
+        new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
+
+    public override Task<AgentReply> AnswerAsync(AgentCall call) =>
+        call is AgentCall.HoldRoles hold ? Task.FromResult(_roles.Hold(hold)) : base.AnswerAsync(call);
 
     /// <summary>
     /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and
@@ -99,6 +105,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         {
             // The member's role must also be supervised while Redis refuses a setting.
             isBusy = await SuperviseRoleAsync();
+            _roles.Track(isCurrentCopy: Status.IsReady);
         }
 
         if (_state is { HasQueriedPeers: true, StoppedAt: { } stoppedAt })

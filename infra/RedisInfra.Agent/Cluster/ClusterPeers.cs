@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
@@ -64,6 +65,19 @@ internal sealed class ClusterPeers(ServerFiles files)
             ? answer.ClusterMember
             : await Requests.TryAsync(_pod.Time, timeout, deadline => QueryServerAsync(host, null, deadline));
         return status?.ToReport(files.Access.PingSeconds);
+    }
+
+    /// <returns>Null if the member's agent doesn't answer, or is from a version that doesn't spread masters.</returns>
+    public async Task<AgentRoleReport?> QueryRoleAsync(string host, bool checksClients, TimeSpan timeout)
+    {
+        var question = new PeerMessage(_pod.Host) { AsksForRole = true, ChecksClients = checksClients };
+        var answer = await Requests.TryAsync(
+            _pod.Time, timeout,
+            deadline => _pod.QueryPeerAsync(EndPointOf(host, PodLayout.PeerPort), question, deadline));
+        if (answer?.Host != host)
+            return null;
+        _tickets[host] = answer.Ticket;
+        return answer.Role;
     }
 
     private async Task<PeerMessage?> QueryAgentAsync(

@@ -8,10 +8,12 @@ namespace RedisInfra.Agent;
 /// <summary>Answers the agents of other members of the cluster, and executes their failover orders.</summary>
 /// <param name="files">The files of this pod's server.</param>
 /// <param name="server">This pod's server.</param>
+/// <param name="roles">Answers the agent that spreads the masters.</param>
 /// <param name="statusWithoutServer">What is reported while the server doesn't answer.</param>
 /// <param name="wake">Called after an order.</param>
 internal sealed class ClusterResponder(
-    ServerFiles files, LocalServer server, Func<ClusterMemberStatus> statusWithoutServer, Action wake)
+    ServerFiles files, LocalServer server, RoleReporter roles, Func<ClusterMemberStatus> statusWithoutServer,
+    Action wake)
 {
     /// <summary>Shorter than the one second for which other agents wait for an answer.</summary>
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromMilliseconds(800);
@@ -33,10 +35,13 @@ internal sealed class ClusterResponder(
 
     private async Task<PeerMessage> AnswerAsync(PeerMessage question)
     {
+        if (question.AsksForRole)
+            return new(_pod.Host) { Role = await roles.ReportAsync(question.ChecksClients), Ticket = _ticket };
+
         if (question.Order is { } order && order.Ticket == _ticket)
         {
             _ticket = NewTicket();
-            _pod.Log.Write($"{order.Step}", "the agent of its master asks for it");
+            _pod.Log.Write($"{order.Step}", $"the agent of {question.Host} asks for it");
             await server.SendAsync(FailoverOrder.CommandFor(order.Step));
             _ = ReopenSlotsAsync(order.Migrating);
             wake();

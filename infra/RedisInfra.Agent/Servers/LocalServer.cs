@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
@@ -152,6 +153,30 @@ internal sealed class LocalServer(ServerFiles files)
             async deadline => await _pod.Network.ExchangeAsync(Socket, commands, deadline));
         if (replies?.Contains("-NOPERM", StringComparison.Ordinal) is true)
             await RestoreUserAsync();
+    }
+
+    /// <summary>
+    /// Whether a line of CLIENT LIST matches. The list is read line by line on a connection of its own, because the
+    /// whole list of a busy server wouldn't fit into the agent's memory.
+    /// </summary>
+    /// <exception cref="IOException">The server hasn't sent the whole list.</exception>
+    public async Task<bool> HasClientAsync(Func<string, bool> matches, CancellationToken cancellationToken)
+    {
+        await using var stream = await _pod.Network.ConnectAsync(Socket, cancellationToken);
+        var commands = $"AUTH {ServerConfiguration.AgentUser} {files.State.Password}\r\nCLIENT LIST\r\nQUIT\r\n";
+        await stream.WriteAsync(Encoding.ASCII.GetBytes(commands), cancellationToken);
+        using var reader = new StreamReader(stream);
+        var hasListBegun = false;
+        while (await reader.ReadLineAsync(cancellationToken) is { } line)
+        {
+            if (matches(line))
+                return true;
+            if (hasListBegun && line == "+OK")
+                return false;
+            hasListBegun |= line.StartsWith("id=", StringComparison.Ordinal);
+        }
+
+        throw new IOException("the server doesn't list its clients");
     }
 
     /// <summary>Opens another connection, which the server counts and refuses like any new client.</summary>

@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Rollout;
 /// command, also expiry and eviction, so all servers with one replication id have the same keys at the same offset.
 /// </summary>
 /// <param name="HasOneDatabase">Whether all keys are known to be in the same database.</param>
-internal sealed record KeySample(string ReplicationId, long Offset, long Keys, bool HasOneDatabase)
+public sealed record KeySample(string ReplicationId, long Offset, long Keys, bool HasOneDatabase)
 {
     /// <summary>The size of FLUSHDB, the shortest command that changes keys. A PING has 14 bytes.</summary>
     private const int MinWriteBytes = 17;

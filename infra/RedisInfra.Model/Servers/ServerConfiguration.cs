@@ -62,7 +62,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
         ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +client|kill +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
-            + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|pause",
+            + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|pause +client|list",
         _ => ServerRules,
     };
 

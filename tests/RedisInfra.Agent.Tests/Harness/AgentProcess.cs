@@ -78,6 +78,7 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
         "POD_NAME" or PodLayout.Host => _pod.Host,
         PodLayout.PodIp => _pod.Ip,
         PodLayout.MasterName => "main",
+        PodLayout.NodeName => _pod.NodeName,
         _ => null,
     };
 

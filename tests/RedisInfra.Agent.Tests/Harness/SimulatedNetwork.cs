@@ -27,9 +27,13 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
         return world.FindPod(host)?.Address ?? throw new SocketException((int)SocketError.HostNotFound);
     }
 
-    /// <summary>Only used to make a replica confirm its offset, which simulated masters always know.</summary>
+    /// <summary>
+    /// Used to list clients, and to make a replica confirm its offset, which simulated masters always know.
+    /// </summary>
     public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken) =>
-        Task.FromException<Stream>(Refused);
+        pod.ClientList is { } clients
+            ? Task.FromResult<Stream>(new CannedReplies($"+OK\r\n${clients.Length}\r\n{clients}\r\n+OK\r\n"))
+            : Task.FromException<Stream>(Refused);
 
     public async Task<IRedisConnection> ConnectToRedisAsync(
         EndPoint endPoint, string name, Login login, TlsSettings? tls, CancellationToken cancellationToken)

@@ -67,6 +67,11 @@ internal abstract class SimulatedPod
 
     public virtual bool HasAofOpen => false;
 
+    public virtual string? NodeName => null;
+
+    /// <summary>The server's reply to CLIENT LIST; null if it refuses connections for raw commands.</summary>
+    public virtual string? ClientList => null;
+
     protected long Now => _world.Now;
 
     protected Dictionary<string, string> Settings { get; private set; } = [];

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -20,7 +21,7 @@ namespace RedisInfra.Admin.Cluster.Migration;
 /// </summary>
 internal sealed class MigrationLock : INodes
 {
-    private const string Prefix = "redisinfra-move:";
+    private const string Prefix = HoldingClients.RunPrefix;
     private static readonly TimeSpan s_leaveTimeout = TimeSpan.FromSeconds(2);
     private readonly INodes _nodes;
     private readonly MoveOptions _options;

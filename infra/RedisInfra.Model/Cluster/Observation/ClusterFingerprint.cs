@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
@@ -48,6 +49,23 @@ public static class ClusterFingerprint
             .OrderBy(shard => shard.Key).Select(shard => string.Create(CultureInfo.InvariantCulture,
                 $"{shard.Key} {shard.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))}\n"));
         return Digest(string.Concat(shards)).ToString("x16", CultureInfo.InvariantCulture);
+    }
+
+    /// <summary>The digest of the roles and slots in a view. Members that agree have the same digest.</summary>
+    internal static string OfRoles(IEnumerable<NodeRecord> view) =>
+        DigestOfLines(view, line => $"{line.Id} {line.Master} {line.IsFailing} {line.Slots}");
+
+    /// <summary>The digest of the addresses in a view. A member announces another address after each start.</summary>
+    internal static string OfAddresses(IEnumerable<NodeRecord> view) =>
+        DigestOfLines(view, line => $"{line.Id} {line.Ip} {line.BusPort}");
+
+    /// <summary>Adds the digests of the lines, because each member lists them in another order.</summary>
+    private static string DigestOfLines(IEnumerable<NodeRecord> view, Func<NodeRecord, string> format)
+    {
+        ulong sum = 0;
+        foreach (var line in view)
+            sum = unchecked(sum + Digest(format(line)));
+        return sum.ToString("x16", CultureInfo.InvariantCulture);
     }
 
     private static ulong Digest(string text)

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.Slots;
+
+namespace RedisInfra.Model.Placement.Spreading;
+
+/// <summary>
+/// Decides when the masters of a Redis Cluster are spread, and which replicas <see cref="MasterSpread"/> may use.
+/// SpreadSimulationTests runs this planner in the agents.
+/// </summary>
+public static class SpreadPlanner
+{
+    /// <summary>
+    /// How long all members must have been ready before an agent acts. The next pod of a node upgrade usually stops
+    /// sooner, and would undo the switchover.
+    /// </summary>
+    internal static readonly TimeSpan CalmTime = TimeSpan.FromMinutes(2);
+
+    /// <summary>
+    /// The switchovers that remove single points of failure. There are none while slots move, or unless the masters of
+    /// all slots have answered and have known places.
+    /// </summary>
+    /// <param name="members">The members that have answered, by their names.</param>
+    public static ImmutableArray<PlannedSwitchover> Plan(IReadOnlyDictionary<string, RoleReport> members)
+    {
+        var placed = members.Where(member => member.Value.Place is not null).ToList();
+        var knowsAllMasters = placed.Sum(member => member.Value.Slots) == SlotRange.SlotCount;
+        if (!knowsAllMasters || members.Values.Any(member => member.IsMovingSlots))
+            return [];
+
+        var replicasOf = placed.ToLookup(member => member.Value.MasterId);
+        var shards = new List<PlacedShard>();
+        foreach (var master in placed.Where(member => member.Value.Slots > 0))
+        {
+            var successors = replicasOf[master.Value.Id].Where(replica => replica.Value.CanReplace(master.Value));
+            shards.Add(new(ToPod(master), [.. successors.Select(ToPod)]));
+        }
+
+        return MasterSpread.Plan(shards).Switchovers;
+
+        static PlacedPod ToPod(KeyValuePair<string, RoleReport> member) => new(member.Key, member.Value.Place!);
+    }
+
+    /// <summary>Only the agent of the master of slot 0 spreads the masters, so no two agents act at once.</summary>
+    internal static bool IsCoordinator(NodeTable known) => known.Self is { } self && self.Slots.Contains(0);
+
+    /// <summary>The decision of the coordinator.</summary>
+    /// <param name="known">What the coordinator's server knows.</param>
+    /// <param name="hosts">All declared members.</param>
+    /// <param name="answers">The reports of the hosts that have answered.</param>
+    internal static SpreadDecision Next(
+        NodeTable known, IReadOnlyList<string> hosts, IReadOnlyDictionary<string, AgentRoleReport> answers)
+    {
+        if (FindObstacle(known, hosts, answers) is { } obstacle)
+            return new SpreadDecision.Wait(obstacle);
+        var plan = Plan(answers.ToDictionary(answer => answer.Key, answer => answer.Value.Role));
+        return plan.IsEmpty ? new SpreadDecision.Settled() : new SpreadDecision.SwitchOver(plan[0]);
+    }
+
+    /// <summary>What the coordinator's own server has against a switchover; null if nothing.</summary>
+    internal static string? FindObstacle(NodeTable known, int declaredMembers)
+    {
+        if (known.Lines.Count != declaredMembers)
+            return "the cluster has other members than are declared";
+        return known.Lines.Any(line => line.IsFailing) ? "a member has failed" : null;
+    }
+
+    /// <summary>What the answer of one member has against a switchover; null if nothing.</summary>
+    /// <param name="view">The coordinator's <see cref="AgentRoleReport.View"/>.</param>
+    internal static string? FindObstacle(string host, AgentRoleReport? answer, string view) => answer switch
+    {
+        null => $"{host} doesn't answer",
+        { IsHeld: true } => $"an update, a backup or a command holds the roles at {host}",
+        { IsLeaving: true } => $"{host} is about to stop",
+        { Role.IsMovingSlots: true } => $"{host} moves slots",
+        { Role.Place: null } => $"the zone of {host} is unknown until the next up",
+        _ when answer.View != view => $"{host} knows other roles or slots",
+        _ when !answer.Role.IsConnected || answer.ReadyFor < CalmTime => $"{host} hasn't been ready for long",
+        _ => null,
+    };
+
+    private static string? FindObstacle(
+        NodeTable known, IReadOnlyList<string> hosts, IReadOnlyDictionary<string, AgentRoleReport> answers)
+    {
+        var view = ClusterFingerprint.OfRoles(known.Lines);
+        var ofMembers = hosts.Select(host => FindObstacle(host, answers.GetValueOrDefault(host), view));
+        return FindObstacle(known, hosts.Count) ?? ofMembers.FirstOrDefault(obstacle => obstacle is not null);
+    }
+}
