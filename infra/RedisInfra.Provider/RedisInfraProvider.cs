@@ -7,6 +7,7 @@ using RedisInfra.Provider.Construction;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Monitoring;
 using RedisInfra.Provider.Network;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Rollout;
@@ -29,6 +30,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     private readonly Dictionary<string, IResource> _resources;
     private readonly DriftCheck _drift;
     private readonly IdentityGuard _guard;
+    private readonly RoleHolds _holds;
 
     /// <param name="engine">Receives the messages.</param>
     /// <param name="environment">The provider's environment.</param>
@@ -74,6 +76,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         ];
         _drift = new DriftCheck(environment, log);
         _guard = new IdentityGuard(environment, log, pins, readFacts);
+        _holds = new RoleHolds(environment);
         _resources = resources.ToDictionary(resource => resource.Schema.Token);
     }
 
@@ -105,7 +108,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task<CreateResponse> Create(CreateRequest request, CancellationToken cancellationToken)
     {
         CreateResponse response = new();
-        await _guard.ApplyAsync(
+        await ApplyAsync(
             request.Inputs, PropertyBag.Empty, request.Preview,
             async () => (response = await ResourceFor(request.Type).CreateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
@@ -115,7 +118,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override async Task<UpdateResponse> Update(UpdateRequest request, CancellationToken cancellationToken)
     {
         UpdateResponse response = new();
-        await _guard.ApplyAsync(
+        await ApplyAsync(
             request.NewInputs, request.OldOutputs, request.Preview,
             async () => (response = await ResourceFor(request.Type).UpdateAsync(request, cancellationToken)).Outputs!,
             cancellationToken);
@@ -129,6 +132,21 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     public override Task Delete(DeleteRequest request, CancellationToken cancellationToken) =>
         _guard.DeleteAsync(
             request, () => ResourceFor(request.Type).DeleteAsync(request, cancellationToken), cancellationToken);
+
+    /// <summary>Creates or updates a resource in the right Kubernetes cluster, while agents keep the roles.</summary>
+    private Task ApplyAsync(
+        PropertyBag inputs, PropertyBag oldOutputs, bool preview,
+        Func<Task<IDictionary<string, PropertyValue>>> apply, CancellationToken cancellationToken)
+    {
+        return _guard.ApplyAsync(inputs, oldOutputs, preview, HoldAndApplyAsync, cancellationToken);
+
+        Task<IDictionary<string, PropertyValue>> HoldAndApplyAsync()
+        {
+            if (!preview)
+                _holds.Begin(inputs);
+            return apply();
+        }
+    }
 
     /// <summary>Reports a change also when no input has changed but the servers need an update.</summary>
     private async Task<DiffResponse> DiffAsync(DiffRequest request, CancellationToken cancellationToken)

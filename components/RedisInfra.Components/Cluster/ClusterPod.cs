@@ -1,4 +1,6 @@
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
@@ -9,11 +11,18 @@ internal static class ClusterPod
     public static PodTemplateSpecArgs Template(ClusterScope scope, VersionedConfig config, int? shard)
     {
         var args = scope.Args;
+        // The Topology writes this Secret after the pods have started, and only while masters are spread.
+        var zones = new SecretVolumeSourceArgs { SecretName = $"{scope.Name}-{PodLayout.Zones}", Optional = true };
         var pod = new AgentPod(scope, args.Resources, ServerKind.Cluster)
         {
             Set = (scope.Layout.SetName, scope.Domain),
+            Env =
+            [
+                ContainerBuilder.FromField(PodLayout.NodeName, "spec.nodeName"),
+                ContainerBuilder.FromField(PodLayout.PodZone, $"metadata.labels['{Place.ZoneLabel}']"),
+            ],
             Ports = [ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort)],
-            Folders = ClusterIps.Folders(scope),
+            Folders = [.. ClusterIps.Folders(scope), (PodLayout.Zones, zones, PodLayout.ZonesFolder)],
         };
         var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));

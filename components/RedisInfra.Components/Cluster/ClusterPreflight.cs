@@ -25,7 +25,7 @@ internal static class ClusterPreflight
         var first = layout.Workloads[0];
         preflight.AddPlacement("members", first.Replicas, scope.PlacementOf(first.Shard));
         preflight.AddGroup(new(GroupKind.RedisCluster, Workload: null, scope.Spec.Shards, scope.Spec.MembersPerShard));
-        preflight.SpreadsMasters = true;
+        preflight.SpreadsMasters = args.SpreadMasters;
 
         preflight.MustApplyAndAwait("apps", "statefulsets");
         preflight.MustApply("policy", "poddisruptionbudgets");

@@ -5,6 +5,21 @@ namespace RedisInfra.Model.Errors;
 /// <summary>The errors about nodes and zones.</summary>
 public static class PlacementErrors
 {
+    public static readonly DiagnosticDescriptor MastersNotSpread = new(
+        "RI5101",
+        Text: "The masters of a Redis Cluster couldn't be spread over nodes and zones.",
+        Cause: "The cluster works, but it stops if a node or zone with half of its masters fails.",
+        Remedy: "Correct the cause, and run up again. Agents that know their zones also try again by themselves.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor ZonesUnknown = new(
+        "RI5102",
+        Text: "The zones of a Redis Cluster's members are unknown, so only up spreads the masters, and only over "
+            + "nodes.",
+        Cause: "You may not list nodes, and Kubernetes only labels pods with their zones since version 1.35.",
+        Remedy: "Ask for the RBAC permission to list nodes, and run up again. Until then, run up after each drain.",
+        Severity.Warning);
+
     public static readonly DiagnosticDescriptor MasterFenced = new(
         "RI5110",
         Text: "The master of a Sentinel set is fenced, and refuses writes.",

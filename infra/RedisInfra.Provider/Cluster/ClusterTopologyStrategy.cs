@@ -41,12 +41,17 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             yield break;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Preview, cancellationToken);
+        var spreading = new MasterSpreading(environment, log, request.Urn, inputs);
         while (true)
         {
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
-            yield return observed.Unreachable.Any()
+            var drift = observed.Unreachable.Any()
                 ? Drift.Unknown(TopologySession.UncheckedMembers(observed.Unreachable))
                 : DriftOf(observed, inputs.Spec.Desired, WasAdopted(request.OldOutputs) is true);
+            // During an update, the engine asks after the Rollout has finished, so the roles after restarts count.
+            var spreads = drift is { HasWork: false, Warnings.IsEmpty: true }
+                && await spreading.HasWorkAsync(session.Connections, observed, cancellationToken);
+            yield return spreads ? Drift.Work : drift;
         }
     }
 
@@ -184,7 +189,11 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             moved = await rebalancer.RunAsync(cancellationToken);
         }
 
-        var report = await new ClusterVerifier(session.Connections, desired).VerifyAsync(cancellationToken);
+        var verifier = new ClusterVerifier(session.Connections, desired);
+        var report = await verifier.VerifyAsync(cancellationToken);
+        var spreading = new MasterSpreading(environment, log, urn, inputs);
+        if (await spreading.RunAsync(session.Connections, report.Observed, cancellationToken))
+            report = await verifier.VerifyAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, report) + MoveLine.Format(moved));
         // The differences were found before the rebalance, so a warning about uneven slots may be outdated. With dead
         // replicas they are left out, because they would list those replicas as undeclared members.

@@ -9,6 +9,7 @@ using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Cluster;
@@ -67,6 +68,13 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             await ReportScalingAsync(urn, session, inputs, before, leaving, observed, cancellationToken);
         else
             await ReportFormationAsync(urn, inputs, observed, unknown);
+        // The places of new members aren't known yet.
+        if (hasSlots && leaving.IsEmpty && before.Count == declared.Count)
+        {
+            await new MasterSpreading(environment, log, urn, inputs).PreviewAsync(
+                session.Connections, observed, cancellationToken);
+        }
+
         await log.UncheckedAsync(urn, TopologySession.UncheckedMembers(unreachable));
     }
 

@@ -26,6 +26,8 @@ internal sealed class NodeList(IEnumerable<V1Node> nodes)
 
     public int Count => _nodes.Count;
 
+    public ImmutableArray<Place> Places => [.. _nodes.Values.Select(found => PlaceOf(found.Fact))];
+
     /// <summary>Reads the nodes; null if the user lacks the RBAC permission, which is optional.</summary>
     public static async Task<NodeList?> ReadAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
     {
@@ -43,6 +45,10 @@ internal sealed class NodeList(IEnumerable<V1Node> nodes)
     public Place? PlaceOf(V1Pod pod) =>
         _nodes.TryGetValue(pod.Spec?.NodeName ?? "", out var found) ? PlaceOf(found.Fact) : null;
 
+    /// <summary>Whether a node exists, is ready, and isn't cordoned.</summary>
+    public bool IsAvailable(string node) =>
+        _nodes.TryGetValue(node, out var found) && IsReady(found.Node) && found.Fact.IsSchedulable;
+
     /// <summary>The places of all nodes that match the node selector, whether they accept the pods or not.</summary>
     public ImmutableArray<Place> SelectedBy(SpreadNeed pods) =>
         [.. _nodes.Values.Where(found => found.Fact.IsSelectedBy(pods)).Select(found => PlaceOf(found.Fact))];
@@ -57,9 +63,8 @@ internal sealed class NodeList(IEnumerable<V1Node> nodes)
             if (!fact.IsSelectedBy(pods) || !untolerated.All(IsTemporary))
                 continue;
 
-            var isReady = node.Status?.Conditions?.Any(state => state is { Type: "Ready", Status: "True" }) == true;
             var hasProblem = untolerated.Any(taint => taint.Key != "node.kubernetes.io/unschedulable");
-            usable.Add(new UsableNode(PlaceOf(fact), isReady && !hasProblem, IsCordoned: !fact.IsSchedulable));
+            usable.Add(new UsableNode(PlaceOf(fact), IsReady(node) && !hasProblem, IsCordoned: !fact.IsSchedulable));
         }
 
         return [.. usable];
@@ -114,6 +119,9 @@ internal sealed class NodeList(IEnumerable<V1Node> nodes)
         (_nodes[place.Node].Node.Status?.Allocatable).Find(resource)?.ToDecimal() ?? 0;
 
     private static Place PlaceOf(NodeFact node) => new(node.Name, node.Labels.GetValueOrDefault(Place.ZoneLabel));
+
+    private static bool IsReady(V1Node node) =>
+        node.Status?.Conditions?.Any(state => state is { Type: "Ready", Status: "True" }) == true;
 
     private static bool IsTemporary(TaintFact taint) => taint.Key != OutOfService
         && s_temporaryTaints.Any(prefix => taint.Key.StartsWith(prefix, StringComparison.Ordinal));

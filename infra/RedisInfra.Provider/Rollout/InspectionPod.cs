@@ -10,7 +10,8 @@ namespace RedisInfra.Provider.Rollout;
 internal static class InspectionPod
 {
     /// <summary>Volumes of Secrets that may not exist yet, and that an inspection doesn't read.</summary>
-    private static readonly string[] s_unneeded = ["set", "ips", PodLayout.Founded, PodLayout.Assignment];
+    private static readonly string[] s_unneeded =
+        ["set", "ips", PodLayout.Founded, PodLayout.Assignment, PodLayout.Zones];
 
     /// <param name="pvcs">The member's PVCs that have a volume, by the name under which the pod mounts them.</param>
     public static JsonObject Create(

@@ -22,6 +22,10 @@ internal static class DeploymentLabels
         ["app.kubernetes.io/managed-by"] = "redisinfra",
     };
 
+    /// <summary>Selects the objects that have the <see cref="Common"/> labels.</summary>
+    public static string CommonSelector(KubernetesSettings settings) =>
+        string.Join(',', Common(settings).Select(label => $"{label.Key}={label.Value}"));
+
     /// <summary>Whether an object has the <see cref="Common"/> labels.</summary>
     public static bool IsOf(JsonObject found, KubernetesSettings settings) =>
         Common(settings).All(label => JsonNode.DeepEquals(label.Value, found["metadata"]?["labels"]?[label.Key]));

@@ -24,6 +24,9 @@ internal sealed record ProviderEnvironment(
     /// <summary>Reads the identity of a cluster; null in tests whose clusters are fakes without one.</summary>
     public Func<KubeTarget, CancellationToken, Task<ClusterIdentity>>? ReadIdentity { get; init; }
 
+    /// <summary>Whether updates hold the roles of a cluster's members in the background; false in most tests.</summary>
+    public bool HoldsRoles { get; init; }
+
     /// <summary>The fingerprints of what previews saw.</summary>
     public PlanMemory Plans { get; init; } = new(Time);
 
@@ -87,6 +90,7 @@ internal sealed record ProviderEnvironment(
             Plans = new(TimeProvider.System) { Run = Environment.GetEnvironmentVariable(RunId.Variable) ?? "" },
             PlanFolder = Environment.GetEnvironmentVariable(PlanFolderVariable) is { Length: > 0 } folder
                 ? folder : null,
+            HoldsRoles = true,
             ReadIdentity = async (target, cancellationToken) =>
             {
                 await using var client = await KubeClient.ShareAsync(target, cancellationToken);

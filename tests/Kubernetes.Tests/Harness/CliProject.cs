@@ -48,6 +48,12 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// </summary>
     public string? FaultTolerance { get; set; } = "none";
 
+    /// <summary>
+    /// Whether the clusters of the next stack file spread their masters, as they do by default. Most tests need to know
+    /// that member 0 of each shard is its master.
+    /// </summary>
+    public bool SpreadsMasters { get; set; }
+
     public static async Task<CliProject> CreateAsync()
     {
         var project = new CliProject();
@@ -194,13 +200,19 @@ internal sealed partial class CliProject : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    /// <summary>Adds <see cref="FaultTolerance"/>, and allows this machine and the client outside to connect.</summary>
+    /// <summary>Adds the settings for placement, and allows this machine and the client outside to connect.</summary>
     private void Save(string text)
     {
         if (FaultTolerance is not null && !text.Contains("faultTolerance:", StringComparison.Ordinal))
         {
             text = BlockWithSeveralPods().Replace(text, $"$0\n$1faultTolerance: {FaultTolerance}");
             text = FlowWithSeveralPods().Replace(text, $"$0 faultTolerance: {FaultTolerance},");
+        }
+
+        if (!SpreadsMasters && !text.Contains("spreadMasters:", StringComparison.Ordinal))
+        {
+            text = BlockOfCluster().Replace(text, "$0\n$1spreadMasters: false");
+            text = text.Replace("topology: cluster,", "topology: cluster, spreadMasters: false,");
         }
 
         File.WriteAllText(StackFile, LineOfTopology().Replace(text, "$0\n$1clients: [ { cidr: 10.250.0.0/24 } ]"));
@@ -211,6 +223,9 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     [GeneratedRegex("^( +)topology: .*$", RegexOptions.Multiline)]
     private static partial Regex LineOfTopology();
+
+    [GeneratedRegex("^( +)topology: cluster$", RegexOptions.Multiline)]
+    private static partial Regex BlockOfCluster();
 
     [GeneratedRegex("^( +)topology: (?:cluster|sentinel|twemproxy|zookeeper)$", RegexOptions.Multiline)]
     private static partial Regex BlockWithSeveralPods();

@@ -40,7 +40,7 @@ internal sealed class Marks
             return;
         // These are Secrets so that few users can write them. Their content is public.
         var role = (string?)secret["metadata"]?["labels"]?["app.kubernetes.io/component"];
-        if ((bool?)secret["immutable"] is true || role is "set" or "ips" or "ensemble")
+        if ((bool?)secret["immutable"] is true || role is "set" or "ips" or "zones" or "ensemble")
             return;
         foreach (var (key, value) in secret["data"]?.AsObject().Where(IsSecret) ?? [])
         {

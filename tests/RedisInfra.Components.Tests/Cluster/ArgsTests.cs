@@ -24,6 +24,7 @@ public sealed class ArgsTests
         ["Workload"] = args => args.Workload = RedisWorkload.Single,
         ["MaxUnavailable"] = args => (args.Shards, args.MaxUnavailable) = (5, 2),
         ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
+        ["SpreadMasters"] = args => args.SpreadMasters = false,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
         ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),

@@ -22,6 +22,9 @@ public sealed record ClusterSpec(string Name, ImmutableArray<Member> Members) : 
     /// </summary>
     public int? NodeTimeoutMs { get; init; }
 
+    /// <summary>Whether masters are spread over nodes and zones; null for a Drain.</summary>
+    public bool? SpreadsMasters { get; init; }
+
     /// <summary>The members, grouped into shards.</summary>
     public DesiredCluster Desired => DesiredCluster.Create(Name, Members, NodeTimeoutMs);
 

@@ -1,0 +1,108 @@
+using k8s.Models;
+using RedisInfra.Admin.Placement;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Placement.Spreading;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Placement;
+
+/// <summary>Where the members of a Redis Cluster run, and what their agents know about that.</summary>
+/// <param name="Pods">The members' pods that have a node.</param>
+/// <param name="Nodes">Null if the user may not read the nodes.</param>
+/// <param name="Table">The table that the agents mount; null if there is none.</param>
+internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, ZoneTable? Table)
+{
+    /// <summary>
+    /// Whether a new table would correct the place of a member. Other nodes come and go with an autoscaler, and must
+    /// not cause an update.
+    /// </summary>
+    public bool IsTableOutdated => Table is null || Pods.Any(IsMisplacedByTable);
+
+    /// <summary>The names of the members whose agents don't know their zones.</summary>
+    public IEnumerable<string> Unplaced => Pods.Where(pod => KnownToAgent(pod) is null).Select(pod => pod.Name());
+
+    public static async Task<MemberPlaces> ReadAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, IEnumerable<string> members,
+        CancellationToken cancellationToken)
+    {
+        var names = members.ToHashSet(StringComparer.Ordinal);
+        var pods = await objects.ListAsync<V1Pod>(DeploymentLabels.CommonSelector(settings), cancellationToken);
+        var scheduled = pods.Where(pod => names.Contains(pod.Name()) && !string.IsNullOrEmpty(pod.Spec?.NodeName));
+        var secret = await objects.GetAsync(SecretOf(settings), cancellationToken);
+        var table = secret.SecretText(PodLayout.Zones) is { } text ? new ZoneTable(text) : null;
+        return new([.. scheduled], await NodeList.ReadAsync(objects, cancellationToken), table);
+    }
+
+    public static KubeObjectRef SecretOf(KubernetesSettings settings) => settings.AddressOf("Secret", PodLayout.Zones);
+
+    /// <summary>Where no zone is known, masters are spread over the nodes.</summary>
+    public MasterSpreader CreateSpreader(INodes servers)
+    {
+        var places = Pods.ToDictionary(
+            pod => pod.Name(), pod => Nodes?.PlaceOf(pod) ?? KnownToAgent(pod) ?? new Place(pod.Spec.NodeName, null));
+        var unfit = Pods.Where(pod => pod.IsTerminating() || Nodes?.IsAvailable(pod.Spec.NodeName) is false);
+        return new MasterSpreader(servers, places, unfit.Select(pod => pod.Name()).ToHashSet());
+    }
+
+    /// <summary>
+    /// Writes the table for the nodes as they are now. The Secret is deleted with the deployment's leftovers.
+    /// </summary>
+    /// <exception cref="IOException">Somebody else has a Secret with this name.</exception>
+    public async Task<MemberPlaces> WriteTableAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var address = SecretOf(settings);
+        if (await objects.GetAsync(address, cancellationToken) is { } found && !DeploymentLabels.IsOf(found, settings))
+            throw new IOException($"{address.DisplayName} exists, and doesn't belong to the deployment");
+
+        // A user who may not read the nodes keeps the table that another user has written.
+        var table = Table ?? new ZoneTable("");
+        if (Nodes is not null)
+            table = ZoneTable.Create(Nodes.Places, await FindPinnedAsync(objects, Nodes, cancellationToken));
+        var labels = DeploymentLabels.Common(settings);
+        labels["app.kubernetes.io/component"] = PodLayout.Zones;
+        var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Zones, table.Text));
+        await objects.ApplyAsync(address.With(labels, "data", data), cancellationToken);
+        return this with { Table = table };
+    }
+
+    /// <summary>Storage drivers have labels of their own, such as topology.ebs.csi.aws.com/zone.</summary>
+    private static bool IsInOneZone(V1PersistentVolume volume) =>
+        volume.Spec?.NodeAffinity?.Required?.NodeSelectorTerms is [var term]
+        && (term.MatchExpressions ?? []).Any(rule =>
+            rule is { OperatorProperty: "In", Values: [_] } && rule.Key.EndsWith("/zone", StringComparison.Ordinal));
+
+    private Place? KnownToAgent(V1Pod pod) =>
+        (Table ?? new ZoneTable("")).Find(pod.Name(), pod.Spec.NodeName, pod.GetLabel(Place.ZoneLabel));
+
+    /// <summary>An agent prefers the label of its pod, so no table can correct a pod that has one.</summary>
+    private bool IsMisplacedByTable(V1Pod pod) =>
+        pod.GetLabel(Place.ZoneLabel) is null && Nodes?.PlaceOf(pod) is { } place && place != KnownToAgent(pod);
+
+    /// <summary>The pods whose volumes keep them in one zone; none if the user may not read the volumes.</summary>
+    private async Task<List<PlacedPod>> FindPinnedAsync(
+        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+    {
+        var zonal = Pods.Where(pod => nodes.PlaceOf(pod)?.Zone is not null && MountedVolumes.PvcNames(pod).Any())
+            .ToList();
+        if (zonal.Count == 0)
+            return [];
+        try
+        {
+            var volumes = await objects.ListAsync<V1PersistentVolume>(null, cancellationToken);
+            var pinnedPvcs = volumes.Where(volume => volume.Status?.Phase == "Bound" && IsInOneZone(volume))
+                .Select(volume => (volume.Spec.ClaimRef?.NamespaceProperty, volume.Spec.ClaimRef?.Name)).ToHashSet();
+            var pinned = zonal.Where(
+                pod => MountedVolumes.PvcNames(pod).Any(pvc => pinnedPvcs.Contains((pod.Namespace(), pvc))));
+            return [.. pinned.Select(pod => new PlacedPod(pod.Name(), nodes.PlaceOf(pod)!))];
+        }
+        catch (KubeException exception) when (exception.IsForbidden)
+        {
+            return [];
+        }
+    }
+}

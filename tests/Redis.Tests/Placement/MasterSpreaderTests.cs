@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using Redis.Tests.ClusterMembers;
+using RedisInfra.Admin.Cluster.Verification;
+using RedisInfra.Admin.Placement;
+using RedisInfra.Components;
+using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Placement;
+
+namespace Redis.Tests.Placement;
+
+/// <summary>All masters are on node a, so two replicas must be promoted.</summary>
+public sealed class MasterSpreaderTests : IAsyncLifetime
+{
+    private static readonly string[] s_nodes = ["a", "b", "a", "c", "a", "b"];
+
+    private readonly ClusterPods _pods = new(RedisPersistence.Both(), nodeTimeout: 15);
+    private ObservedCluster _observed = null!;
+
+    public Task InitializeAsync() => _pods.FillAsync();
+
+    public async Task DisposeAsync() => await _pods.DisposeAsync();
+
+    [Fact]
+    public async Task Run_CrowdedMasters_SpreadsThemAndKeepsAllKeys()
+    {
+        var plan = await PlanAsync();
+        var done = new List<string>();
+
+        await Spreader().RunAsync("cache", _observed, plan, step => done.Add(step.Replica.Name), _pods.Deadline);
+
+        Assert.Equal(["cache-0-1", "cache-1-1"], done);
+        Assert.Empty(await PlanAsync());
+        Assert.True(await _pods.IsMasterAsync(_pods.Of(1, 1)));
+        await _pods.HasAllAsync();
+    }
+
+    [Fact]
+    public async Task Run_ReplicaIsFlushedAfterThePlan_DoesNotPromoteIt()
+    {
+        var plan = await PlanAsync();
+        await _pods.CliAsync(_pods.Of(0, 1), "CONFIG", "SET", "replica-read-only", "no");
+        Assert.Equal("OK", await _pods.CliAsync(_pods.Of(0, 1), "FLUSHALL"));
+
+        await Assert.ThrowsAsync<IOException>(
+            () => Spreader().RunAsync("cache", _observed, plan, _ => { }, _pods.Deadline));
+
+        Assert.True(await _pods.IsMasterAsync(_pods.Of(0, 0)));
+        Assert.DoesNotContain(await PlanAsync(), step => step.Replica.Name == "cache-0-1");
+    }
+
+    private MasterSpreader Spreader() => new(
+        _pods.Connections,
+        _pods.Desired.Members.Zip(s_nodes).ToDictionary(pair => pair.First.Name, pair => new Place(pair.Second, null)),
+        unfit: new HashSet<string>());
+
+    private async Task<ImmutableArray<PlannedSwitchover>> PlanAsync()
+    {
+        _observed = await new ClusterVerifier(_pods.Connections, _pods.Desired).AgreeAsync(_pods.Deadline);
+        return await Spreader().PlanAsync(_observed, _pods.Deadline);
+    }
+}
