@@ -37,8 +37,8 @@ internal sealed class ClusterScope(
     public Placement PlacementOf(int? shard) =>
         new(Args.Pod, Labels.Selector(Spec.Name, shard), Spec.Spread, Args.TopologyKey)
         {
-            UsesAntiAffinity = true,
-            OtherPodsSelector = shard is null ? null : Labels.Selector(Spec.Name),
+            NeedsOwnDomain = true,
+            Shard = shard,
         };
 
     /// <summary>The metadata of an object of the cluster.</summary>

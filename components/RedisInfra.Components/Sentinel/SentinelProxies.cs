@@ -30,8 +30,9 @@ internal static class SentinelProxies
         var selector = Labels.HaProxySelector(scope.Name);
         Workloads.Budget(scope, "proxy-budget", scope.Layout.ProxyName, labels, selector);
         var config = SentinelConfigs.OfProxies(scope);
+        var placement = scope.PlacementOf(selector) with { Surges = true };
         var spec = PodBuilder.Spec(
-            scope, SentinelDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Container(scope, proxy));
+            scope, SentinelDefaults.ProxyGraceSeconds, placement, config, Container(scope, proxy));
         return Workloads.Proxies(
             scope, scope.Layout.ProxyName, labels, selector, scope.Spec.Proxies,
             PodBuilder.Template(scope.Args.Pod, labels, config.Annotations(), spec),

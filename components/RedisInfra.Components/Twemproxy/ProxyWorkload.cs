@@ -19,7 +19,8 @@ internal static class ProxyWorkload
         {
             Env = [.. AgentVariables(scope)],
         };
-        var spec = pod.Spec(TwemproxyDefaults.ProxyGraceSeconds, scope.PlacementOf(selector), config, Proxy(scope));
+        var placement = scope.PlacementOf(selector) with { Surges = true };
+        var spec = pod.Spec(TwemproxyDefaults.ProxyGraceSeconds, placement, config, Proxy(scope));
         spec.Volumes.Add(scope.Credentials.VolumeForProxy());
         // nutcracker blocks all requests while it resolves a name. By default, an unavailable DNS server would block it
         // for 10 s.

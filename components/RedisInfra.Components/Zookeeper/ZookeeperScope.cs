@@ -24,7 +24,7 @@ internal sealed class ZookeeperScope(
         [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, "-log")];
 
     public Placement Placement =>
-        new(Args.Pod, Selector, Spec.Spread, Args.TopologyKey) { UsesAntiAffinity = true };
+        new(Args.Pod, Selector, Spec.Spread, Args.TopologyKey) { NeedsOwnDomain = true };
 
     public Dictionary<string, string> Selector => Labels.ZookeeperSelector(Name);
 
