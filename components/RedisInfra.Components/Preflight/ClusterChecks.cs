@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
@@ -37,6 +38,9 @@ internal static class ClusterChecks
         if (scope.AllowDataLoss is { } consent)
             args.AllowDataLoss = consent;
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());
+        // Mocks of users' tests return no outputs.
+        scope.RequirableKeys = preflight.RequirableKeys.Apply(
+            keys => keys.IsDefault ? ImmutableArray<string>.Empty : keys);
 
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Shared;
 
@@ -12,6 +13,10 @@ namespace RedisInfra.Components;
 internal sealed class Preflight(string name, Preflight.Args args, CustomResourceOptions options)
     : RedisInfraResource<Preflight, Preflight.Args>(name, args, options)
 {
+    /// <summary>The node labels over which an even spread of Sentinels can be required. A preview knows them.</summary>
+    [Output("requirableKeys")]
+    public Output<ImmutableArray<string>> RequirableKeys { get; private set; } = null!;
+
     internal sealed class Args : ResourceArgs
     {
         [Input(SpecJson.InputName, required: true)]
@@ -27,6 +32,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         /// <summary>The consent to revert changes from outside although that loses writes.</summary>
         [Input("allowDataLoss")]
         public Input<string>? AllowDataLoss { get; set; }
+
+        /// <summary>Set by the provider, so that other nodes cause an update. The output repeats it.</summary>
+        [Input("requirableKeys")]
+        public InputList<string>? RequirableKeys { get; }
 
         /// <summary>Set by the provider: the pods that aren't ready.</summary>
         [Input("unready")]

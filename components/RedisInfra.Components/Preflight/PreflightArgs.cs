@@ -54,6 +54,9 @@ internal sealed class PreflightArgs : ResourceArgs
     [Input("scheduling")]
     public Input<JsonElement>? Scheduling { get; set; }
 
+    [Input("sentinels")]
+    public InputJson? Sentinels { get; set; }
+
     [Input("nodePorts")]
     public InputList<JsonElement> NodePorts { get; } = new();
 

@@ -121,18 +121,15 @@ internal sealed class PreflightBuilder
         if (placement.Spread == RedisSpread.Preferred && pod.TopologySpread.Count == 0)
             return;
 
-        var nodeSelector = (pod.DeclaredNodeSelector ?? new()).ToOutput();
-        var tolerations = Output.All(pod.Tolerations.Select(ToToleration));
-        Needs.Places.AddRange(placement.RequiredSpreads.Apply(spreads => Output.All(spreads.Select(ToNeed))));
+        Needs.Places.AddRange(placement.RequiredSpreads.Apply(
+            spreads => Output.All(spreads.Select(spread => ToNeed(pods, count, pod, spread)))));
+    }
 
-        Output<JsonElement> ToNeed(RequiredSpread spread) => Output
-            .Tuple(spread.TopologyKey.ToOutput(), nodeSelector, tolerations)
-            .Apply(values => SpecJson.Write(new SpreadNeed(pods, count, values.Item1)
-            {
-                IsEven = spread.IsEven,
-                NodeSelector = values.Item2,
-                Tolerations = values.Item3,
-            }));
+    /// <summary>Asks the preflight over which node labels the Sentinels of a set can be spread evenly.</summary>
+    public void AddSentinels(int count, Placement placement)
+    {
+        if (placement.AllowsRequirableKeys)
+            Needs.Sentinels = ToNeed("Sentinels", count, placement.Pod, new(SentinelSpread.NodeLabel, IsEven: true));
     }
 
     /// <summary>Adds the Secret with the certificate, or the permissions for cert-manager, if declared.</summary>
@@ -209,6 +206,19 @@ internal sealed class PreflightBuilder
             NodeSelector = values.Item1,
             Tolerations = values.Item2,
         }));
+
+    private static Output<JsonElement> ToNeed(string pods, int count, RedisPodArgs pod, RequiredSpread spread)
+    {
+        var nodeSelector = (pod.DeclaredNodeSelector ?? new()).ToOutput();
+        var tolerations = Output.All(pod.Tolerations.Select(ToToleration));
+        return Output.Tuple(spread.TopologyKey.ToOutput(), nodeSelector, tolerations)
+            .Apply(values => SpecJson.Write(new SpreadNeed(pods, count, values.Item1)
+            {
+                IsEven = spread.IsEven,
+                NodeSelector = values.Item2,
+                Tolerations = values.Item3,
+            }));
+    }
 
     private static Output<PodToleration> ToToleration(TolerationArgs toleration)
     {

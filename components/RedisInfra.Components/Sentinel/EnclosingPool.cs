@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 
 namespace RedisInfra.Components;
@@ -8,5 +9,7 @@ namespace RedisInfra.Components;
 /// <param name="Auth">The password of the pool's clients.</param>
 /// <param name="Credentials">The users of the pool's servers.</param>
 /// <param name="Proxies">The selector of the pool's proxies.</param>
+/// <param name="RequirableKeys">The node labels over which Sentinels must be spread.</param>
 internal sealed record EnclosingPool(
-    Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials, Dictionary<string, string> Proxies);
+    Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials, Dictionary<string, string> Proxies,
+    Output<ImmutableArray<string>>? RequirableKeys);

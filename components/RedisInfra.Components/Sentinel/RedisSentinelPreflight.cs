@@ -13,6 +13,7 @@ internal static class RedisSentinelPreflight
         if (args.Pool is { } pool)
         {
             scope.LaterChildrenWaitFor(pool.Drain);
+            scope.RequirableKeys = pool.RequirableKeys;
             return;
         }
 
@@ -59,6 +60,7 @@ internal static class RedisSentinelPreflight
         preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);
         preflight.AddPlacement("members", scope.Spec.Members, scope.PlacementOf(members));
         preflight.AddPlacement("Sentinels", scope.Spec.Sentinels, scope.PlacementOf(sentinels));
+        preflight.AddSentinels(scope.Spec.Sentinels, scope.PlacementOf(sentinels));
     }
 
     private static void AddProxies(PreflightBuilder preflight, RedisSentinelScope scope, RedisSentinelProxyArgs proxy)

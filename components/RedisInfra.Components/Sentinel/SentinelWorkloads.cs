@@ -93,7 +93,8 @@ internal static class SentinelWorkloads
             SecurityContext = ContainerBuilder.Restricted(),
         };
         var pod = Pod(scope, args.SentinelResources, ServerKind.Sentinel, scope.SentinelDomain, id);
-        var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, scope.PlacementOf(selector), config, sentinel);
+        var placement = scope.PlacementOf(selector) with { RequirableKeys = scope.RequirableKeys };
+        var spec = pod.Spec(SentinelDefaults.SentinelGraceSeconds, placement, config, sentinel);
         spec.Volumes.Add(scope.Credentials.VolumeForSentinel(SystemUser.Admin, SystemUser.Sentinel));
         return new ServerSet(
             scope, "sentinel", layout.SentinelName, labels, selector, layout.SentinelNodesName, layout.SentinelPods,

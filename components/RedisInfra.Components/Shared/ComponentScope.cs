@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
@@ -63,6 +64,9 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
         get => field ?? throw new InvalidOperationException("bug in RedisInfra: the agent isn't declared yet");
         set;
     }
+
+    /// <summary>The node labels over which Sentinels must be spread; null if the component has no preflight.</summary>
+    public Output<ImmutableArray<string>>? RequirableKeys { get; set; }
 
     /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
     public virtual IReadOnlyList<string> Aliases => [];

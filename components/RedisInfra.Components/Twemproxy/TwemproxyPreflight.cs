@@ -47,6 +47,7 @@ internal static class TwemproxyPreflight
             return;
         }
 
+        preflight.AddSentinels(ReplicatedShards.Sentinels, placement);
         foreach (var shard in ring.Shards)
         {
             preflight.AddSelectors(Labels.Selector(shard.Pod), Labels.SentinelSelector(shard.Pod));

@@ -61,6 +61,9 @@ public record PreflightSpec
     /// <summary>Which nodes accept the pods; null without replicas, because then no placement is safe anyway.</summary>
     public SpreadNeed? Scheduling { get; init; }
 
+    /// <summary>The Sentinels of a set, whose spread is required if the nodes allow it; otherwise null.</summary>
+    public SpreadNeed? Sentinels { get; init; }
+
     /// <summary>The node ports that must be free.</summary>
     public ImmutableArray<NodePortNeed> NodePorts { get; init; } = [];
 

@@ -48,6 +48,8 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         CancellationToken cancellationToken)
     {
         var bag = request.NewInputs.Remove(UnreadyName).Remove(ForcedUpdate.Name);
+        if (failures.Count == 0)
+            bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
         if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
 

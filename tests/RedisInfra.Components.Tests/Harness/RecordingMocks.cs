@@ -27,6 +27,8 @@ internal sealed class RecordingMocks : IMocks
         {
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
                 state.SetItem("result", GeneratedPassword),
+            "redisinfra:index:Preflight" =>
+                state.SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname")),
             "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)),
             "redisinfra:index:Topology" => state
                 .SetItem("state", "ok")

@@ -1,0 +1,47 @@
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>
+/// The input in which the check of a Preflight records the decision of <see cref="SentinelSpread"/>. Every run reads
+/// the nodes again, so the next update follows a Kubernetes cluster that has grown or shrunk.
+/// </summary>
+internal static class RequirableKeys
+{
+    private const string Name = "requirableKeys";
+
+    /// <summary>The new inputs with the keys; unchanged if there are no Sentinels, or an input is unknown.</summary>
+    public static async Task<PropertyBag> AddAsync(
+        ProviderEnvironment environment, PropertyBag oldInputs, PropertyBag newInputs,
+        CancellationToken cancellationToken)
+    {
+        var needs = DeploymentNeeds.From(newInputs);
+        if (needs is not { Sentinels: { } sentinels, Kubernetes: { Namespace.Length: > 0 } settings })
+            return newInputs;
+
+        // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
+        var required = oldInputs.Read<string[]>(Name) ?? [];
+        var keys = await environment.AskAsync(
+            Timeouts.Preview,
+            async deadline =>
+            {
+                await using var objects = await environment.OpenObjects(settings, deadline);
+                return Find(await NodeList.ReadAsync(objects, deadline), sentinels, required);
+            },
+            _ => Task.CompletedTask, cancellationToken);
+        return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));
+    }
+
+    /// <param name="nodes">Null if the user may not read them. Then nothing is required.</param>
+    private static string[] Find(NodeList? nodes, SpreadNeed sentinels, string[] required)
+    {
+        if (nodes is null)
+            return [];
+
+        var spread = new SentinelSpread(sentinels.Count, nodes.UsableBy(sentinels), nodes.SelectedBy(sentinels));
+        return [.. spread.RequirableKeys(required)];
+    }
+}
