@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -28,8 +29,17 @@ internal sealed record ClusterWorkloads(
 
         Resource[] dependsOn = [dataCheck, headless, memberList, .. neededByPods];
         Resource[] statefulSets = [.. sets.Select(set => set.Declare(drain, dependsOn))];
-        var rollout = Rollout.Create(scope, "rollout", dataCheck, sets, statefulSets, scope.Args.ShardsAtOnce);
+        var rollout = Rollout.Create(
+            scope, "rollout", dataCheck, sets, statefulSets, MovesOf(scope), scope.Args.ShardsAtOnce);
         return new ClusterWorkloads(sets, drain, headless, statefulSets, rollout);
+    }
+
+    /// <summary>Only replicas move. In a single StatefulSet, the scheduler doesn't know the shards.</summary>
+    private static MovedPods? MovesOf(ClusterScope scope)
+    {
+        if (scope.Spec.ReplicasPerShard == 0)
+            return null;
+        return scope.Spec.Workload == RedisWorkload.Single ? MovedPods.Servers : MovedPods.Shards;
     }
 
     private static ServerSet Describe(ClusterScope scope, ClusterWorkload workload, VersionedConfig config)

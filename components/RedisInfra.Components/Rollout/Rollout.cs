@@ -5,7 +5,8 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Restarts the pods of StatefulSets when their template has changed: replicas before their master, in rounds that
-/// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete.
+/// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete. It also moves pods that
+/// share a node or zone needlessly.
 /// </summary>
 internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOptions options)
     : RedisInfraResource<Rollout, Rollout.Args>(name, args, options)
@@ -15,19 +16,37 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     /// <param name="check">The data check of these servers, which knows what the user has consented to.</param>
     /// <param name="sets">The StatefulSets, in the order in which their pods restart.</param>
     /// <param name="declared">The resources of these StatefulSets.</param>
+    /// <param name="moves">The kind of these pods if they may move to other nodes; otherwise null.</param>
     /// <param name="maxUnavailable">How many of the StatefulSets may restart a pod at the same time.</param>
     internal static Rollout Create(
         ComponentScope scope, string role, DataCheck check, IReadOnlyList<ServerSet> sets, Resource[] declared,
-        int maxUnavailable = 1)
+        MovedPods? moves, int maxUnavailable = 1)
     {
         var pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name });
-        var args = new Args(new(scope.Name, pods, [.. sets.Select(set => set.Name)], maxUnavailable))
+        var spec = new RolloutSpec(scope.Name, pods, [.. sets.Select(set => set.Name)], maxUnavailable);
+        var args = new Args(spec with { Moves = moves })
         {
             Kubernetes = scope.Kubernetes,
             Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
         };
         return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
+    }
+
+    /// <summary>
+    /// Declares the Rollout that moves proxies. Their Deployment restarts them by itself. The Rollout comes after all
+    /// other children, so that no proxy moves while keys are imported through the proxies.
+    /// </summary>
+    internal static void DeclareForProxies(ComponentScope scope, Dictionary<string, string> selector)
+    {
+        var spec = new RolloutSpec(scope.Name, Labels.Text(selector), Workloads: [], MaxUnavailable: 1);
+        var args = new Args(spec with { Moves = MovedPods.Proxies })
+        {
+            Kubernetes = scope.Kubernetes,
+            Workloads = new InputMap<string>(),
+            AllowsLoss = false,
+        };
+        _ = new Rollout(scope.ChildName("proxy-rollout"), args, scope.ChildAfterAll());
     }
 
     internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)

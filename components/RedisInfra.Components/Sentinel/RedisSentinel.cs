@@ -45,6 +45,8 @@ public sealed class RedisSentinel : RedisComponent
 
         PublishBindings(scope, users, lastSteps);
         SetOutputs(scope, users.Members.Auth, external, topology);
+        if (scope.Spec.HasProxies)
+            Rollout.DeclareForProxies(scope, Labels.HaProxySelector(name));
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }

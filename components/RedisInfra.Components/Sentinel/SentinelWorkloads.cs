@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Components;
@@ -34,7 +35,8 @@ internal static class SentinelWorkloads
         var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. neededByAll]);
         DeclareBudgets(scope);
 
-        var rollout = Rollout.Create(scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels]);
+        var rollout = Rollout.Create(
+            scope, "rollout", dataCheck, [memberSet, sentinelSet], [members, sentinels], MovedPods.Servers);
         var topologyArgs = SentinelActions.Args(scope);
         topologyArgs.Workloads = ServerSet.Digests([memberSet, sentinelSet]);
         return new Topology(scope.ChildName("topology"), topologyArgs, scope.Child(rollout));

@@ -62,7 +62,7 @@ internal static class ShardWorkloads
         Workloads.Budget(
             scope, $"{pool}-budget", ring.WorkloadName, Labels.Create(scope.Name, "budget", pool: pool), set.Selector);
         var statefulSet = set.Declare(drain, [dataCheck, .. mounted, .. exports]);
-        return Rollout.Create(scope, $"{pool}-rollout", dataCheck, [set], [statefulSet]);
+        return Rollout.Create(scope, $"{pool}-rollout", dataCheck, [set], [statefulSet], moves: null);
     }
 
     private static ServerSet Describe(TwemproxyScope scope, RingLayout ring, VersionedConfig config)

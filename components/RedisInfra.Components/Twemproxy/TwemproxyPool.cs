@@ -47,6 +47,7 @@ public sealed class TwemproxyPool : RedisComponent
         ProxyMonitoring.Declare(scope, proxies);
 
         SetOutputs(scope, auth, lastStep);
+        Rollout.DeclareForProxies(scope, Labels.ProxySelector(name));
         ClusterChecks.DeclareLast(scope);
         RegisterOutputs();
     }

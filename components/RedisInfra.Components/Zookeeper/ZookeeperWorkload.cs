@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Info;
 
@@ -31,7 +32,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Ro
         var statefulSet = set.Declare(drain, [dataCheck, .. neededByPods, serverNames, ensembleSize]);
         // Three servers lose their majority if two are unavailable.
         Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
-        var rollout = Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet]);
+        var rollout = Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], MovedPods.Servers);
         return new ZookeeperWorkload(set, statefulSet, rollout);
     }
 

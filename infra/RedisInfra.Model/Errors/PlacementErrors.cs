@@ -156,4 +156,18 @@ public static class PlacementErrors
         Cause: "The message says what was done and what is left.",
         Remedy: "Bring the node back. Only if its machine is off for good, run redisinfra replace-node. The next up "
             + "continues as far as is safe.");
+
+    public static readonly DiagnosticDescriptor PodNotMoved = new(
+        "RI5170",
+        Text: "The pod shares a node or zone needlessly, but it wasn't moved.",
+        Cause: "Its data, its volume or its PodDisruptionBudget doesn't allow a restart now.",
+        Remedy: "Run up again when status reports no other problem and no node is being drained.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor MoveFailed = new(
+        "RI5171",
+        Text: "A pod was restarted to move it to another node or zone, but the scheduler has chosen no better node.",
+        Cause: "The better nodes may be full, or other scheduling rules may outweigh the spread.",
+        Remedy: "Make room on these nodes, and let up try again: see docs/how-to/spread-pods.md.",
+        Severity.Warning);
 }

@@ -7,4 +7,8 @@ namespace RedisInfra.Model.Rollout;
 /// <param name="Pods">The label selector of the StatefulSets and their pods.</param>
 /// <param name="Workloads">The names of the StatefulSets, in the order in which their pods restart.</param>
 /// <param name="MaxUnavailable">The most StatefulSets that restart a pod at the same time.</param>
-public sealed record RolloutSpec(string Deployment, string Pods, ImmutableArray<string> Workloads, int MaxUnavailable);
+public sealed record RolloutSpec(string Deployment, string Pods, ImmutableArray<string> Workloads, int MaxUnavailable)
+{
+    /// <summary>The pods that move if they share a node or zone needlessly; null if no pod moves.</summary>
+    public MovedPods? Moves { get; init; }
+}

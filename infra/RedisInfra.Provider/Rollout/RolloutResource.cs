@@ -10,7 +10,8 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
 /// redisinfra:index:Rollout: restarts the pods whose StatefulSet has a new template, in a safe order. Kubernetes can't
-/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time.
+/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time. Then it moves
+/// the pods that share a node or zone needlessly.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Rollout, RolloutSpec>
@@ -23,7 +24,8 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var outdated = await pods.DriftedAsync(cancellationToken);
         var missing = await pods.MissingSetsAsync(cancellationToken);
-        yield return outdated.Length > 0 || missing.Count > 0 ? Drift.Work : Drift.None;
+        var moves = await new MoveFinder(environment, inputs, pods).FindAsync(limit: 1, pinned: [], cancellationToken);
+        yield return outdated.Length > 0 || missing.Count > 0 || moves.Count > 0 ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
@@ -41,6 +43,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 }
 
                 var outdated = await pods.PredictRestartsAsync(deadline);
+                await PreviewMovesAsync(change, pods, outdated.Select(pod => pod.Name), deadline);
                 if (outdated.Length == 0)
                     return;
                 if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
@@ -88,6 +91,25 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
 
         var work = new RolloutWork(environment, log, pods, change);
         await NodesOf(inputs).GuardAsync(pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, either.Token);
+
+        var mover = new MoveWork(environment, log, pods, change);
+        await NodesOf(inputs).GuardAsync(
+            pod => IsOwn(inputs, pod), mover.RunAsync, () => "The remaining pods weren't moved.", either.Token);
+    }
+
+    /// <param name="restarting">The pods that restart anyway, so that the scheduler places them again.</param>
+    private async Task PreviewMovesAsync(
+        Change<Inputs<RolloutSpec>> change, RolloutPods pods, IEnumerable<string> restarting,
+        CancellationToken cancellationToken)
+    {
+        var finder = new MoveFinder(environment, change.Inputs, pods);
+        var moves = await finder.FindAsync(limit: int.MaxValue, pinned: [], cancellationToken);
+        var named = moves.ExceptBy(restarting, found => found.Move.Pod.Name).Select(found => $"{found.Move}").ToList();
+        if (named.Count > 0)
+        {
+            await log.InfoAsync(change.Urn, EffectKind.Restart,
+                $"restart to move to another node: {Amounts.List(named, RolloutWork.MaxPodsInPlan)}");
+        }
     }
 
     private async Task<IReadOnlyList<AbsentPod>> FindAbsentAsync(

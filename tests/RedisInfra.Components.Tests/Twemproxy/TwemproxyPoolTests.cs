@@ -57,6 +57,7 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:PodFiles cache-proxy-config",
                 "cache > redisinfra:index:Preflight cache-preflight",
                 "cache > redisinfra:index:Rollout cache-alpha-rollout",
+                "cache > redisinfra:index:Rollout cache-proxy-rollout",
                 "cache > redisinfra:index:Topology cache-alpha-topology",
             ],
             tree.Order(StringComparer.Ordinal));

@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Rollout;
+
+/// <summary>A planned move, with the pod and its group as they were observed.</summary>
+internal sealed record FoundMove(PodMove Move, V1Pod Pod, ImmutableArray<V1Pod> Group);
+
+/// <summary>Observes the pods of a Rollout, and finds the pods that <see cref="PodMovePlan"/> would move.</summary>
+internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<RolloutSpec> inputs, RolloutPods pods)
+{
+    /// <summary>The first moves; none while a pod is missing or not ready, or if the nodes may not be read.</summary>
+    /// <param name="limit">The most moves to return. The server of each of these pods is asked for its role.</param>
+    /// <param name="pinned">The names of pods that must stay.</param>
+    public async Task<IReadOnlyList<FoundMove>> FindAsync(
+        int limit, IEnumerable<string> pinned, CancellationToken cancellationToken)
+    {
+        if (inputs.Spec.Moves is null)
+            return [];
+
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        if (await NodeList.ReadAsync(objects, cancellationToken) is not { Count: > 1 } nodes)
+            return [];
+
+        var observed = inputs.Spec.Moves == MovedPods.Proxies
+            ? await ObserveProxiesAsync(objects, nodes, cancellationToken)
+            : await ObserveServersAsync(objects, nodes, cancellationToken);
+        if (observed is null || observed.Plan().IsEmpty)
+            return [];
+
+        var volumes = await ReadVolumesAsync(objects, cancellationToken);
+        return await PlanAsync(
+            observed with { Volumes = volumes, Pinned = observed.Pinned.Union(pinned) }, limit, cancellationToken);
+    }
+
+    /// <summary>Asks only the planned pods for their roles, and plans again without the pods that must stay.</summary>
+    private async Task<IReadOnlyList<FoundMove>> PlanAsync(
+        MovablePods observed, int limit, CancellationToken cancellationToken)
+    {
+        await using var servers = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var byName = observed.Pods.ToDictionary(pod => pod.Name());
+        var asked = new HashSet<string>();
+        while (true)
+        {
+            var moves = observed.Plan().Take(limit).ToList();
+            var unasked = moves.Select(move => move.Pod.Name).Except(asked).ToList();
+            if (unasked.Count == 0)
+                return [.. moves.Select(WithPods)];
+
+            asked.UnionWith(unasked);
+            var mayMove = await Concurrently.SelectAsync(
+                unasked, name => MayMoveAsync(byName[name], servers, cancellationToken));
+            observed = observed with { Pinned = observed.Pinned.Union(unasked.Where((_, index) => !mayMove[index])) };
+        }
+
+        FoundMove WithPods(PodMove move)
+        {
+            var pod = byName[move.Pod.Name];
+            return new FoundMove(move, pod, observed.Groups.First(members => members.Contains(pod)));
+        }
+    }
+
+    /// <summary>
+    /// A master or a leader never moves. It shares its node or zone with a pod that can move in its place, without a
+    /// switchover. A replica only moves while it is linked to its master, so it never has the last copy.
+    /// </summary>
+    private async Task<bool> MayMoveAsync(V1Pod pod, IKubernetesPods servers, CancellationToken cancellationToken)
+    {
+        var server = ServerContainers.Among(pod.Containers().Select(container => container.Name));
+        if (inputs.Spec.Moves == MovedPods.Proxies || server == ServerContainers.Sentinel)
+            return true;
+
+        if (server == ServerContainers.Zookeeper)
+        {
+            var unknownRole = new RolloutPod(pod.Name(), Workload: 0, IsReady: true, IsMaster: true);
+            return await pods.WithRolesAsync([unknownRole], cancellationToken) is [{ IsMaster: false }];
+        }
+
+        var data = await PodDeleter.ReadAsync(environment, servers, pod, cancellationToken);
+        return data.Server is ServerData.RedisServer { IsMaster: false, IsLinked: true, IsLoading: false };
+    }
+
+    /// <returns>Null if a StatefulSet or a pod is missing.</returns>
+    private async Task<MovablePods?> ObserveServersAsync(
+        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+    {
+        var sets = (await objects.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken))
+            .ToDictionary(set => set.Name());
+        var existing = (await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
+            .ToDictionary(pod => pod.Name());
+        var groups = new List<ImmutableArray<V1Pod>>();
+        var outdated = new List<string>();
+        foreach (var workload in inputs.Spec.Workloads)
+        {
+            if (!sets.TryGetValue(workload, out var set) || !set.PodNames().All(existing.ContainsKey))
+                return null;
+
+            var members = set.PodNames().Select(name => existing[name]).ToImmutableArray();
+            groups.Add(members);
+            // A move must not give a pod another template, because the DataCheck hasn't checked that restart.
+            outdated.AddRange(members.Where(pod => StuckPods.IsOutdated(pod, set)).Select(pod => pod.Name()));
+        }
+
+        return new MovablePods(nodes, [.. groups], AreShards: inputs.Spec.Moves == MovedPods.Shards)
+        {
+            Pinned = [.. outdated],
+        };
+    }
+
+    /// <returns>Null unless the Deployment has exactly its number of pods, besides the pods that stop.</returns>
+    private async Task<MovablePods?> ObserveProxiesAsync(
+        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+    {
+        var deployments = await objects.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
+        var proxies = (await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
+            .Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToImmutableArray();
+        var isComplete = deployments.Count == 1 && deployments[0].Spec?.Replicas == proxies.Length;
+        return isComplete ? new MovablePods(nodes, [proxies], AreShards: false) : null;
+    }
+
+    /// <summary>The PersistentVolumes by the names of their PVCs; none without the RBAC permission.</summary>
+    private static async Task<Dictionary<string, V1PersistentVolume>> ReadVolumesAsync(
+        IKubernetesObjects objects, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var volumes = await objects.ListAsync<V1PersistentVolume>(null, cancellationToken);
+            var pvcs = await objects.ListAsync<V1PersistentVolumeClaim>(null, cancellationToken);
+            return pvcs
+                .Join(volumes, pvc => pvc.Spec?.VolumeName, volume => volume.Name(), (pvc, volume) => (pvc, volume))
+                .ToDictionary(bound => bound.pvc.Name(), bound => bound.volume);
+        }
+        catch (KubeException exception) when (exception.IsForbidden)
+        {
+            return [];
+        }
+    }
+}
