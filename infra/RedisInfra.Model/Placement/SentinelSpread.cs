@@ -51,9 +51,10 @@ public sealed record SentinelSpread(int Sentinels, ImmutableArray<UsableNode> Us
         if (Usable.Any(node => node.Place.Zone is null) || !AllowsEvenSpread(places, FailureDomainKind.Zone))
             return false;
 
-        // The rule for nodes may only allow one Sentinel on each node, so each zone needs nodes for its share.
+        // The rule for nodes may only allow one Sentinel on each node, so each zone needs nodes for its share. With one
+        // node in each zone, both rules are the same.
         var zones = places.GroupBy(place => place.Zone).ToList();
         var share = (Sentinels + zones.Count - 1) / zones.Count;
-        return zones.All(nodes => nodes.Count() >= share);
+        return zones.Count == places.Count || zones.All(nodes => nodes.Count() >= share);
     }
 }

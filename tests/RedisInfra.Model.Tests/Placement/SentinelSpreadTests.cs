@@ -16,6 +16,7 @@ public sealed class SentinelSpreadTests
     [InlineData(3, "a1 b1", "c1", "")]
     [InlineData(5, "1 2 3", "", Node)]
     [InlineData(5, "1 2 3", "4", "")]
+    [InlineData(5, "a1 b1 c1", "", Both)]
     [InlineData(5, "a1 b1 c1 c2 c3", "", Node)]
     [InlineData(5, "a1 a2 b1 b2 c1 c2", "", Both)]
     public void RequirableKeys_Always_LetEverySentinelStart(int count, string usable, string tainted, string expected)
