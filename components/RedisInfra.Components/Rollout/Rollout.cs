@@ -24,7 +24,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     {
         var pods = Labels.Text(new Dictionary<string, string> { [Labels.Instance] = scope.Name });
         var spec = new RolloutSpec(scope.Name, pods, [.. sets.Select(set => set.Name)], maxUnavailable);
-        var args = new Args(spec with { Moves = moves })
+        var args = new Args(spec with { Moves = MayMovePods(scope) ? moves : null })
         {
             Kubernetes = scope.Kubernetes,
             Workloads = ServerSet.Digests(sets),
@@ -40,7 +40,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
     internal static void DeclareForProxies(ComponentScope scope, Dictionary<string, string> selector)
     {
         var spec = new RolloutSpec(scope.Name, Labels.Text(selector), Workloads: [], MaxUnavailable: 1);
-        var args = new Args(spec with { Moves = MovedPods.Proxies })
+        var args = new Args(spec with { Moves = MayMovePods(scope) ? MovedPods.Proxies : null })
         {
             Kubernetes = scope.Kubernetes,
             Workloads = new InputMap<string>(),
@@ -48,6 +48,8 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         };
         _ = new Rollout(scope.ChildName("proxy-rollout"), args, scope.ChildAfterAll());
     }
+
+    private static bool MayMovePods(ComponentScope scope) => scope.Args.FaultTolerance != RedisFaultTolerance.None;
 
     internal sealed class Args(RolloutSpec spec) : SpecArgs<RolloutSpec>(spec)
     {

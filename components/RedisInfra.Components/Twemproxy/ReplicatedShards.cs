@@ -75,6 +75,7 @@ internal static class ReplicatedShards
         to.Pod = from.Pod;
         to.Spread = from.Spread;
         to.TopologyKey = from.TopologyKey;
+        to.FaultTolerance = from.FaultTolerance;
         to.ClusterDomain = from.ClusterDomain;
         to.Monitoring = from.Monitoring;
         to.NetworkPolicy = from.NetworkPolicy;
