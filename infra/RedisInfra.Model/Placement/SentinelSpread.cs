@@ -19,7 +19,7 @@ public sealed record SentinelSpread(int Sentinels, ImmutableArray<UsableNode> Us
     /// <summary>With fewer nodes or zones, one of them has most of the Sentinels anyway.</summary>
     private const int MinDomains = 3;
 
-    /// <summary>The node labels over whose values an even spread can be required, so that all Sentinels start.</summary>
+    /// <summary>The node labels over which an even spread can be required, so that all Sentinels start.</summary>
     /// <param name="required">
     /// The labels that are required so far. They stay required while a node is cordoned or not ready, because that is
     /// when the rule is needed. A label only becomes required if all Sentinels could start now.
