@@ -1,0 +1,82 @@
+using System.Text.RegularExpressions;
+using RedisInfra.Cli.Common;
+
+namespace Kubernetes.Tests.Placement;
+
+/// <summary>
+/// The commands of a how-to page, which are the lines of its blocks of "sh". A test runs them in their order, as a user
+/// in the project's folder who answers yes to each plan.
+/// </summary>
+internal sealed partial class Runbook
+{
+    /// <summary>$0 is the launcher.</summary>
+    private const string Prelude = """
+        redisinfra() {
+          [ "$1" = status ] || set -- "$@" --yes
+          "$0" "$@"
+        }
+        """;
+
+    private readonly CliProject _project;
+    private readonly string _page;
+    private readonly Queue<string> _commands;
+
+    /// <param name="project">The deployed project.</param>
+    /// <param name="page">The path of the page in the repository.</param>
+    public Runbook(CliProject project, string page)
+    {
+        _project = project;
+        _page = page;
+        var text = File.ReadAllText(Path.Combine(Repository.Root, page));
+        _commands = new Queue<string>(Block().Matches(text).SelectMany(
+            block => block.Groups["text"].Value.Split('\n', StringSplitOptions.RemoveEmptyEntries)));
+    }
+
+    /// <summary>The shell variables that the page asks its reader to set.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
+    /// <summary>Runs the next command of the page, which must begin with this text.</summary>
+    public Task<CliResult> RunAsync(string beginning) => RunInShellAsync(TakeNext(beginning));
+
+    /// <summary>Does the same for a command that the page says to repeat while it is refused.</summary>
+    public async Task<CliResult> RepeatAsync(string beginning)
+    {
+        const int Refused = 2;
+        var command = TakeNext(beginning);
+        var result = new CliResult(Refused, "");
+        await Poll.UntilAsync(
+            async () => (result = await RunInShellAsync(command)).Exit != Refused, TimeSpan.FromMinutes(1),
+            () => result.Output);
+        return result;
+    }
+
+    public void AssertAllCommandsRan() =>
+        Assert.True(_commands.Count == 0, $"no test runs these commands of {_page}: {string.Join("; ", _commands)}");
+
+    private string TakeNext(string beginning)
+    {
+        Assert.True(_commands.Count > 0, $"{_page} has no command left for \"{beginning}\"");
+        Assert.StartsWith(beginning, _commands.Peek(), StringComparison.Ordinal);
+        return _commands.Dequeue();
+    }
+
+    private async Task<CliResult> RunInShellAsync(string command)
+    {
+        var environment = new Dictionary<string, string?>(_project.Environment)
+        {
+            ["PULUMI_STACK"] = CliProject.Stack,
+        };
+        foreach (var (name, value) in Variables)
+            environment[name] = value;
+
+        Timeline.Print($"{_page}: {command}");
+        var script = $"{Prelude}\ncd '{Path.GetDirectoryName(_project.StackFile)}'\n{command}";
+        await using var run = new CliRun("bash", ["-uec", script, CliRun.Launcher], environment);
+        var result = await run.EndAsync(CliProject.Limit);
+        Console.WriteLine(result.Output);
+        return result;
+    }
+
+    [GeneratedRegex("```sh\n(?<text>.*?)```", RegexOptions.Singleline)]
+    private static partial Regex Block();
+}
