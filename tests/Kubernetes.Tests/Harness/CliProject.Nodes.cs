@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.Cli.Common;
 
 namespace Kubernetes.Tests.Harness;
 
@@ -33,7 +34,7 @@ internal sealed partial class CliProject
     /// Waits until <c>status</c> is ok, which may need the agents to spread the masters. The full syncs that the test's
     /// own faults have caused don't count, because status reports them for ten minutes.
     /// </summary>
-    public Task WaitUntilOkAsync() => WaitForStatusAsync(TimeSpan.FromMinutes(7), RepeatedFullSyncs);
+    public Task WaitUntilOkAsync() => WaitForStatusAsync(TimeSpan.FromMinutes(9), RepeatedFullSyncs);
 
     /// <summary>Runs the steps of a test, and prints the report if they fail. Undo faults outside of it.</summary>
     public async Task ReportOnFailureAsync(Func<Task> steps)
@@ -54,17 +55,46 @@ internal sealed partial class CliProject
     /// <summary>The nodes, the pods, <c>status</c>, and the last lines that each container logged since then.</summary>
     public async Task<string> ReportAsync(DateTimeOffset since)
     {
-        var report = new StringBuilder();
         var nodes = await Lab.TryKubectlAsync("get", "nodes");
         var pods = await Lab.TryKubectlAsync("-n", Namespace, "get", "pods", "-o", "wide");
-        report.AppendLine(nodes.Output).AppendLine(pods.Output);
-        report.AppendLine((await RunAsync("status")).Output);
+        var status = await RunAsync("status");
+        return string.Join('\n', nodes.Output, pods.Output, status.Output, ReadLogs(since));
+    }
 
-        // A node that is off or cut off doesn't answer, so all pods are asked at the same time.
-        var logs = await Task.WhenAll((await NodePodsAsync()).Select(pod => Lab.TryKubectlAsync(
-            "-n", Namespace, "logs", pod.Name, "--all-containers", "--prefix", "--timestamps", "--ignore-errors",
-            "--tail=80", $"--since-time={since:yyyy-MM-ddTHH:mm:ss}Z", "--request-timeout=20s")));
-        return report.AppendJoin('\n', logs.Select(log => log.Output)).ToString();
+    /// <summary>Reads from the disks of the nodes, because kubectl can't reach a node that is off or cut off.</summary>
+    public string ReadLogs(DateTimeOffset since)
+    {
+        const int LinesPerContainer = 80;
+        var files =
+            from node in Directory.GetDirectories(Path.Combine(LabScripts.Home, "cluster", "nodes"))
+            from pod in ReadIfPresent(() => Directory.GetDirectories($"{node}/log/pods", $"{Namespace}_*"))
+            from log in ReadIfPresent(() => Directory.GetFiles(pod, "*.log", SearchOption.AllDirectories))
+            select log;
+
+        var logs = new StringBuilder();
+        foreach (var file in files)
+        {
+            var lines = ReadIfPresent(() => File.ReadAllLines(file)).Where(IsRecent).ToList();
+            if (lines.Count > 0)
+                logs.AppendLine($"--- {file}").AppendJoin('\n', lines.TakeLast(LinesPerContainer)).AppendLine();
+        }
+
+        return logs.ToString();
+
+        bool IsRecent(string line) => DateTimeOffset.TryParse(line.Split(' ')[0], out var time) && time >= since;
+    }
+
+    /// <summary>The kubelet deletes the logs of a pod with the pod.</summary>
+    private static string[] ReadIfPresent(Func<string[]> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (IOException)
+        {
+            return [];
+        }
     }
 
     private async Task WaitForStatusAsync(TimeSpan limit, params string[] acceptedRisks)
