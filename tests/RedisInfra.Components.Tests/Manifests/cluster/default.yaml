@@ -29,6 +29,7 @@ files:
   replica: a5795652c8793ed2dfef7f39429724404d068763267d35dab08a352a1677f388
   settings: |
     maxmemory-policy noeviction
+    repl-ping-replica-period 2
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
@@ -235,6 +236,7 @@ spec:
     name: cache-2
     replicas: 2
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}
+  redundancy: {deployment: cache, faultTolerance: zone, groups: [{kind: redisCluster, copies: 2, shards: 3}], spreadsMasters: true}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -444,6 +446,7 @@ spec:
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
   - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
   - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors: [{app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}]
   service: cache
   sizes: {cache-0: 2, cache-1: 2, cache-2: 2}

@@ -30,6 +30,8 @@ files:
   sentinel: e61cb5c178866c284b11040b953dc6e869c2402203803e6b521183e65e4b6991
   settings: |
     maxmemory-policy noeviction
+    repl-ping-replica-period 2
+    min-replicas-to-write 0
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
@@ -92,6 +94,7 @@ template:
       - {name: tmp, mountPath: /tmp}
       - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
       - {name: data, mountPath: /data}
+      - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
     enableServiceLinks: false
     initContainers:
     - name: agent
@@ -105,6 +108,7 @@ template:
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+      - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
       - {name: MASTER_NAME, value: cache}
       - {name: OWNED_FOLDERS, value: /data}
       - {name: MEMBER, value: $(POD_NAME)}
@@ -229,7 +233,7 @@ spec:
   - {name: cache-0, endpoint: 'cache-0.cache-nodes:6379'}
   - {name: cache-1, endpoint: 'cache-1.cache-nodes:6379'}
   - {name: cache-2, endpoint: 'cache-2.cache-nodes:6379'}
-  minReplicas: 1
+  minReplicas: 0
   minReplicasMaxLagSeconds: 10
   parallelSyncs: 1
   quorum: 2
@@ -282,6 +286,12 @@ spec:
     name: cache-sentinel
     replicas: 3
     selector: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
+  redundancy:
+    deployment: cache
+    faultTolerance: zone
+    groups:
+    - {kind: sentinelSet, copies: 3, quorum: 2, sentinelWorkload: cache-sentinel, sentinels: 3, shards: 1, workload: cache}
+    - {kind: proxies, copies: 2, shards: 1, workload: cache-proxy}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1
@@ -420,8 +430,7 @@ files:
     # Replication. Replicas copy without a delay.
     repl-diskless-sync-delay 0
 
-    # A master that is cut off stops accepting writes, which would be lost.
-    min-replicas-to-write 1
+    # The lag up to which a replica counts for min-replicas-to-write, which is a live setting.
     min-replicas-max-lag 10
 
     # Memory: the parts of the limit of 512Mi.
@@ -462,6 +471,10 @@ files:
         # The id of the server that is the master, or 0, and the number of its term.
         set-var proc.master int(0)
         set-var proc.term int(0)
+        # The id of the last replica that has answered with the set's data, or 0. When it and the master last did.
+        set-var proc.stale int(0)
+        set-var proc.stale_at int(0)
+        set-var proc.master_at int(0)
 
     # Names are resolved every second, because the address of a pod changes with every start. IPv6 addresses are
     # used for pods without an IPv4 address. While DNS fails, the last address is kept.
@@ -504,13 +517,17 @@ files:
         monitor-uri /ready
         acl no_master var(proc.master) -m int 0
         acl no_replica nbsrv(links) lt 1
-        monitor fail if no_master no_replica
+        acl no_stale var(proc.stale) -m int 0
+        acl hears_stale date,sub(proc.stale_at) -m int le 3
+        monitor fail if no_master no_replica no_stale || no_master no_replica !hears_stale
 
     # Passes once for the master of a later term. So an old master that returns changes nothing.
     backend terms
         no log
         option httpchk
         http-check send meth GET uri-lf /master/%[srv_name].cache-nodes.default.svc.cluster.local/%[var(proc.term)]
+        http-check expect status 200,208
+        http-check set-var(proc.master_at) date
         http-check expect status 200
         http-check set-var(proc.term) res.hdr_val(term)
         http-check set-var(proc.master) srv_id
@@ -522,10 +539,14 @@ files:
     backend links
         option httpchk
         http-check send meth GET uri-lf /replica/%[srv_name].cache-nodes.default.svc.cluster.local/%[var(proc.term)]
-        http-check expect status 200,202
+        http-check expect status 200,203,202
         http-check set-var(check.led) srv_id,sub(proc.master),not
         http-check set-var(proc.term) var(proc.term),sub(check.led)
         http-check set-var(proc.master) var(check.led),not,mul(proc.master)
+        http-check set-var(proc.stale) srv_id,sub(proc.stale),bool,mul(proc.stale)
+        http-check expect status 200,203
+        http-check set-var(proc.stale) srv_id
+        http-check set-var(proc.stale_at) date
         http-check expect status 200
         server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6378 id 1 check
         server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6378 id 2 check
@@ -538,6 +559,10 @@ files:
     frontend read
         bind "${any}:6380" v4v6
         use_backend replicas if { nbsrv(links) gt 0 }
+        acl has_master var(proc.master) -m int gt 0
+        acl hears_master date,sub(proc.master_at) -m int le 3
+        use_backend master if has_master hears_master
+        use_backend stale if { var(proc.stale) -m int gt 0 } { date,sub(proc.stale_at) -m int le 3 }
         default_backend master
 
     # This check doesn't ask the member. It connects to an open port of HAProxy for the master, and to the
@@ -562,6 +587,17 @@ files:
         server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1 track links/cache-0
         server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2 track links/cache-1
         server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3 track links/cache-2
+
+    # While no master answers and no replica has a link, readers get a replica that has the set's data.
+    backend stale
+        retries 0
+        default-server weight 0 tcp-ut 5000
+        use-server cache-0 if { var(proc.stale) -m int 1 }
+        use-server cache-1 if { var(proc.stale) -m int 2 }
+        use-server cache-2 if { var(proc.stale) -m int 3 }
+        server cache-0 cache-0.cache-nodes.default.svc.cluster.local:6379 id 1
+        server cache-1 cache-1.cache-nodes.default.svc.cluster.local:6379 id 2
+        server cache-2 cache-2.cache-nodes.default.svc.cluster.local:6379 id 3
   start.sh: Sentinel/scripts/proxy/start.sh
   stop.sh: Sentinel/scripts/proxy/stop.sh
 kubernetes: {namespace: default, deployment: cache}
@@ -654,6 +690,7 @@ spec:
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
   - {group: apps, isClusterWide: false, resources: [deployments, statefulsets], verbs: [get, create, patch, list, watch]}
   - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors:
   - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
   - {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
@@ -800,6 +837,7 @@ spec:
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
         - {name: data, mountPath: /data}
+        - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
       enableServiceLinks: false
       initContainers:
       - name: agent
@@ -813,6 +851,7 @@ spec:
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: MASTER_NAME, value: cache}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
@@ -911,6 +950,7 @@ spec:
         - {name: run, mountPath: /run/redisinfra}
         - {name: tmp, mountPath: /tmp}
         - {name: access, mountPath: /etc/redisinfra-access, readOnly: true}
+        - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
       enableServiceLinks: false
       initContainers:
       - name: agent
@@ -924,6 +964,7 @@ spec:
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-sentinels.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: MASTER_NAME, value: cache}
         - {name: SENTINEL_ID, value: 299c6285f5fbe65c60f8f5cdc8ec04c7}
         image: mcr.microsoft.com/dotnet/runtime:10.0.12-noble-chiseled
@@ -989,7 +1030,7 @@ spec:
   - {name: cache-0, endpoint: 'cache-0.cache-nodes:6379'}
   - {name: cache-1, endpoint: 'cache-1.cache-nodes:6379'}
   - {name: cache-2, endpoint: 'cache-2.cache-nodes:6379'}
-  minReplicas: 1
+  minReplicas: 0
   minReplicasMaxLagSeconds: 10
   parallelSyncs: 1
   quorum: 2

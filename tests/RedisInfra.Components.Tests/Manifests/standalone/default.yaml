@@ -27,6 +27,7 @@ files:
   ports: plain
   settings: |
     maxmemory-policy noeviction
+    repl-ping-replica-period 2
   tls.crt: ""
   tls.key: ""
 kubernetes: {namespace: default, deployment: cache}
@@ -174,6 +175,7 @@ spec:
     name: cache
     replicas: 1
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}
+  redundancy: {deployment: cache, faultTolerance: zone, groups: [{kind: singleServers, copies: 1, shards: 1, workload: cache}]}
 ---
 # NetworkPolicy cache-policy
 apiVersion: networking.k8s.io/v1

@@ -25,6 +25,7 @@ files:
   internal: plain
   main-settings: |
     maxmemory-policy noeviction
+    repl-ping-replica-period 2
   password: (the password)
   ports: plain
   provider: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
@@ -187,7 +188,11 @@ spec:
         resources: {limits: {memory: 256Mi}, requests: {cpu: 250m, memory: 256Mi}}
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
-        volumeMounts: [{name: config, mountPath: /etc/redisinfra, readOnly: true}, {name: run, mountPath: /run/redisinfra}, {name: tmp, mountPath: /tmp}]
+        volumeMounts:
+        - {name: config, mountPath: /etc/redisinfra, readOnly: true}
+        - {name: run, mountPath: /run/redisinfra}
+        - {name: tmp, mountPath: /tmp}
+        - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
       dnsConfig: {options: [{name: timeout, value: "1"}, {name: attempts, value: "2"}]}
       enableServiceLinks: false
       initContainers:
@@ -303,6 +308,10 @@ spec:
     name: cache-main
     replicas: 3
     selector: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}
+  redundancy:
+    deployment: cache
+    faultTolerance: zone
+    groups: [{kind: proxies, copies: 2, shards: 1, workload: cache-proxy}, {kind: singleServers, copies: 1, shards: 3, workload: cache-main}]
 ---
 # NetworkPolicy cache-proxy-policy
 apiVersion: networking.k8s.io/v1

@@ -67,6 +67,7 @@ template:
       - {name: tmp, mountPath: /tmp}
       - {name: data, mountPath: /data}
       - {name: log, mountPath: /log}
+      - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
     enableServiceLinks: false
     initContainers:
     - name: agent
@@ -80,6 +81,7 @@ template:
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+      - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
       - {name: OWNED_FOLDERS, value: '/data:/log'}
       - {name: MEMBER, value: $(POD_NAME)}
       - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -146,6 +148,7 @@ spec:
   - {kind: Service, name: zk-servers, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
   - {kind: ServiceAccount, name: zk}
   - {kind: StatefulSet, name: zk, replicas: 3, selector: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+  redundancy: {deployment: zk, faultTolerance: zone, groups: [{kind: ensemble, copies: 3, shards: 1, workload: zk}]}
 ---
 # NetworkPolicy zk-policy
 apiVersion: networking.k8s.io/v1
@@ -273,6 +276,7 @@ spec:
   - {group: "", isClusterWide: false, resources: [persistentvolumeclaims], verbs: [get]}
   - {group: apps, isClusterWide: false, resources: [statefulsets], verbs: [get, create, patch, list, watch]}
   - {group: policy, isClusterWide: false, resources: [poddisruptionbudgets], verbs: [get, create, patch]}
+  scheduling: {count: 1, isEven: false, key: "", nodeSelector: {}, pods: pods, tolerations: []}
   selectors: [{app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}]
   service: zk
   sizes: {zk: 3}
@@ -382,6 +386,7 @@ spec:
         - {name: tmp, mountPath: /tmp}
         - {name: data, mountPath: /data}
         - {name: log, mountPath: /log}
+        - {name: run, mountPath: /etc/hosts, readOnly: true, subPath: hosts}
       enableServiceLinks: false
       initContainers:
       - name: agent
@@ -395,6 +400,7 @@ spec:
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
+        - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: OWNED_FOLDERS, value: '/data:/log'}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
