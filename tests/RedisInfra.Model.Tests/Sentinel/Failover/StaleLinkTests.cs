@@ -22,7 +22,10 @@ public sealed class StaleLinkTests
         List<MemberReport> members = [s_stale, s_stale with { Host = "m2" }];
         if (doesAgentAnswer)
             members.Add(new("m0", MemberPhase.Unreachable, s_term) { IsMaster = true });
-        var set = new SentinelObservation(["m0", "m1", "m2"], ["s0", "s1", "s2"], members, []);
+        var set = new SentinelObservation(["m0", "m1", "m2"], ["s0", "s1", "s2"], members, [])
+        {
+            Contacts = ["s0", "s1"],
+        };
         var input = new MemberInput(s_stale, set, 6379, MemberDecision.Hold(""), TimeSpan.Zero, default);
 
         var later = input with { Last = MemberPlanner.Next(input), Since = TimeSpan.FromSeconds(40) };
