@@ -7,6 +7,8 @@ public sealed class DriftTests
     public async Task Up_ChangesByHand_RevertsWhatIsSafeAndNamesTheRest()
     {
         await using var project = await CliProject.CreateAsync();
+        // The default shape survives the loss of every node and zone of the lab, so its placement is no drift.
+        project.FaultTolerance = null;
         project.Write();
         (await project.UpAsync()).Succeeded();
         (await project.RunAsync("preview", "--refresh", "--expect-no-changes", "--fail-on", "drift")).Succeeded();

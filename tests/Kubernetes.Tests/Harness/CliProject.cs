@@ -49,10 +49,10 @@ internal sealed partial class CliProject : IAsyncDisposable
     public string? FaultTolerance { get; set; } = "none";
 
     /// <summary>
-    /// Whether the clusters of the next stack file spread their masters, as they do by default. Most tests need to know
-    /// that member 0 of each shard is its master.
+    /// Whether the clusters of the next stack file spread their masters, as they do by default. Any member of a shard
+    /// may then be its master: ask <see cref="LiveCluster.ShardAsync"/>.
     /// </summary>
-    public bool SpreadsMasters { get; set; }
+    public bool SpreadsMasters { get; set; } = true;
 
     public static async Task<CliProject> CreateAsync()
     {

@@ -12,9 +12,10 @@ public sealed class RandomFaultTests : ClusterTrial
     public async Task Faults_ForHalfAnHour_EndHealthy()
     {
         var random = new Random(20);
-        // With the default, a fault would end before a replica takes over.
         // The faults leave the masters anywhere, and the preview at the end must not plan switchovers for that.
-        Project.Write("nodeTimeout: 5s\n      spreadMasters: false", claims: Disks);
+        Project.SpreadsMasters = false;
+        // With the default, a fault would end before a replica takes over.
+        Project.Write("nodeTimeout: 5s", claims: Disks);
         await ThroughAsync("fault: a random one every 20 s, for 30 min", Faults * NotReplicated, async () =>
         {
             for (var number = 0; number < Faults; number++)
