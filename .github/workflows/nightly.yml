@@ -30,6 +30,7 @@ jobs:
           - storage
           - changes
           - health
+          - nodes
           - agents
           - security
           - engine
