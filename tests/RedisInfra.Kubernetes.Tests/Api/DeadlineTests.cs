@@ -22,9 +22,13 @@ public sealed class DeadlineTests
     [Fact]
     public async Task RunAsync_EarlierJobNeverDisappears_FailsWithoutStartingAnother()
     {
-        var server = new FakeServer((request, _) => request.RequestUri!.AbsolutePath == "/apis/batch/v1"
-            ? (HttpStatusCode.OK, """{"resources":[{"name":"jobs","kind":"Job","namespaced":true}]}""")
-            : (HttpStatusCode.OK, """{"metadata":{"name":"restore","deletionTimestamp":"2026-01-01T00:00:00Z"}}"""));
+        var server = new FakeServer((request, _) => (HttpStatusCode.OK, request.RequestUri!.AbsolutePath switch
+        {
+            "/apis/batch/v1" => """{"resources":[{"name":"jobs","kind":"Job","namespaced":true}]}""",
+            "/api/v1" => """{"resources":[{"name":"pods","kind":"Pod","namespaced":true}]}""",
+            "/api/v1/namespaces/here/pods" => """{"items":[]}""",
+            _ => """{"metadata":{"name":"restore","deletionTimestamp":"2026-01-01T00:00:00Z"}}""",
+        }));
         await using var client = new KubeClient(server, s_context, new FastTime());
         var spec = JsonNode.Parse("""{"template":{"metadata":{"labels":{}},"spec":{"containers":[{}]}}}""")!;
         var job = new BackupJob("here", "restore", spec) { IsKept = true };
