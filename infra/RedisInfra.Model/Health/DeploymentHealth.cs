@@ -30,7 +30,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             return Combine(findings);
 
         var pods = CheckPods(declaration, observation);
-        return Combine([.. findings, .. pods.Findings]) with { Predictions = pods.Predictions };
+        return Combine(findings.Concat(pods.Findings)) with { Predictions = pods.Predictions };
     }
 
     /// <summary>Evaluates what an update from <paramref name="last"/> to <paramref name="target"/> reverts.</summary>

@@ -30,7 +30,7 @@ internal sealed class Datacenter(World world)
         _cuts.Add(new(domain, traffic, world.Now + duration));
     }
 
-    /// <summary>Ends all pods of a node or a zone at once. Nobody is told: no connection is closed or refused.</summary>
+    /// <summary>Ends all pods of a node or a zone at once, without closing or refusing any connection.</summary>
     public void PowerOff(FailureDomain domain, int duration)
     {
         CutOff(domain, Traffic.All, duration);
