@@ -56,9 +56,11 @@ internal sealed partial class CliProject
     }
 
     /// <summary>Evicts a pod as a drain does: again and again, until its disruption budget allows it.</summary>
-    public Task EvictAsync(LivePod pod) => Poll.UntilAsync(
-        () => _api.TryEvictAsync(pod.Name, pod.Uid, CancellationToken.None), Poll.Healing,
-        () => $"the eviction of {pod.Name}");
+    public Task EvictAsync(LivePod pod) =>
+        Poll.UntilAsync(() => TryEvictAsync(pod), Poll.Healing, () => $"the eviction of {pod.Name}");
+
+    /// <summary>Asks once for the eviction of a pod; false if its disruption budget refuses.</summary>
+    public Task<bool> TryEvictAsync(LivePod pod) => _api.TryEvictAsync(pod.Name, pod.Uid, CancellationToken.None);
 
     /// <summary>Deletes pods of StatefulSets at the same time, and waits until their successors are ready.</summary>
     public async Task ReplacePodsAsync(params string[] pods)
