@@ -49,6 +49,14 @@ public sealed class SentinelTests
         Assert.Null((await Args("""{ "a": { "topology": "sentinel", "proxy": "none" } }""")).Proxy);
     }
 
+    [Fact]
+    public async Task Read_FaultToleranceNone_IsTaken()
+    {
+        var args = await Args("""{ "a": { "topology": "sentinel", "faultTolerance": "none" } }""");
+
+        Assert.Equal(RedisFaultTolerance.None, args.FaultTolerance);
+    }
+
     /// <summary>The example is what the scenario says.</summary>
     [Fact]
     public async Task Read_Scenario_IsACacheBehindInternalLoadBalancers()

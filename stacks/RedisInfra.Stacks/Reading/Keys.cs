@@ -86,8 +86,8 @@ internal static class Keys
         foreach (var value in Enum.GetValues(choice))
         {
             var name = value.ToString()!;
-            // None means that the key is left out.
-            if (name != nameof(RedisInternalLoadBalancer.None))
+            // Without an internal load balancer, the key is left out.
+            if (value is not RedisInternalLoadBalancer.None)
                 words.Add((isOfKubernetes ? name : InCamelCase(name), value));
         }
 
