@@ -38,7 +38,8 @@ jobs:
           - kubernetes
         include:
           - { name: soak, filter: FullyQualifiedName~.Reliability. }
-          - { name: soak, filter: FullyQualifiedName!~.Reliability. }
+          - { name: soak, filter: FullyQualifiedName~.Placement. }
+          - { name: soak, filter: "FullyQualifiedName!~.Reliability.&FullyQualifiedName!~.Placement." }
     # The lab needs Debian 12, root, the machine's cgroups, and a folder that isn't on overlayfs.
     container:
       image: docker.io/library/debian:bookworm

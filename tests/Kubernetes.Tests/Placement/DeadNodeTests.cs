@@ -4,6 +4,7 @@ namespace Kubernetes.Tests.Placement;
 
 /// <summary>A node dies with a master of a Redis Cluster and the master of a Sentinel set, and returns later.</summary>
 [Collection(WholeLabCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class DeadNodeTests : ProjectFixture
 {
     /// <summary>A command that waits for the pods of the dead node needs two minutes or more.</summary>

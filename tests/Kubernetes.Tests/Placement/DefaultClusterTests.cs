@@ -24,6 +24,7 @@ public sealed class DefaultClusterTests(DefaultClusterTests.Deployed deployed)
     }
 
     [LabFact]
+    [Trait("Category", "Soak")]
     public Task Agents_AnEvictionCrowdsTheMasters_SpreadThemWithoutUp() => RunAsync(async scenario =>
     {
         await using var writers = new NodeWriters(await WriteTarget.ClusterAsync(Project, Name));

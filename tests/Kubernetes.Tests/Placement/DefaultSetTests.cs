@@ -16,6 +16,7 @@ public sealed class DefaultSetTests(DefaultSetTests.Deployed deployed) : IClassF
     private LiveServers Servers => field ??= new LiveServers(Project, Name);
 
     [LabFact]
+    [Trait("Category", "Soak")]
     public Task Drains_KeepSentinelsSpread_AMasterCutOffWithAReplicaIsFenced_AndUpMovesThatReplica() =>
         NodeScenario.RunAsync(Project, async scenario =>
         {

@@ -4,6 +4,7 @@ namespace Kubernetes.Tests.Placement;
 
 /// <summary>A node dies while the Job of a backup or a restore needs it. No key is lost.</summary>
 [Collection(WholeLabCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class NodeDiesDuringJobTests : ProjectFixture
 {
     private const string Name = CliProject.Deployment;

@@ -8,6 +8,7 @@ namespace Kubernetes.Tests.Placement;
 /// that no replica had yet.
 /// </summary>
 [Collection(WholeLabCollection.Name)]
+[Trait("Category", "Soak")]
 public sealed class NodeDiesDuringUpTests : ProjectFixture
 {
     private const string Name = CliProject.Deployment;

@@ -9,6 +9,7 @@ internal static class FeatureOrder
     /// <summary>
     /// The most changed feature comes first, then those with many changes, those with few, and the rest. Each group
     /// starts at a place that depends on the commit, so that successive commits don't always run the same features.
+    /// A long feature comes last unless it comes first, because the budget doesn't cut a feature short.
     /// </summary>
     public static IReadOnlyList<RankedFeature> Choose(RecentChanges changes)
     {
@@ -19,13 +20,14 @@ internal static class FeatureOrder
         var changed = ranked.Where(candidate => candidate.IsChanged).ToList();
         var unchanged = ranked.Where(candidate => !candidate.IsChanged).ToList();
         var threshold = ranked[0].Weight * MuchChanged;
-        return
+        List<RankedFeature> order =
         [
             .. changed.Take(1),
             .. Rotate([.. changed.Skip(1).Where(candidate => candidate.Weight >= threshold)], changes.Rotation),
             .. Rotate([.. changed.Where(candidate => candidate.Weight < threshold)], changes.Rotation),
             .. Rotate(unchanged, changes.Rotation),
         ];
+        return [order[0], .. order.Skip(1).OrderBy(candidate => candidate.Feature.IsLong)];
     }
 
     /// <summary>
