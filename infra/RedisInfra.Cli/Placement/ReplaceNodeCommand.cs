@@ -3,6 +3,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
@@ -108,7 +109,7 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
             return true;
 
         console.WriteLine(
-            $"A pod that waits for its volume to be detached needs the taint {NodeCensus.OutOfServiceTaint} on {node}. "
+            $"A pod that waits for its volume to be detached needs the taint {NodeTaint.OutOfService} on {node}. "
             + "A pod that can't be scheduled needs another node. Required spread rules also count the lost node until "
             + $"you run: kubectl delete node {node}");
         return false;

@@ -171,8 +171,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    private static bool IsReadyNode(JsonObject node) =>
-        (node.As<V1Node>().Status?.Conditions ?? []).Any(condition => condition is { Type: "Ready", Status: "True" });
+    private static bool IsReadyNode(JsonObject node) => node.As<V1Node>().ToObserved().IsReady;
 
     private async Task<JsonObject?> TryGetPathAsync(string path, CancellationToken cancellationToken)
     {

@@ -119,7 +119,8 @@ public sealed class NodeOutages
 
         try
         {
-            return NodeConditions.IsDown(await _client.GetAsync<V1Node>(null, node, cancellationToken));
+            var found = await _client.GetAsync<V1Node>(null, node, cancellationToken);
+            return found?.ToObserved() is not { IsReady: true };
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
@@ -135,7 +136,7 @@ public sealed class NodeOutages
 
         try
         {
-            var nodes = await _client.ListAsync<V1Node>("", null, cancellationToken);
+            var nodes = new NodeList(await _client.ListAsync<V1Node>("", null, cancellationToken));
             var found = await Concurrently.SelectAsync(
                 unschedulable, pod => CheckVolumesAsync(pod, nodes, cancellationToken));
             return found.OfType<AbsentPod>();
@@ -147,8 +148,7 @@ public sealed class NodeOutages
         }
     }
 
-    private async Task<AbsentPod?> CheckVolumesAsync(
-        V1Pod pod, IReadOnlyList<V1Node> nodes, CancellationToken cancellationToken)
+    private async Task<AbsentPod?> CheckVolumesAsync(V1Pod pod, NodeList nodes, CancellationToken cancellationToken)
     {
         foreach (var name in PvcsOf(pod))
         {
@@ -156,8 +156,9 @@ public sealed class NodeOutages
             if (pvc?.Spec?.VolumeName is not { Length: > 0 } volumeName)
                 continue;
             var volume = await _client.GetAsync<V1PersistentVolume>(null, volumeName, cancellationToken);
-            if (volume is not null && NodeConditions.FindAwaitedNode(volume, nodes) is { } node)
-                return Describe(pod, node, Absence.VolumeOnNode);
+            var able = nodes.ReachOf(volume)?.Nodes ?? [];
+            if (!able.IsEmpty && !able.Any(node => nodes.Find(node) is { IsReady: true }))
+                return Describe(pod, able[0], Absence.VolumeOnNode);
         }
 
         return null;

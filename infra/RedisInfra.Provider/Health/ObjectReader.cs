@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
@@ -12,7 +13,6 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -161,7 +161,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         }
     }
 
-    private ObservedNode NodeNamed(string name) => ObservedModels.FromNode(name, Find<V1Node>(name));
+    private ObservedNode NodeNamed(string name) =>
+        Find<V1Node>(name)?.ToObserved() ?? new ObservedNode(name, IsReady: false);
 
     private IEnumerable<JobHistory> Backups(Declaration declaration)
     {

@@ -14,7 +14,6 @@ namespace RedisInfra.Provider.Health;
 /// <summary>Turns Kubernetes objects into the records of an observation. Pure.</summary>
 internal static class ObservedModels
 {
-    private const string ZoneLabel = "topology.kubernetes.io/zone";
     private const string ServiceLabel = "kubernetes.io/service-name";
     private const string TemplateHashLabel = "pod-template-hash";
 
@@ -72,21 +71,6 @@ internal static class ObservedModels
             DataLocation = DataLocation.Describe(pod.Spec, pod.Name()),
             IsEphemeral = PodDiagnosis.IsEphemeral(pod),
             MountedSecrets = SecretsIn(pod.Spec),
-        };
-    }
-
-    /// <param name="node">Null if the Node was deleted.</param>
-    public static ObservedNode FromNode(string name, V1Node? node)
-    {
-        var conditions = node?.Status?.Conditions ?? [];
-        var ready = conditions.FirstOrDefault(condition => condition.Type == "Ready");
-        var pressures = conditions.Where(condition => condition.Status == "True").Select(condition => condition.Type)
-            .Where(type => type is "MemoryPressure" or "DiskPressure" or "PIDPressure");
-        return new ObservedNode(name, IsReady: ready?.Status == "True")
-        {
-            Zone = node?.GetLabel(ZoneLabel),
-            Since = ready?.LastTransitionTime,
-            Pressures = [.. pressures],
         };
     }
 

@@ -2,6 +2,7 @@ using k8s.Models;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Spreading;
@@ -34,7 +35,7 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
         var scheduled = pods.Where(pod => names.Contains(pod.Name()) && !string.IsNullOrEmpty(pod.Spec?.NodeName));
         var secret = await objects.GetAsync(SecretOf(settings), cancellationToken);
         var table = secret.SecretText(PodLayout.Zones) is { } text ? new ZoneTable(text) : null;
-        return new([.. scheduled], await NodeList.ReadAsync(objects, cancellationToken), table);
+        return new([.. scheduled], await objects.ReadNodesAsync(cancellationToken), table);
     }
 
     public static KubeObjectRef SecretOf(KubernetesSettings settings) => settings.AddressOf("Secret", PodLayout.Zones);
@@ -70,12 +71,6 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
         return this with { Table = table };
     }
 
-    /// <summary>Storage drivers have labels of their own, such as topology.ebs.csi.aws.com/zone.</summary>
-    private static bool IsInOneZone(V1PersistentVolume volume) =>
-        volume.Spec?.NodeAffinity?.Required?.NodeSelectorTerms is [var term]
-        && (term.MatchExpressions ?? []).Any(rule =>
-            rule is { OperatorProperty: "In", Values: [_] } && rule.Key.EndsWith("/zone", StringComparison.Ordinal));
-
     private Place? KnownToAgent(V1Pod pod) =>
         (Table ?? new ZoneTable("")).Find(pod.Name(), pod.Spec.NodeName, pod.GetLabel(Place.ZoneLabel));
 
@@ -91,18 +86,11 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
             .ToList();
         if (zonal.Count == 0)
             return [];
-        try
-        {
-            var volumes = await objects.ListAsync<V1PersistentVolume>(null, cancellationToken);
-            var pinnedPvcs = volumes.Where(volume => volume.Status?.Phase == "Bound" && IsInOneZone(volume))
-                .Select(volume => (volume.Spec.ClaimRef?.NamespaceProperty, volume.Spec.ClaimRef?.Name)).ToHashSet();
-            var pinned = zonal.Where(
-                pod => MountedVolumes.PvcNames(pod).Any(pvc => pinnedPvcs.Contains((pod.Namespace(), pvc))));
-            return [.. pinned.Select(pod => new PlacedPod(pod.Name(), nodes.PlaceOf(pod)!))];
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return [];
-        }
+
+        var volumes = await objects.ReadVolumesAsync(cancellationToken);
+        var pinned = zonal.Where(pod => MountedVolumes.PvcNames(pod).Any(IsZonal));
+        return [.. pinned.Select(pod => new PlacedPod(pod.Name(), nodes.PlaceOf(pod)!))];
+
+        bool IsZonal(string pvc) => nodes.ReachOf(volumes.GetValueOrDefault(pvc)) is { IsZonal: true };
     }
 }

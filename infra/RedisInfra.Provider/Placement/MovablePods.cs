@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
 
@@ -68,29 +69,35 @@ internal sealed record MovablePods(NodeList Nodes, ImmutableArray<ImmutableArray
         if (!available.Any(place => place.Node == pod.Spec.NodeName))
             return [];
 
-        return available.FindAll(place =>
-            pod.Volumes().All(volume => IsReachable(volume, place)) && HasRoom(place, [pod, .. byNode[place.Node]]));
+        var reachable = available.Intersect(FindPlacesForVolumes(pod));
+        return [.. reachable.Where(place => HasRoom(place, [pod, .. byNode[place.Node]]))];
     }
 
-    private bool IsReachable(V1Volume volume, Place place)
+    private IEnumerable<Place> FindPlacesForVolumes(V1Pod pod)
     {
-        if (volume.HostPath is not null)
-            return false;
-        if (volume.PersistentVolumeClaim is not { } pvc || Volumes is null)
-            return true;
-        if (Volumes.GetValueOrDefault(pvc.ClaimName)?.Spec is not { } spec)
-            return false;
+        if (pod.Volumes().Any(volume => volume.HostPath is not null))
+            return [];
+        if (Volumes is not { } byPvc)
+            return Nodes.Places;
+
+        var pvcs = pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>().ToList();
+        if (!pvcs.All(byPvc.ContainsKey))
+            return [];
 
         // Kubernetes would start the pod on any node, but only one node has the files.
-        var isUnlabelledLocalFolder = spec.HostPath is not null && spec.NodeAffinity?.Required is null;
-        return !isUnlabelledLocalFolder && Nodes.Matches(place, spec.NodeAffinity?.Required);
+        var volumes = pvcs.ConvertAll(pvc => byPvc[pvc]);
+        var hasUnlabelledLocalFolder = volumes.Any(
+            volume => volume.Spec?.HostPath is not null && volume.Spec.NodeAffinity?.Required is null);
+        return hasUnlabelledLocalFolder ? [] : Nodes.PlacesFor(volumes);
     }
 
     /// <summary>Only counts the observed pods, because few users may read the pods of all namespaces.</summary>
     private bool HasRoom(Place place, List<V1Pod> pods)
     {
         var requests = pods.SelectMany(pod => pod.Containers()).Select(container => container.Resources?.Requests);
-        return s_resources.All(
-            name => requests.Sum(request => request.Find(name)?.ToDecimal() ?? 0) <= Nodes.Allocatable(place, name));
+        var allocatable = Nodes.Find(place.Node)!.Allocatable;
+        return s_resources.All(name => Requested(name) <= allocatable.GetValueOrDefault(name));
+
+        decimal Requested(string name) => requests.Sum(request => request.Find(name)?.ToDecimal() ?? 0);
     }
 }

@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Preflight;
@@ -41,6 +42,6 @@ internal sealed class SupplyCheck(ProviderEnvironment environment, EngineLog log
     private async Task<NodeList?> ReadNodesAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        return await NodeList.ReadAsync(objects, cancellationToken);
+        return await objects.ReadNodesAsync(cancellationToken);
     }
 }

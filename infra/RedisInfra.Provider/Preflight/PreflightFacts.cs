@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;
 
@@ -44,7 +45,7 @@ internal sealed record PreflightFacts
     /// </summary>
     public Answer<string> ClusterDomain { get; init; } = Answer<string>.NotAsked;
 
-    public Answer<IReadOnlyList<NodeFact>> Nodes { get; init; } = Answer<IReadOnlyList<NodeFact>>.NotAsked;
+    public Answer<IReadOnlyList<ObservedNode>> Nodes { get; init; } = Answer<IReadOnlyList<ObservedNode>>.NotAsked;
 
     public Answer<IReadOnlyList<StorageClassFact>> StorageClasses { get; init; } =
         Answer<IReadOnlyList<StorageClassFact>>.NotAsked;

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using k8s;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Placement;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Security;
 using RedisInfra.Provider.Shared;
@@ -31,7 +33,7 @@ internal sealed class PreflightReader(KubeClient client, string @namespace)
         var service = AskAsync(needs.Service is not null, () => ServiceAsync(needs.Service!, cancellationToken));
         var domain = AskAsync(needs.ClusterDomain is not null, () => client.ClusterDomainAsync(cancellationToken));
         var nodes = AskAsync(
-            needs.Places.Length > 0, () => ListAsync<V1Node, NodeFact>(NodeFact.From, cancellationToken));
+            needs.Places.Length > 0, () => ListAsync<V1Node, ObservedNode>(NodeModels.ToObserved, cancellationToken));
         var classes = AskAsync(
             asksClass, () => ListAsync<V1StorageClass, StorageClassFact>(StorageClassFact.From, cancellationToken));
         var ports = AskAsync(needs.NodePorts.Length > 0, () => PortsAsync(cancellationToken));

@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Placement;
@@ -29,7 +30,7 @@ internal static class RequirableKeys
             async deadline =>
             {
                 await using var objects = await environment.OpenObjects(settings, deadline);
-                return Find(await NodeList.ReadAsync(objects, deadline), sentinels, required);
+                return Find(await objects.ReadNodesAsync(deadline), sentinels, required);
             },
             _ => Task.CompletedTask, cancellationToken);
         return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));

@@ -1,6 +1,6 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Preflight;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Preflight;
@@ -46,10 +46,10 @@ internal static class SpreadRules
     /// The topology domains whose nodes match the node selector but don't accept the pods. When the scheduler counts
     /// domains, it respects selectors but not taints (nodeTaintsPolicy is Ignore by default).
     /// </summary>
-    private static List<string> ClosedDomains(IReadOnlyList<NodeFact> nodes, List<string> open, SpreadNeed needs) =>
+    private static List<string> ClosedDomains(IEnumerable<ObservedNode> nodes, List<string> open, SpreadNeed needs) =>
         [.. DomainsOf(nodes.Where(node => node.IsSelectedBy(needs)), needs.Key).Except(open)];
 
-    private static List<string> DomainsOf(IEnumerable<NodeFact> nodes, string key) =>
+    private static List<string> DomainsOf(IEnumerable<ObservedNode> nodes, string key) =>
     [
         .. nodes.Select(node => node.Labels.GetValueOrDefault(key)).OfType<string>().Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),

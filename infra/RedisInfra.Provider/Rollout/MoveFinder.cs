@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
@@ -26,7 +27,7 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
             return [];
 
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        if (await NodeList.ReadAsync(objects, cancellationToken) is not { Count: > 1 } nodes)
+        if (await objects.ReadNodesAsync(cancellationToken) is not { All.Count: > 1 } nodes)
             return [];
 
         var observed = inputs.Spec.Moves == MovedPods.Proxies
@@ -35,7 +36,7 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
         if (observed is null || observed.Plan().IsEmpty)
             return [];
 
-        var volumes = await ReadVolumesAsync(objects, cancellationToken);
+        var volumes = await objects.ReadVolumesAsync(cancellationToken);
         return await PlanAsync(
             observed with { Volumes = volumes, Pinned = observed.Pinned.Union(pinned) }, limit, cancellationToken);
     }
@@ -123,23 +124,5 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
             .Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToImmutableArray();
         var isComplete = deployments.Count == 1 && deployments[0].Spec?.Replicas == proxies.Length;
         return isComplete ? new MovablePods(nodes, [proxies], AreShards: false) : null;
-    }
-
-    /// <summary>The PersistentVolumes by the names of their PVCs; none without the RBAC permission.</summary>
-    private static async Task<Dictionary<string, V1PersistentVolume>> ReadVolumesAsync(
-        IKubernetesObjects objects, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var volumes = await objects.ListAsync<V1PersistentVolume>(null, cancellationToken);
-            var pvcs = await objects.ListAsync<V1PersistentVolumeClaim>(null, cancellationToken);
-            return pvcs
-                .Join(volumes, pvc => pvc.Spec?.VolumeName, volume => volume.Name(), (pvc, volume) => (pvc, volume))
-                .ToDictionary(bound => bound.pvc.Name(), bound => bound.volume);
-        }
-        catch (KubeException exception) when (exception.IsForbidden)
-        {
-            return [];
-        }
     }
 }

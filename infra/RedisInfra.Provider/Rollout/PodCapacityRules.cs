@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Rollout;
@@ -102,21 +102,18 @@ internal static class PodCapacityRules
             NodeSelector = newSpec.NodeSelector.OrEmpty().ToImmutableDictionary(),
             Tolerations = [.. Tolerations(newSpec)],
         };
-        var usable = nodes.Where(node => NodeFact.From(node).Accepts(needs)).ToList();
-        if (usable.Any(node => s_resources.All(name => Allocatable(node, name) >= Needed(name))))
+        var usable = nodes.Select(NodeModels.ToObserved).Where(node => node.Accepts(needs)).ToList();
+        if (usable.Any(node => s_resources.All(name => node.Allocatable.GetValueOrDefault(name) >= Needed(name))))
             return null;
         var text = usable.Count == 0
             ? "No node accepts the new pods: none has their labels without a taint that keeps them away."
             : $"Each new pod would need {FormatBoth(Needed)}, and the largest node has {FormatBoth(Largest)}.";
         return new(RiskKind.Doubt, DataErrors.NoSuitableNode.At(subject, text));
 
-        decimal Largest(string name) => usable.Max(node => Allocatable(node, name));
+        decimal Largest(string name) => usable.Max(node => node.Allocatable.GetValueOrDefault(name));
 
         decimal Needed(string name) => PodResources.Total(newSpec, newSpec, "requests", name);
     }
-
-    private static decimal Allocatable(V1Node node, string resource) =>
-        (node.Status?.Allocatable).Find(resource)?.ToDecimal() ?? 0;
 
     /// <summary>How much of a quota entry, such as "pods" or "requests.memory", a pod uses.</summary>
     private static decimal Usage(V1PodSpec? spec, V1PodSpec declared, string name) => name.Split('.') switch

@@ -1,6 +1,9 @@
 using k8s.Models;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Placement;
+using RedisInfra.Kubernetes.Placement;
+using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Redis.Diagnostics;
 
@@ -46,11 +49,12 @@ public class NodeCommandTests
     {
         var node = new V1Node
         {
-            Spec = new() { Taints = [new() { Key = NodeCensus.OutOfServiceTaint, Effect = "NoExecute" }] },
+            Metadata = new() { Name = "a" },
+            Spec = new() { Taints = [new() { Key = NodeTaint.OutOfService, Effect = "NoExecute" }] },
             Status = new() { Conditions = [new() { Type = "Ready", Status = status }] },
         };
 
-        Assert.Equal(state, NodeCensusReader.StateOf(node));
+        Assert.Equal(state, NodeCensusReader.StateOf(node.ToObserved()));
     }
 
     [Theory]
@@ -68,9 +72,11 @@ public class NodeCommandTests
         var selector = new V1NodeSelector { NodeSelectorTerms = [new() { MatchExpressions = [rule] }] };
         var volume = new V1PersistentVolume { Spec = new() { NodeAffinity = new() { Required = selector } } };
 
-        var reach = NodeCensusReader.ReachOf(
-            volume, [new V1Node { Metadata = new() { Name = "a.example.com", Labels = labels } }])!;
+        var nodes = new NodeList([new V1Node { Metadata = new() { Name = "a.example.com", Labels = labels } }]);
+
+        var reach = nodes.ReachOf(volume)!;
 
         Assert.Equal((node, isPinned), (Assert.Single(reach.Nodes), reach.IsPinned));
+        Assert.Equal(!isPinned, reach.IsZonal);
     }
 }

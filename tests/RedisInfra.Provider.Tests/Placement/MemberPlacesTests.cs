@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Provider.Placement;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
@@ -33,7 +34,7 @@ public sealed class PreflightRulesTests
                 new MissingPermission("create", "secrets", false), new MissingPermission("patch", "secrets", false),
                 new MissingPermission("list", "pods", false),
                 new MissingPermission("create", "persistentvolumes", true)),
-            Nodes = Of(Node("a"), Node("b"), Node("c") with { IsSchedulable = false }),
+            Nodes = Of(Node("a"), Node("b"), Node("c") with { IsCordoned = true }),
             StorageClasses = Of(new StorageClassFact("lab", AllowsExpansion: false, true)),
             NodePorts = Of(new NodePortFact(30079, "web", "shop")),
         };
@@ -150,7 +151,7 @@ public sealed class PreflightRulesTests
     [Fact]
     public void Evaluate_TaintsAndSelectors_DecideWhichNodesCount()
     {
-        var dedicated = new TaintFact("dedicated", "redis", "NoSchedule");
+        var dedicated = new NodeTaint("dedicated", "redis", "NoSchedule");
         var facts = s_active with
         {
             Nodes = Of(
@@ -177,7 +178,7 @@ public sealed class PreflightRulesTests
     public void Evaluate_SpreadEvenly_OnePlaceIsEnoughUnlessATaintedOneIsCounted(
         int pods, bool hasTainted, bool isEnough)
     {
-        var taint = new TaintFact("node-role.kubernetes.io/control-plane", "", "NoSchedule");
+        var taint = new NodeTaint("node-role.kubernetes.io/control-plane", "", "NoSchedule");
         var facts = s_active with
         {
             Nodes = hasTainted ? Of(Node("a"), Node("b"), Node("c") with { Taints = [taint] }) : Of(Node("a")),
@@ -259,6 +260,8 @@ public sealed class PreflightRulesTests
 
     private static Answer<IReadOnlyList<T>> Of<T>(params T[] items) => new(items, null);
 
-    private static NodeFact Node(string name, params (string Key, string Value)[] labels) => new(
-        name, true, labels.ToImmutableDictionary(label => label.Key, label => label.Value).Add(Host, name), []);
+    private static ObservedNode Node(string name, params (string Key, string Value)[] labels) => new(name, true)
+    {
+        Labels = labels.ToImmutableDictionary(label => label.Key, label => label.Value).Add(Host, name),
+    };
 }

@@ -12,9 +12,6 @@ namespace RedisInfra.Model.Placement.Recovery;
 public sealed record NodeCensus(
     IReadOnlyDictionary<string, NodeState> Nodes, IReadOnlyDictionary<string, VolumeReach> Volumes)
 {
-    /// <summary>The taint with which an administrator tells Kubernetes that a machine is off.</summary>
-    public const string OutOfServiceTaint = "node.kubernetes.io/out-of-service";
-
     public NodeState StateOf(string node) => Nodes.GetValueOrDefault(node, NodeState.Deleted);
 
     /// <summary>The PVCs of a pod whose data is lost with the node.</summary>

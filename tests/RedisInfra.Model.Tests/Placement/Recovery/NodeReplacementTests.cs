@@ -1,4 +1,5 @@
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Recovery;
 
 namespace RedisInfra.Model.Tests.Placement.Recovery;
