@@ -49,7 +49,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         [
             new PreflightResource(environment, log, readFacts),
             new ClusterIdentityCheckResource(environment),
-            new HealthCheckResource(environment),
+            new HealthCheckResource(environment, log),
             new PodFilesResource(environment, log),
             new CredentialsResource(environment, log),
             new GeneratedPasswordResource(copies, log),

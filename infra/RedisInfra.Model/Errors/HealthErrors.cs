@@ -304,7 +304,7 @@ public static class HealthErrors
         "RI4985",
         Text: "The failure of one node or zone would stop the deployment, or take all copies of some data.",
         Cause: "",
-        Remedy: "Run `redisinfra up`, which moves one of the pods if another node can take the pod and its volume: "
+        Remedy: "Run `redisinfra preview`. If it lists the move of a pod, `redisinfra up` makes that move. Otherwise "
             + "see docs/how-to/spread-pods.md#find-single-points-of-failure.");
 
     public static readonly DiagnosticDescriptor NoSafePlacement = new(

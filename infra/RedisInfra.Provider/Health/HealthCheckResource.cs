@@ -5,6 +5,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -17,7 +18,7 @@ namespace RedisInfra.Provider.Health;
 /// still isn't as declared, or if something else serves the deployment's clients. It is deleted before all other
 /// resources, so a refusal of its deletion keeps all of them.
 /// </summary>
-internal sealed class HealthCheckResource(ProviderEnvironment environment)
+internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
 {
     /// <summary>The time for Kubernetes' controllers to act on the last changes.</summary>
@@ -50,6 +51,11 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment)
             var summary = HealthErrors.NotRepaired.At(change.Inputs.Kubernetes.Deployment ?? "");
             throw new DiagnosticException([summary, .. left.Select(finding => finding.ToDiagnostic())]);
         }
+
+        // The Preflight judges the placement of pods that already exist.
+        var hasNewGroups = change.OldInputs?.Spec.HasSameGroupsAs(change.Inputs.Spec) is not true;
+        if (hasNewGroups)
+            await WarnOfSinglePointsAsync(change.Urn, change.Inputs, cancellationToken);
     }
 
     /// <summary>Refuses to delete a protected deployment.</summary>
@@ -71,6 +77,34 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment)
     /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
     private static bool FailsTheUpdate(Finding finding) =>
         finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
+
+    /// <summary>The scheduler may have crowded new pods, and an empty volume is the easiest to replace.</summary>
+    private Task WarnOfSinglePointsAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    {
+        if (inputs.Spec.Redundancy is not { } redundancy || !redundancy.MustSurvive(FailureDomainKind.Node))
+            return Task.CompletedTask;
+        if (!redundancy.Groups.Any(redundancy.IsRedundant))
+            return Task.CompletedTask;
+
+        return environment.TryAsync(
+            Timeouts.Plan,
+            async deadline =>
+            {
+                var observer = new DeploymentObserver(environment, inputs.Kubernetes);
+                var observation = await observer.ObserveWithAgentsAsync(inputs.Spec, deadline);
+                var health = DeploymentHealth.Evaluate(inputs.Spec, observation);
+                foreach (var finding in health.Findings.Where(IsSinglePoint))
+                    await log.WarnAsync(urn, $"{finding}");
+                if (health.Predictions.IsEmpty)
+                    await UncheckedAsync(new FailureReason("pods or roles aren't settled"));
+            },
+            UncheckedAsync, cancellationToken);
+
+        Task UncheckedAsync(FailureReason why) => log.UncheckedAsync(urn, new Unchecked("the placement", why));
+
+        static bool IsSinglePoint(Finding finding) =>
+            finding.Level != HealthLevel.Ok && finding.Message.Is(HealthErrors.SinglePointOfFailure);
+    }
 
     private async Task<DeploymentHealth> EvaluateAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {

@@ -51,7 +51,7 @@ public sealed class PlacementRulesTests
     }
 
     [Theory]
-    [InlineData(null, "which moves one of the pods")]
+    [InlineData(null, "If it lists the move of a pod")]
     [InlineData(FailureDomainKind.Node, "needs a new volume")]
     [InlineData(FailureDomainKind.Zone, "needs a new volume")]
     public void Evaluate_ShardOnOneNode_SaysWhetherAPodCanMove(FailureDomainKind? boundTo, string remedy)
