@@ -52,15 +52,17 @@ public sealed class NodeList(IEnumerable<V1Node> nodes)
     }
 
     /// <summary>The nodes that the node selector, the node affinity and the tolerations of a pod allow.</summary>
-    public ImmutableArray<UsableNode> UsableBy(V1PodSpec pod)
+    public ImmutableArray<UsableNode> UsableBy(V1PodSpec pod) =>
+        [.. UsableBy(NeedsOf(pod)).Where(node => MeetsAffinity(_nodes[node.Place.Node], pod))];
+
+    /// <summary>The nodes that are cordoned or not ready, and that would accept a pod after their return.</summary>
+    public IEnumerable<string> AwaitedBy(V1PodSpec pod)
     {
-        var needs = new SpreadNeed("", 1, "")
-        {
-            NodeSelector = pod.NodeSelector.OrEmpty().ToImmutableDictionary(),
-            Tolerations = [.. (pod.Tolerations ?? []).Select(ToToleration)],
-        };
-        var terms = pod.Affinity?.NodeAffinity?.RequiredDuringSchedulingIgnoredDuringExecution?.NodeSelectorTerms;
-        return [.. UsableBy(needs).Where(node => terms is null || MeetsAny(_nodes[node.Place.Node], terms))];
+        var needs = NeedsOf(pod);
+        return All.Where(node => !IsAvailable(node.Name) && node.IsSelectedBy(needs) && MeetsAffinity(node, pod))
+            .Where(node => node.TaintsAgainst(needs).All(EndsWithOutage)).Select(node => node.Name);
+
+        static bool EndsWithOutage(NodeTaint taint) => taint.IsTemporary || taint.Key == NodeTaint.OutOfService;
     }
 
     /// <summary>Counts usable nodes. A node that is cordoned or not ready counts, because it should return.</summary>
@@ -111,6 +113,18 @@ public sealed class NodeList(IEnumerable<V1Node> nodes)
         if (reachable.All(place => place.Node == own.Node))
             return FailureDomainKind.Node;
         return reachable.All(own.DomainOf(FailureDomainKind.Zone).Contains) ? FailureDomainKind.Zone : null;
+    }
+
+    private static SpreadNeed NeedsOf(V1PodSpec pod) => new("", 1, "")
+    {
+        NodeSelector = pod.NodeSelector.OrEmpty().ToImmutableDictionary(),
+        Tolerations = [.. (pod.Tolerations ?? []).Select(ToToleration)],
+    };
+
+    private static bool MeetsAffinity(ObservedNode node, V1PodSpec pod)
+    {
+        var terms = pod.Affinity?.NodeAffinity?.RequiredDuringSchedulingIgnoredDuringExecution?.NodeSelectorTerms;
+        return terms is null || MeetsAny(node, terms);
     }
 
     private static PodToleration ToToleration(V1Toleration toleration)

@@ -44,7 +44,7 @@ public sealed class NodeOutages
                 .Select(pod => Describe(pod, onNode.Key, Absence.NodeUnreachable));
         });
         var unschedulable = pods.Where(pod => pod.Condition("PodScheduled") is { Status: "False" }).ToList();
-        var waiting = await FindWaitingForVolumesAsync(unschedulable, cancellationToken);
+        var waiting = await FindPendingAsync(unschedulable, cancellationToken);
         return [.. onNodes.SelectMany(absent => absent), .. waiting];
     }
 
@@ -128,7 +128,7 @@ public sealed class NodeOutages
         }
     }
 
-    private async Task<IEnumerable<AbsentPod>> FindWaitingForVolumesAsync(
+    private async Task<IEnumerable<AbsentPod>> FindPendingAsync(
         IReadOnlyList<V1Pod> unschedulable, CancellationToken cancellationToken)
     {
         if (unschedulable.Count == 0)
@@ -138,7 +138,7 @@ public sealed class NodeOutages
         {
             var nodes = new NodeList(await _client.ListAsync<V1Node>("", null, cancellationToken));
             var found = await Concurrently.SelectAsync(
-                unschedulable, pod => CheckVolumesAsync(pod, nodes, cancellationToken));
+                unschedulable, pod => CheckPendingAsync(pod, nodes, cancellationToken));
             return found.OfType<AbsentPod>();
         }
         catch (KubeException exception) when (exception.IsForbidden)
@@ -146,6 +146,31 @@ public sealed class NodeOutages
             // Without Nodes and PersistentVolumes, these pods look like any other pods that are pending.
             return [];
         }
+    }
+
+    private async Task<AbsentPod?> CheckPendingAsync(V1Pod pod, NodeList nodes, CancellationToken cancellationToken)
+    {
+        var absent = await CheckVolumesAsync(pod, nodes, cancellationToken) ?? CheckSpread(pod, nodes);
+        if (absent is null || nodes.Find(absent.Node) is not { IsReady: true })
+            return absent;
+
+        // A cordon ends soon, so the pod of a Job may go on waiting.
+        return absent.StatefulSet is null ? null : absent with { AwaitsUncordon = true };
+    }
+
+    /// <summary>
+    /// A pod that fits on no node for another reason isn't absent, because a change of its template must repair it.
+    /// </summary>
+    private static AbsentPod? CheckSpread(V1Pod pod, NodeList nodes)
+    {
+        var message = pod.Condition("PodScheduled")?.Message ?? "";
+        var isKeptApart = message.Contains("topology spread constraints", StringComparison.Ordinal)
+            || message.Contains("anti-affinity rules", StringComparison.Ordinal);
+        if (!isKeptApart || StuckPods.SetOf(pod) is null)
+            return null;
+        return nodes.AwaitedBy(pod.Spec).FirstOrDefault() is { } node
+            ? Describe(pod, node, Absence.SpreadNeedsNode)
+            : null;
     }
 
     private async Task<AbsentPod?> CheckVolumesAsync(V1Pod pod, NodeList nodes, CancellationToken cancellationToken)
@@ -157,7 +182,7 @@ public sealed class NodeOutages
                 continue;
             var volume = await _client.GetAsync<V1PersistentVolume>(null, volumeName, cancellationToken);
             var able = nodes.ReachOf(volume)?.Nodes ?? [];
-            if (!able.IsEmpty && !able.Any(node => nodes.Find(node) is { IsReady: true }))
+            if (!able.IsEmpty && !able.Any(nodes.IsAvailable))
                 return Describe(pod, able[0], Absence.VolumeOnNode);
         }
 

@@ -9,6 +9,9 @@ public enum Absence
     /// <summary>A tunnel to the pod has stalled. Kubernetes takes about 40 s to notice a dead node.</summary>
     NodeUnreachable,
 
-    /// <summary>The pod is pending, because its volume is bound to a node that isn't ready or doesn't exist.</summary>
+    /// <summary>The pod is pending, because the node of its volume is cordoned, isn't ready, or is deleted.</summary>
     VolumeOnNode,
+
+    /// <summary>The pod is pending, because its required spread needs a node that is cordoned or isn't ready.</summary>
+    SpreadNeedsNode,
 }

@@ -14,6 +14,9 @@ public sealed record AbsentPod(string Name, string Node, Absence Reason)
     /// <summary>The names of the PVCs that the pod mounts.</summary>
     public ImmutableArray<string> Pvcs { get; init; } = [];
 
+    /// <summary>Whether the node is ready, and the pod only waits for the end of the node's cordon.</summary>
+    public bool AwaitsUncordon { get; init; }
+
     /// <summary>
     /// Whether Kubernetes reports the outage. A stalled tunnel is enough to refuse a change, but not to leave the pod
     /// out of a change.
@@ -21,5 +24,5 @@ public sealed record AbsentPod(string Name, string Node, Absence Reason)
     public bool IsConfirmed => Reason != Absence.NodeUnreachable;
 
     /// <summary>Whether the pod's containers may still run: a node that is cut off looks like a dead node.</summary>
-    public bool MayRun => Reason != Absence.VolumeOnNode;
+    public bool MayRun => Reason is Absence.NodeNotReady or Absence.NodeUnreachable;
 }

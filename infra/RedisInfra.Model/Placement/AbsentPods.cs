@@ -51,23 +51,34 @@ public static class AbsentPods
     private static string Describe(IEnumerable<AbsentPod> absent)
     {
         var sentences = absent.OrderBy(pod => pod.Name, StringComparer.Ordinal)
-            .GroupBy(pod => (pod.Node, pod.Reason), pod => pod.Name)
-            .Select(names => Describe(names.Key.Node, names.Key.Reason, Amounts.List(names)));
+            .GroupBy(pod => (pod.Node, pod.Reason))
+            .Select(pods => Describe(pods.First(), Amounts.List(pods.Select(pod => pod.Name))));
         return string.Join(' ', sentences);
     }
 
-    private static string Describe(string node, Absence reason, string pods) => reason switch
+    private static string Describe(AbsentPod first, string pods)
     {
-        Absence.NodeNotReady => $"Node {node} isn't ready, and has {pods}.",
-        Absence.NodeUnreachable => $"The API server can't reach node {node}, which has {pods}.",
-        _ => $"Node {node} isn't ready, and has the volumes of {pods}.",
-    };
+        var state = first.AwaitsUncordon ? "is cordoned" : "isn't ready";
+        return first.Reason switch
+        {
+            Absence.NodeNotReady => $"Node {first.Node} {state}, and has {pods}.",
+            Absence.NodeUnreachable => $"The API server can't reach node {first.Node}, which has {pods}.",
+            Absence.VolumeOnNode => $"Node {first.Node} {state}, and has the volumes of {pods}.",
+            _ => $"Node {first.Node} {state}, and the required spread leaves no other node for {pods}.",
+        };
+    }
 
-    private static string WaysOn(IEnumerable<AbsentPod> absent)
+    private static string WaysOn(IReadOnlyList<AbsentPod> absent)
     {
         var nodes = absent.Select(pod => pod.Node).Distinct().ToList();
         var node = nodes.Count == 1 ? nodes[0] : "NODE";
-        return $"Bring the node back. Only if its machine is off for good, run redisinfra replace-node {node}.";
+        if (absent.Count > 0 && absent.All(pod => pod.AwaitsUncordon))
+            return $"When the node's maintenance is over, run kubectl uncordon {node}.";
+
+        // The scheduler counts a node for as long as its Node exists.
+        var lastStep = absent.Any(pod => pod.Reason == Absence.SpreadNeedsNode) ? ", and then delete the Node" : "";
+        return $"Bring the node back. Only if its machine is off for good, run redisinfra replace-node {node}"
+            + $"{lastStep}.";
     }
 
     /// <summary>The name of a StatefulSet's pod ends with a hyphen and the pod's ordinal.</summary>

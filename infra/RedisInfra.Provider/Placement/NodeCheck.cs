@@ -90,7 +90,9 @@ internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSetti
             while (true)
             {
                 await wait.PauseAsync(stop.Token);
-                var lost = (await FindAsync(stop.Token)).Where(isNeeded).Confirmed();
+                // A drain that begins during the work may end soon, so the work decides how long it waits.
+                var absent = await FindAsync(stop.Token);
+                var lost = absent.Where(pod => isNeeded(pod) && !pod.AwaitsUncordon).Confirmed();
                 if (lost.Count > 0)
                 {
                     await stop.CancelAsync();

@@ -31,6 +31,8 @@ public sealed class NodeOutagesTests
     /// <summary>The status of the node's condition Ready; null if Nodes may not be read.</summary>
     private string? _nodeStatus = "Unknown";
 
+    private bool _isCordoned;
+
     [Theory]
     [InlineData("Unknown", "False", true)]
     [InlineData("True", "False", false)]
@@ -71,6 +73,31 @@ public sealed class NodeOutagesTests
         var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
 
         Assert.Equal(isAbsent, absent.Any(pod => pod is { Node: "node-b", MayRun: false }));
+    }
+
+    [Theory]
+    [InlineData("True", true, "didn't match pod topology spread constraints", "run kubectl uncordon node-b")]
+    [InlineData("Unknown", true, "didn't match pod topology spread constraints", "then delete the Node")]
+    [InlineData("Unknown", false, "didn't match pod anti-affinity rules", "then delete the Node")]
+    [InlineData("True", false, "didn't match pod topology spread constraints", null)]
+    [InlineData("True", true, "Insufficient cpu", null)]
+    public async Task Find_PendingSentinel_IsAbsentOnlyIfItsSpreadAwaitsANode(
+        string node, bool isCordoned, string message, string? advice)
+    {
+        _nodeStatus = node;
+        _isCordoned = isCordoned;
+        _pod = $$"""
+            { "metadata": { "name": "cache-sentinel-0", "namespace": "prod",
+                "ownerReferences": [{ "kind": "StatefulSet", "name": "cache-sentinel", "controller": true }] },
+              "spec": { },
+              "status": { "conditions": [{ "type": "PodScheduled", "status": "False", "message": "{{message}}" }] } }
+            """;
+        await using var client = Server().Client();
+
+        var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
+
+        Assert.Equal(advice is not null, absent.Any(pod => pod is { IsConfirmed: true, MayRun: false }));
+        Assert.Contains(advice ?? "", absent.Warning("cache", "").ToString());
     }
 
     [Fact]
@@ -144,6 +171,7 @@ public sealed class NodeOutagesTests
 
         var node = $$"""
             { "metadata": { "name": "node-b", "labels": { "kubernetes.io/hostname": "node-b" } },
+              "spec": { "unschedulable": {{(_isCordoned ? "true" : "false")}} },
               "status": { "conditions": [{ "type": "Ready", "status": "{{_nodeStatus}}" }] } }
             """;
         var body = path.Split('/')[^1] switch
