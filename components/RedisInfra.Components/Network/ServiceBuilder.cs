@@ -50,6 +50,14 @@ internal static class ServiceBuilder
         return metadata;
     }
 
+    /// <summary>Tells Pulumi not to wait until an object is ready, in the runs in which a condition is true.</summary>
+    public static ObjectMetaArgs NotAwaitedIf(this ObjectMetaArgs metadata, Output<bool> condition)
+    {
+        var annotations = condition.Apply(skips => skips ? s_skipAwait : new Dictionary<string, string>());
+        metadata.Annotations = InputMap<string>.Merge(metadata.Annotations, annotations);
+        return metadata;
+    }
+
     /// <summary>A selector that only selects one pod of a StatefulSet.</summary>
     public static Dictionary<string, string> SelectPod(Dictionary<string, string> selector, string pod) =>
         new(selector, StringComparer.Ordinal) { [PodName] = pod };

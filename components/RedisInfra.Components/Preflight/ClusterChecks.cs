@@ -41,6 +41,7 @@ internal static class ClusterChecks
         // Mocks of users' tests return no outputs.
         scope.RequirableKeys = preflight.RequirableKeys.Apply(
             keys => keys.IsDefault ? ImmutableArray<string>.Empty : keys);
+        scope.SetsWithAbsentPods = preflight.SetsWithAbsentPods;
 
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));

@@ -17,6 +17,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
     [Output("requirableKeys")]
     public Output<ImmutableArray<string>> RequirableKeys { get; private set; } = null!;
 
+    /// <summary>The StatefulSets with pods that are absent because of their nodes. A preview knows them.</summary>
+    [Output("setsWithAbsentPods")]
+    public Output<ImmutableArray<string>> SetsWithAbsentPods { get; private set; } = null!;
+
     internal sealed class Args : ResourceArgs
     {
         [Input(SpecJson.InputName, required: true)]
@@ -36,6 +40,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         /// <summary>Set by the provider, so that other nodes cause an update. The output repeats it.</summary>
         [Input("requirableKeys")]
         public InputList<string>? RequirableKeys { get; }
+
+        /// <summary>Set by the provider, so that absent pods cause an update. The output repeats it.</summary>
+        [Input("setsWithAbsentPods")]
+        public InputList<string>? SetsWithAbsentPods { get; }
 
         /// <summary>Set by the provider: the pods that aren't ready.</summary>
         [Input("unready")]

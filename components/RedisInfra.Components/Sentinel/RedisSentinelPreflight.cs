@@ -14,6 +14,7 @@ internal static class RedisSentinelPreflight
         {
             scope.LaterChildrenWaitFor(pool.Drain);
             scope.RequirableKeys = pool.RequirableKeys;
+            scope.SetsWithAbsentPods = pool.SetsWithAbsentPods;
             return;
         }
 

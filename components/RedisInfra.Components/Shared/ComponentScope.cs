@@ -68,6 +68,9 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// <summary>The node labels over which Sentinels must be spread; null if the component has no preflight.</summary>
     public Output<ImmutableArray<string>>? RequirableKeys { get; set; }
 
+    /// <summary>The StatefulSets with absent pods; null if the component has no preflight.</summary>
+    public Output<ImmutableArray<string>>? SetsWithAbsentPods { get; set; }
+
     /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
     public virtual IReadOnlyList<string> Aliases => [];
 

@@ -65,7 +65,7 @@ internal static class RedisStandaloneWorkloads
             scope.ChildName("server"),
             new StatefulSetArgs
             {
-                Metadata = set.Metadata(),
+                Metadata = set.NotAwaitedWhileAbsent(set.Metadata()),
                 Spec = new StatefulSetSpecArgs
                 {
                     ServiceName = scope.Spec.NodesName,

@@ -53,7 +53,7 @@ internal static class ReplicatedShards
         var args = Shape(ring);
         args.Pool = new EnclosingPool(
             scope.Parent, drain, auth, TwemproxyUsers.ForRing(scope, ring), Labels.ProxySelector(scope.Name),
-            scope.RequirableKeys);
+            scope.RequirableKeys, scope.SetsWithAbsentPods);
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;

@@ -49,7 +49,11 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     {
         var bag = request.NewInputs.Remove(UnreadyName).Remove(ForcedUpdate.Name);
         if (failures.Count == 0)
+        {
+            bag = await SetsWithAbsentPods.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
+        }
+
         if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
 

@@ -23,8 +23,12 @@ internal static class RequirableKeys
         if (needs is not { Sentinels: { } sentinels, Kubernetes: { Namespace.Length: > 0 } settings })
             return newInputs;
 
-        // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
+        // Another rule would restart the Sentinels, so every update would be refused while a pod is absent.
         var required = oldInputs.Read<string[]>(Name) ?? [];
+        if (SetsWithAbsentPods.AreIn(newInputs))
+            return newInputs.SetItem(Name, PropertyValues.Texts(required));
+
+        // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
         var keys = await environment.AskAsync(
             Timeouts.Preview,
             async deadline =>

@@ -63,8 +63,14 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         try
         {
             await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
-            if ((await pods.WorkloadsAsync(selector, cancellationToken)).Count > 0)
+            if (await pods.WorkloadsAsync(selector, cancellationToken) is [var workload, ..])
+            {
+                // Pulumi doesn't wait for the deletion of a StatefulSet that had absent pods in the last update.
+                if (!settings.KeepsPvcs)
+                    await log.InfoAsync(urn, $"keeps the PVCs of {whose}, because StatefulSet {workload} still exists");
                 return;
+            }
+
             var pvcs = await pods.ListPvcsAsync(selector, cancellationToken);
             if (pvcs.Count == 0)
                 return;

@@ -17,6 +17,8 @@ internal sealed class RecordingMocks : IMocks
 
     public ConcurrentBag<MockResourceArgs> Requests { get; } = [];
 
+    public ImmutableArray<object> SetsWithAbsentPods { get; init; } = [];
+
     public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
     {
         // Providers belong to the program, not to a component.
@@ -27,8 +29,9 @@ internal sealed class RecordingMocks : IMocks
         {
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
                 state.SetItem("result", GeneratedPassword),
-            "redisinfra:index:Preflight" =>
-                state.SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname")),
+            "redisinfra:index:Preflight" => state
+                .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname"))
+                .SetItem("setsWithAbsentPods", SetsWithAbsentPods),
             "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)),
             "redisinfra:index:Topology" => state
                 .SetItem("state", "ok")

@@ -5,14 +5,18 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
+using RedisInfra.Model.Preflight;
 using RedisInfra.Model.Storage;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Placement;
+using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
 using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
+
 using static RedisInfra.Provider.Tests.TopologyBags;
 
 namespace RedisInfra.Provider.Tests.Placement;
@@ -35,6 +39,22 @@ public sealed class DeadNodeTests
             OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
         };
         _provider = new(_engine, _environment, openVolumes: (_, _) => Task.FromResult<IPvcClient>(_volumes));
+    }
+
+    [Fact]
+    public async Task Preflight_AbsentPods_NamesOnlyItsOwnSets_AndKeepsTheSpreadOfSentinels()
+    {
+        _pods.Absent = [FakePods.OnDeadNode("cache-1"), FakePods.OnDeadNode("other-1")];
+        var declaration = new Declaration([new(Kinds.StatefulSet, "cache"), new(Kinds.StatefulSet, "cache-sentinel")]);
+        var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") })
+            .SetItem(Declaration.InputName, InputValues.Write(declaration));
+        var old = declared.SetItem("requirableKeys", PropertyValues.Texts([SentinelSpread.NodeLabel]));
+
+        var inputs = await SetsWithAbsentPods.AddAsync(_environment, old, declared, default);
+        inputs = await RequirableKeys.AddAsync(_environment, old, inputs, default);
+
+        Assert.Equal("cache", Assert.Single(inputs.Read<string[]>("setsWithAbsentPods")!));
+        Assert.Equal(SentinelSpread.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
     }
 
     [Theory]

@@ -57,7 +57,7 @@ public sealed class PvcKeeperTests
         await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
 
         Assert.Empty(_pods.Deleted);
-        Assert.Empty(_engine.Lines);
+        Assert.All(_engine.Lines, line => Assert.EndsWith("because StatefulSet cache still exists", line.Message));
     }
 
     [Theory]
