@@ -61,6 +61,10 @@ public sealed class SetFenceSimulationTests
         Assert.Equal(AgentOutcome.Done, world.Call(master, call).Outcome);
     });
 
+    [Fact]
+    public void Election_WhileTheSuccessorOfASwitchoverIsCutOff_IsNotUndone() =>
+        Seeds.AllPass(0, 30, seed => new SetOnNodes(new(seed)).CutOffSuccessor());
+
     private static SetWorld Start(int seed)
     {
         var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };

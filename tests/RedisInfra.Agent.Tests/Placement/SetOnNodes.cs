@@ -51,8 +51,11 @@ internal sealed class SetOnNodes
             case 2 or 3 or 4:
                 PowerOff(PickDomain());
                 break;
-            case 5 or 6:
+            case 5:
                 Partition(PickDomain(), Traffic.All);
+                break;
+            case 6:
+                CutOffSuccessor();
                 break;
             case 7:
                 Partition(PickDomain(), _world.OneIn(2) ? Traffic.Inbound : Traffic.Outbound);
@@ -69,6 +72,32 @@ internal sealed class SetOnNodes
     /// <summary>Cuts the master's node off for a long time.</summary>
     public void CutOffMaster() =>
         Partition(Datacenter.PlaceOf(_world.Master!).DomainOf(FailureDomainKind.Node), Traffic.All);
+
+    /// <summary>
+    /// Cuts the new master of a switchover off, perhaps with the old master, while its term isn't known to all. Only
+    /// the writes before its fence are lost, and none of a master that the other side elects.
+    /// </summary>
+    public void CutOffSuccessor()
+    {
+        var master = _world.Master!;
+        var successor = _world.Pick([.. _world.Members.Except([master])]);
+        var oldTerms = successor.Files.Read(PodLayout.Terms);
+        _world.Call(master, new AgentCall.SwitchOver(successor.Host));
+        for (var left = 3_000; left > 0 && successor.Files.Read(PodLayout.Terms) == oldTerms; left--)
+            _world.Pass(1);
+        _world.Pass(_world.OneIn(2) ? 0 : _world.Between(0, 300));
+
+        var gone = new Place("gone", Zone: null);
+        Datacenter.Put(successor, gone);
+        if (_world.OneIn(2))
+            Datacenter.Put(master, gone);
+        var faultAt = Begin(successor, side: [successor]);
+        var duration = ElectionTime + _world.Between(1_000, 60_000);
+        Datacenter.CutOff(gone.DomainOf(FailureDomainKind.Node), Traffic.All, duration);
+        _world.Pass(duration);
+        _world.Recover();
+        RequireOnlyLost(successor, faultAt);
+    }
 
     /// <summary>Evicts the pods of each node in turn, as the budgets allow. No write is lost or fenced.</summary>
     private void Drain()
@@ -234,8 +263,10 @@ internal sealed class SetOnNodes
         foreach (var write in _world.FindLostWrites())
         {
             var after = write.At - faultAt;
-            var isBeforeFence = write.Master == master && after >= -ReplicationDelay && after <= FenceTime;
-            Require(isBeforeFence, $"a write is lost that {write.Master.Host} took {after} ms after the fault");
+            var isUnreplicated = after is >= -ReplicationDelay and <= 0;
+            var isBeforeFence = write.Master == master && after > 0 && after <= FenceTime;
+            var failure = $"a write is lost that {write.Master.Host} took {after} ms after the fault";
+            Require(isUnreplicated || isBeforeFence, failure);
         }
     }
 

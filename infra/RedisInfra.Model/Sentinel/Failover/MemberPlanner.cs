@@ -14,6 +14,8 @@ public static class MemberPlanner
     /// <summary>The time after which a pod stops even without <see cref="MemberStep.Stop"/>.</summary>
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(25);
 
+    private const string PromotedWithoutQuorum = "it was promoted, but it is cut off from most Sentinels";
+
     /// <summary>Whether nothing can be wrong with a member, so that its peers needn't be queried often.</summary>
     public static bool IsSettled(MemberReport self, IReadOnlyList<string> members, int port)
     {
@@ -139,6 +141,8 @@ public static class MemberPlanner
             .Any(sentinel => sentinel.Term.Number == term.Number && sentinel.Term.Master != self.Host);
         if (isDisputed)
             return RecordTerm(input.NextTerm, "a Sentinel names another master for the same term");
+        if (term.IsAfter(self.Term))
+            return PlanElected(input);
         if (input.Set.MayLostPodsBeAfter(term) && input.Set.HasQuorum)
             return RecordTerm(input.NextTerm, "it stays the master when the lost pods return");
         if (term != self.Term)
@@ -150,6 +154,22 @@ public static class MemberPlanner
         if (self.HasDiskError)
             return PlanSwitchover(input, "it can't write its files");
         return new(MemberStep.Stay, "it is the master");
+    }
+
+    /// <summary>
+    /// Decides for a master that the Sentinels have just elected. Sentinels only add 1 to the last term that they know,
+    /// and an agent that is cut off may have begun a term that they never learned. That term would win when the
+    /// partition ends, so the elected master begins a term of its own.
+    /// </summary>
+    private static MemberDecision PlanElected(MemberInput input)
+    {
+        if (!input.Set.HasQuorum)
+            return Hold(PromotedWithoutQuorum);
+
+        // The candidate either gives up, or has already decided to promote itself, and must then have the later term.
+        if (input.Others.FirstOrDefault(member => member.IsCandidate) is { } candidate)
+            return Hold($"the Sentinels have elected it, but {candidate.Host} may be promoting itself");
+        return RecordTerm(input.NextTerm, "the Sentinels have elected it");
     }
 
     private static MemberDecision PlanSwitchover(MemberInput input, string cause, string? wanted = null)
@@ -196,7 +216,7 @@ public static class MemberPlanner
         if (newer is not null)
             return input.After(5, Unnamed, new(MemberStep.Detach, $"{newer.Host} has newer data"));
         if (!set.HasQuorum)
-            return Hold("it was promoted, but it is cut off from most Sentinels");
+            return Hold(PromotedWithoutQuorum);
         if (self.Contents == Contents.Keys || set.IsComplete)
             return input.After(15, Unnamed, RecordTerm(input.NextTerm, "it was promoted, and no other master answers"));
         return input.After(15, Unnamed, new(MemberStep.Detach, "it has no keys, and a member that is away may have"));

@@ -7,12 +7,21 @@ namespace RedisInfra.Model.Sentinel.Failover;
 /// </summary>
 public static class SentinelPlanner
 {
-    /// <summary>
-    /// What a Sentinel should monitor; <see cref="Term.None"/> if nobody knows. While no master answers, the
-    /// terms of the members don't count, because an absent member may have a later term.
-    /// </summary>
-    public static Term ToMonitor(SentinelObservation set) =>
-        set.Master is null ? set.LatestSentinelTerm : set.LatestTerm;
+    /// <summary>What a Sentinel should monitor; <see cref="Term.None"/> if nobody knows.</summary>
+    public static Term ToMonitor(SentinelObservation set)
+    {
+        if (set.Master is not null)
+            return set.LatestTerm;
+
+        // The terms of the members alone don't count, because an absent member may have a later term.
+        if (set.LatestSentinelTerm == Term.None)
+            return Term.None;
+
+        // A master may be cut off after a replica has learned its term, and before the Sentinels have. The Sentinels
+        // must replace that master, and not its predecessor.
+        var served = set.RunningMembers.Where(member => member.HasJoined).Select(member => member.Term);
+        return Term.Latest(served.Prepend(set.LatestSentinelTerm));
+    }
 
     /// <summary>The next step.</summary>
     /// <param name="self">The Sentinel.</param>
