@@ -65,6 +65,19 @@ public sealed class SetFenceSimulationTests
     public void Election_WhileTheSuccessorOfASwitchoverIsCutOff_IsNotUndone() =>
         Seeds.AllPass(0, 30, seed => new SetOnNodes(new(seed)).CutOffSuccessor());
 
+    [Fact]
+    public void Election_AfterTheSentinelsHaveVotedInVain_IsNotDelayed() => Seeds.AllPass(0, 10, seed =>
+    {
+        var world = Start(seed);
+        world.MayLoseWrites = true;
+        Array.ForEach(world.Sentinels, sentinel => sentinel.VoteInVain());
+
+        world.Master!.Replace(60_000);
+        world.Pass((2 * world.DownAfter) + 10_000);
+
+        Assert.NotNull(world.Master);
+    });
+
     private static SetWorld Start(int seed)
     {
         var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };

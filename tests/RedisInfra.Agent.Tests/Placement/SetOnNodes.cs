@@ -30,6 +30,8 @@ internal sealed class SetOnNodes
         // Sentinels learn of the replicas within 10 s.
         world.Recover();
         world.Pass(world.Between(12_000, 15_000));
+        if (world.OneIn(3))
+            Array.ForEach(world.Sentinels, sentinel => sentinel.VoteInVain());
     }
 
     private Datacenter Datacenter => _world.Datacenter;

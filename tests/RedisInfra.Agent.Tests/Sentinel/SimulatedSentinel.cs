@@ -88,6 +88,9 @@ internal sealed class SimulatedSentinel : SimulatedPod
         bool IsCurrent() => ReferenceEquals(Term, oldTerm);
     }
 
+    /// <summary>Votes for a Sentinel that promotes nobody, as during a short outage of the master.</summary>
+    public void VoteInVain() => Vote(_epoch + 1);
+
     protected override void OnStart()
     {
         var lines = ConfigText.Lines(ConfigFiles).Where(words => words[0] == "sentinel")

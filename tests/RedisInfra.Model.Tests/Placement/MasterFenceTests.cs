@@ -81,6 +81,20 @@ public sealed class MasterFenceTests
     }
 
     [Theory]
+    [InlineData(60, MemberStep.Campaign)]
+    [InlineData(600, MemberStep.Wait)]
+    public void SingleReplica_WhileNoSentinelVotes_PromotesItselfOnlyWithRecentData(int downFor, MemberStep step)
+    {
+        var replica = s_replica with { LinkDownSeconds = downFor };
+        var set = Set(replica) with
+        {
+            Sentinels = [Sentinel("s0") with { IsMasterDown = true }, Sentinel("s1") with { IsMasterDown = true }],
+        };
+
+        Assert.Equal(step, StepAfter(4, replica, set));
+    }
+
+    [Theory]
     [InlineData(Contents.Keys, MemberStep.Campaign)]
     [InlineData(Contents.Nothing, MemberStep.Wait)]
     public void RestartedSurvivor_IsElectedOnlyWithKeys(Contents contents, MemberStep step)

@@ -10,7 +10,10 @@ namespace RedisInfra.Model.Sentinel.Failover;
 internal static class MasterElection
 {
     /// <summary>Sentinels that have won a vote promote a replica within a second or two.</summary>
-    private const int SplitVoteSeconds = 4;
+    private const int VoteSeconds = 4;
+
+    /// <summary>Sentinels don't promote a replica whose link was down for this many times down-after.</summary>
+    private const int LinkDownFactor = 10;
 
     /// <summary>The time for a missing member to return, and for the Sentinels to act.</summary>
     private const int PatienceSeconds = 30;
@@ -43,41 +46,43 @@ internal static class MasterElection
         if (self.IsLeaving || input.Others.Any(member => member.IsCandidate || member.IsSwitchingOver))
             return Hold("no master answers, and another member is about to become it");
 
-        // Sentinels whose votes are split take 10 seconds to give up, which is too long to wait if the master has
-        // certainly crashed. If a Sentinel has won its election meanwhile, its term is earlier than the term of this
-        // member's promotion.
-        var waitsForSentinels = set.IsPromoting && !HasSeenMasterEnd(self, set);
-        var decision = waitsForSentinels ? PlanAfterSplitVote(input) : PlanCampaign(input);
-
         // A candidate announces itself, and then queries its peers again. So of two candidates that hear each other, at
         // least one gives up.
+        var decision = PlanCampaign(input);
         var isConfirmed = decision.Step == MemberStep.Campaign && decision == input.Last;
         return isConfirmed ? decision with { Step = MemberStep.Promote, Term = input.NextTerm } : decision;
     }
 
     /// <summary>
-    /// After a split vote, Sentinels wait for twice their failover-timeout. So a replica that they could have promoted
-    /// promotes itself. The old master is fenced by then, because most Sentinels have missed it for down-after.
+    /// Whether the Sentinels should promote this replica. They may not even try: a Sentinel that has voted in vain, as
+    /// in a split vote or an earlier partition, waits for twice its failover-timeout. The old master is fenced, because
+    /// most Sentinels have missed it for down-after.
     /// </summary>
-    private static MemberDecision PlanAfterSplitVote(MemberInput input)
+    private static bool IsPromotionDue(MemberReport self, SentinelObservation set)
     {
-        var self = input.Self;
-        var set = input.Set;
         var isUpToDate = self is { HasJoined: true, IsPromotable: true, Contents: Contents.Keys }
             && !set.LatestTerm.IsAfter(self.Term);
-        var witnesses = set.Sentinels.Count(sentinel => sentinel.IsMasterDown);
-        if (!isUpToDate || !set.IsSentinelMajority(witnesses) || MayNewerDataLoad(self, set))
-            return Hold(s_missing);
-
-        const string Voting = "no master answers, and the Sentinels vote";
-        return input.After(SplitVoteSeconds, Voting, Campaign("the Sentinels have promoted nobody"));
+        var maxLinkDownSeconds = (LinkDownFactor * (set.Roster.DownAfterMs / 1_000L)) + PatienceSeconds;
+        var wasLinkedRecently = self.LinkDownSeconds <= maxLinkDownSeconds;
+        var witnesses = set.Sentinels
+            .Count(sentinel => sentinel.IsMasterDown && sentinel.Term.Master == self.Term.Master);
+        return isUpToDate && wasLinkedRecently && set.IsSentinelMajority(witnesses) && !MayNewerDataLoad(self, set);
     }
+
+    private static MemberDecision AwaitSentinels(MemberInput input) => input.After(
+        VoteSeconds, "no master answers, and the Sentinels vote", Campaign("the Sentinels have promoted nobody"));
 
     /// <summary>Whether the member with the newest known data may campaign, although others may be missing.</summary>
     private static MemberDecision PlanCampaign(MemberInput input)
     {
         var self = input.Self;
         var set = input.Set;
+
+        // Sentinels whose votes are split take 10 seconds to give up, which is too long to wait if the master has
+        // certainly crashed. If a Sentinel has won its election meanwhile, its term is earlier than the term of this
+        // member's promotion.
+        if (set.IsPromoting && !HasSeenMasterEnd(self, set))
+            return IsPromotionDue(self, set) ? AwaitSentinels(input) : Hold(s_missing);
         if (set.IsComplete)
             return Campaign("it has the newest data of all members");
         if (HaveAllSurvivorsAnswered(set) && (self.Contents == Contents.Keys || self.HasJoined))
@@ -88,6 +93,8 @@ internal static class MasterElection
             return Campaign($"the server of {self.Term.Master} has ended, and it was up to date");
         if (MayNewerDataLoad(self, set))
             return Hold("no master answers, and a member that may have newer data loads it");
+        if (IsPromotionDue(self, set))
+            return AwaitSentinels(input);
 
         var named = set.LatestSentinelTerm;
         var isNamedMasterUp = set.Sentinels.Any(sentinel => sentinel.Term == named && !sentinel.IsMasterDown);
@@ -97,7 +104,7 @@ internal static class MasterElection
         // Only an AOF has all of a master's writes. The master's RDB file may be older than the data of a replica.
         var hasAllWrites = set.LatestTerm.Master == self.Host && self.IsFromAof;
         var supporters = set.Sentinels.Count(sentinel => sentinel.Term.Master == self.Host);
-        if (hasAllWrites && IsMajority(supporters, set.DeclaredSentinels))
+        if (hasAllWrites && set.IsSentinelMajority(supporters))
             return input.After(10, s_missing, Campaign("the Sentinels haven't replaced it"));
 
         // Without a quorum, the old master may still take writes, and this member would be fenced at once.
@@ -110,7 +117,8 @@ internal static class MasterElection
 
         // If all members that answer have restarted, the master may have taken writes after they had stopped.
         var hasWitness = set.RunningMembers.Any(member => member.HasJoined || member.Host == set.LatestTerm.Master);
-        if (!hasWitness || !IsMajority(set.RunningMembers.Count(), [.. Survivors(set)]))
+        var doMostMembersAnswer = 2 * set.RunningMembers.Count() > Survivors(set).Count();
+        if (!hasWitness || !doMostMembersAnswer)
             return Hold(s_missing);
 
         var seconds = Math.Max(PatienceSeconds, (set.Roster.DownAfterMs / 1_000) + FenceMarginSeconds);
@@ -160,8 +168,6 @@ internal static class MasterElection
         var ordinal = set.DeclaredMembers.TakeWhile(host => host != member.Host).Count();
         return (member.Contents, term.Number, hasAllWrites, member.Offset, member.IsPromotable, -ordinal);
     }
-
-    private static bool IsMajority(int count, IReadOnlyList<string> all) => 2 * count > all.Count;
 
     private static MemberDecision Campaign(string reason) => new(MemberStep.Campaign, reason);
 }

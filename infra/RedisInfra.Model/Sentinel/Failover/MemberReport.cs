@@ -34,6 +34,9 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
     /// </summary>
     public bool IsLinkStale { get; init; }
 
+    /// <summary>The seconds since a replica's link has closed; 0 if the link is up, or has never been up.</summary>
+    public long LinkDownSeconds { get; init; }
+
     /// <summary>Whether a FAILOVER command is in progress on the member. Writes are paused meanwhile.</summary>
     public bool IsSwitchingOver { get; init; }
 
@@ -90,6 +93,7 @@ public sealed record MemberReport(string Host, MemberPhase Phase, Term Term)
             UpstreamPort = (int)info.Number("master_port"),
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
             IsLinkStale = ReplicaLink.IsStale(info, pingSeconds),
+            LinkDownSeconds = Math.Max(0, info.Number("master_link_down_since_seconds")),
             IsSwitchingOver = info.Text("master_failover_state") is not ("no-failover" or ""),
             Contents = Rank(info.Contents),
             ReplicationId = info.Text("master_replid"),
