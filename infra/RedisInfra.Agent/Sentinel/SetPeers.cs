@@ -29,6 +29,9 @@ internal sealed class SetPeers
     private long? _queriedAt;
     private string _latestMaster = "";
 
+    /// <summary>It isn't saved, because a replica may return and join while this agent is down.</summary>
+    private IReadOnlyList<string> _departed = [];
+
     /// <param name="files">The files of this pod's server.</param>
     /// <param name="report">Creates this pod's answer.</param>
     /// <param name="wake">Called when another pod has news.</param>
@@ -66,7 +69,8 @@ internal sealed class SetPeers
             hosts.Select(host => _peers[host].QueryAsync(sentinels.Contains(host), own.HasNews)));
 
         var reports = answers.Append(own).ToList();
-        var acknowledging = own.Member is { Phase: MemberPhase.Running, IsMaster: true } ? own.Member.InSync! : [];
+        var isMaster = own.Member is { Phase: MemberPhase.Running, IsMaster: true };
+        var acknowledging = isMaster ? own.Member!.InSync! : [];
         var set = new SentinelObservation(
             members, sentinels, [.. reports.Select(message => message?.Member).OfType<MemberReport>()],
             [.. reports.Select(message => message?.Sentinel).OfType<SentinelReport>()])
@@ -75,7 +79,8 @@ internal sealed class SetPeers
         };
         _queriedAt = _pod.Time.GetTimestamp();
         _latestMaster = set.LatestTerm.Master;
-        return set;
+        _departed = isMaster ? set.FindDeparted(_departed) : [];
+        return set with { Departed = _departed };
     }
 
     private List<string> TakeHostsWithNews()

@@ -78,6 +78,25 @@ public sealed class SetFenceSimulationTests
         Assert.NotNull(world.Master);
     });
 
+    [Fact]
+    public void Master_WhileItsListsStillHaveRemovedPods_IsNotFenced() => Seeds.AllPass(0, 10, seed =>
+    {
+        var world = Start(seed);
+        var master = world.Master!;
+        var removed = world.Members.Last(member => member != master);
+
+        // As the Drain does. The two Sentinels stand for a removed Sentinel, and a remaining Sentinel that restarts.
+        removed.Execute(["CONFIG", "SET", "replica-priority", "0"]);
+        removed.Delete();
+        while (!removed.IsAbsent)
+            world.Pass(10);
+        foreach (var pod in world.Sentinels.Take(2).Append<SimulatedPod>(removed))
+            pod.Replace(90_000);
+        world.Pass(30_000);
+
+        Assert.False(master.IsFenced);
+    });
+
     private static SetWorld Start(int seed)
     {
         var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };

@@ -108,6 +108,17 @@ public sealed class MasterFenceTests
     }
 
     [Fact]
+    public void FindDeparted_HasAReplicaFromItsLastReportUntilItReturns()
+    {
+        var declined = s_replica with { IsLeaving = true, IsPromotable = false };
+
+        Assert.Empty(Set(s_master, declined with { IsPromotable = true }).FindDeparted([]));
+        Assert.Equal(["m1"], Set(s_master, declined).FindDeparted([]));
+        Assert.Equal(["m1"], Set(s_master).FindDeparted(["m1"]));
+        Assert.Empty((Set(s_master) with { Contacts = ["m1"] }).FindDeparted(["m1"]));
+    }
+
+    [Fact]
     public void Roster_CountsALostPodAgainWhenItAnswers()
     {
         var set = Set(s_master, s_replica);

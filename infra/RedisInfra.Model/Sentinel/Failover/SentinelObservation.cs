@@ -17,6 +17,9 @@ public sealed record SentinelObservation(
     /// </summary>
     public IReadOnlyList<string> Contacts { get; init; } = [];
 
+    /// <summary>The replicas that a master needn't reach: see <see cref="FindDeparted"/>.</summary>
+    public IReadOnlyList<string> Departed { get; init; } = [];
+
     /// <summary>The pods that count for majorities; all declared pods unless set.</summary>
     public SetRoster Roster { get; init; } = SetRoster.From([.. DeclaredMembers, .. DeclaredSentinels]);
 
@@ -59,14 +62,26 @@ public sealed record SentinelObservation(
     /// Whether the pods of all members were reached. A second master may have been promoted by Sentinels that are
     /// unreachable, so it doesn't count.
     /// </summary>
-    public bool ReachesAllMembers =>
-        DeclaredMembers.Where(Roster.Counts).All(Reaches) && RunningMembers.Count(member => member.IsMaster) <= 1;
+    public bool ReachesAllMembers => DeclaredMembers.Except(Departed).Where(Roster.Counts).All(Reaches)
+        && RunningMembers.Count(member => member.IsMaster) <= 1;
 
     private IEnumerable<MemberReport> TrustedMembers => Members.Where(member => !HasForeignTerm(member));
 
     /// <summary>Whether the pod of a member or a Sentinel was reached.</summary>
     public bool Reaches(string host) => Contacts.Contains(host) || Members.Any(member => member.Host == host)
         || Sentinels.Any(sentinel => sentinel.Address.Host == host);
+
+    /// <summary>
+    /// The replicas that have told their master that their pods stop, with the priority 0, and haven't returned. Nobody
+    /// can promote such a replica without the master or another member. After a scale-in they never return, but stay
+    /// declared until the kubelet updates the mounted list.
+    /// </summary>
+    /// <param name="earlier">The result for the master's previous observation.</param>
+    public IReadOnlyList<string> FindDeparted(IReadOnlyList<string> earlier)
+    {
+        var departing = Members.Where(member => member is { IsLeaving: true, IsMaster: false, IsPromotable: false });
+        return [.. earlier.Where(host => !Reaches(host)), .. departing.Select(member => member.Host)];
+    }
 
     /// <summary>Whether so many Sentinels are a majority of the Sentinels that count.</summary>
     public bool IsSentinelMajority(int count) => 2 * count > DeclaredSentinels.Count(Roster.Counts);
