@@ -53,6 +53,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             var status = base.Status;
             if (!status.IsReady)
                 return status;
+            if (IsFenced)
+                return status with { IsReady = false, Reason = "it is fenced, and refuses writes" };
             var isLinked = _state.LinkedAt is { } linkedAt && Pod.Time.GetElapsedTime(linkedAt) < s_readyWithoutLink;
             return status with { IsReady = Files.State.HasJoined && isLinked, Reason = _state.Decision.Reason };
         }
@@ -61,6 +63,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     public override Task MayStop => _mayStop.Task;
 
     protected override string? OtherCopy => _state.OtherCopy;
+
+    /// <summary>The server may have the fence of the previous agent, for which this agent has no reason yet.</summary>
+    private bool IsFenced => _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
 
     private int Port => Files.Access.InternalPort(PodLayout.ServerPort);
 
@@ -204,8 +209,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     {
         if (self.Phase != MemberPhase.Running)
             return ServingInterval;
-        var isFenced = _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
-        var isSettled = _state.Decision.Step == MemberStep.Stay && !isFenced
+        var isSettled = _state.Decision.Step == MemberStep.Stay && !IsFenced
             && MemberPlanner.IsSettled(self, _peers.DeclaredMembers, Port);
         return isSettled ? SetPeers.SettledInterval : TimeSpan.Zero;
     }

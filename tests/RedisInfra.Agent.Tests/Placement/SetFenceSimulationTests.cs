@@ -97,6 +97,55 @@ public sealed class SetFenceSimulationTests
         Assert.False(master.IsFenced);
     });
 
+    [Fact]
+    public void Master_WhileItIsFenced_IsNotReady_AlsoAfterItsAgentRestarts()
+    {
+        var world = Start(seed: 1);
+        world.MayFence = true;
+        world.MayLoseWrites = true;
+        var master = world.Master!;
+
+        world.CutOff(master, 20_000);
+        world.Pass(10_000);
+
+        Assert.True(master.IsFenced);
+        Assert.False(master.Agent!.Supervisor.Status.IsReady);
+
+        master.KillAgent(100);
+        for (var step = 0; step < 50; step++)
+        {
+            world.Pass(100);
+            Assert.False(master.Agent?.Supervisor.Status.IsReady is true);
+        }
+    }
+
+    /// <summary>The replicas return before the master's pod has stopped, or after it has started again.</summary>
+    [Theory]
+    [InlineData(15_000)]
+    [InlineData(150_000)]
+    public void Master_EvictedWhileItsReplicasAreCutOff_RefusesWrites_AndLosesNone(int cutFor) =>
+        Seeds.AllPass(0, 12, seed =>
+        {
+            var world = Start(seed);
+            if (world.Persistence == Persistence.None)
+                return;
+            world.MayFence = true;
+            var master = world.Master!;
+            foreach (var replica in world.Members.Except([master]))
+                world.CutOff(replica, cutFor);
+
+            world.Pass(1_000);
+            master.Delete();
+            world.Pass(4_000);
+            Assert.True(master.IsFenced);
+
+            while (master.IsLeaving)
+                world.Pass(100);
+            world.Pass(cutFor);
+            world.Recover();
+            Assert.Empty(world.FindLostWrites());
+        });
+
     private static SetWorld Start(int seed)
     {
         var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };

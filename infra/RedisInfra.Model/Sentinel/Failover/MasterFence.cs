@@ -27,7 +27,7 @@ public static class MasterFence
         // A switchover that fails makes the member a master again.
         if (!self.IsMaster)
             return self.IsSwitchingOver ? FenceStep.Keep : FenceStep.Open;
-        if (IsUnheard(self, set))
+        if (IsUnheard(self, set) || IsStoppingAlone(self))
             return FenceStep.Close;
         if (set.HasQuorum)
             return IsUnchallenged(self, set) ? FenceStep.Open : FenceStep.Keep;
@@ -39,6 +39,8 @@ public static class MasterFence
     /// <summary>Why a master is fenced, as a clause.</summary>
     public static string Explain(MemberReport self, SentinelObservation set)
     {
+        if (IsStoppingAlone(self))
+            return "its pod stops, and no replica gets its writes";
         if (!set.HasQuorum)
             return $"it reaches no majority of the Sentinels, and not all members. {set.DescribeUnreachable()}";
         return IsUnheard(self, set)
@@ -58,6 +60,9 @@ public static class MasterFence
         var replicas = set.DeclaredMembers.Where(host => host != self.Host && set.Roster.Counts(host));
         return set.IsSentinelMajority(doubters) && replicas.Any(host => self.InSync?.Contains(host) is not true);
     }
+
+    /// <summary>Whether new writes would be lost if a replica were elected while the master's pod is away.</summary>
+    private static bool IsStoppingAlone(MemberReport self) => self is { IsLeaving: true, InSync: [] };
 
     private static bool Names(SentinelReport sentinel, MemberReport member) => sentinel.Term.Master == member.Host;
 

@@ -102,11 +102,15 @@ public static class MemberPlanner
 
     /// <summary>
     /// Whether a leaving member must keep running: it is the master or is still regarded as the master, and some other
-    /// member isn't leaving.
+    /// member isn't leaving. A master also waits for a replica that is cut off, which may return for a switchover.
     /// </summary>
     private static bool IsNeeded(MemberInput input)
     {
         var self = input.Self;
+        var unreachable = input.Set.DeclaredMembers.Except(input.Set.Members.Select(member => member.Host));
+        if (self.IsMaster && unreachable.Intersect(self.Replicas!).Any())
+            return true;
+
         var countsAsMaster = self.IsMaster
             || self.Term.Master == self.Host
             || input.Others.Any(member => member.Upstream == self.Host)
