@@ -135,8 +135,8 @@ internal static class RedisAlerts
                     + $"-n {ns} logs {Pod} -c redis. Increase resources.memory, or that limit below config."),
             new(
                 "RedisWritesLackReplicas", $"rate(redis_errors_total{series[..^1]},err=\"NOREPLICAS\"}}[2m]) > 0",
-                "3m", Critical, $"The master in pod {Pod} refuses writes, because too few replicas follow it",
-                $"Look at the pods of its replicas (kubectl -n {ns} get pods), and at redisinfra status."),
+                "3m", Critical, $"The master in pod {Pod} refuses writes, because it is fenced or lacks replicas",
+                $"Look at the nodes and at the other pods (kubectl -n {ns} get pods), and at redisinfra status."),
         ];
     }
 }
