@@ -5,6 +5,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
@@ -62,7 +63,39 @@ public sealed class OutsideChangesTests
         await provider.Create(request, default);
     }
 
-    private void AddServer(string name)
+    [Theory]
+    [InlineData("a a b", 1)]
+    [InlineData("a b c", 0)]
+    public async Task Create_HealthCheck_WarnsIfTheSchedulerHasCrowdedThePods(string nodes, int warnings)
+    {
+        _cluster.Served.Add("v1/Node");
+        foreach (var node in (string[])["a", "b", "c"])
+        {
+            _cluster.Add(Kinds.Node, node)["status"] =
+                JsonNode.Parse("""{ "conditions": [{ "type": "Ready", "status": "True" }] }""");
+        }
+
+        _cluster.Add(Kinds.StatefulSet, "cache")["spec"] = JsonNode.Parse(
+            """{ "replicas": 3, "selector": { "matchLabels": { "app.kubernetes.io/instance": "cache" } } }""");
+        foreach (var (ordinal, node) in nodes.Split(' ').Index())
+            AddServer($"cache-{ordinal}")["spec"]!["nodeName"] = node;
+        var selector = new Dictionary<string, string> { ["app.kubernetes.io/instance"] = "cache" };
+        var ensemble = new DeclaredGroup(GroupKind.Ensemble, "cache", Shards: 1, Copies: 3);
+        var declaration = new Declaration([new(Kinds.StatefulSet, "cache") { Replicas = 3, Selector = selector }])
+        {
+            Redundancy = new Redundancy("cache", FaultTolerance.Zone, [ensemble]),
+        };
+        var engine = new FakeEngine();
+
+        await _cluster.Provider(engine).Create(
+            new CreateRequest(s_check, Bags.Declare(declaration, Bags.Deployment()), TimeSpan.Zero, preview: false),
+            default);
+
+        Assert.All(engine.Lines, line => Assert.Contains("RI4985 cache: If node a fails", line.Message));
+        Assert.Equal(warnings, engine.Lines.Count);
+    }
+
+    private JsonObject AddServer(string name)
     {
         var pod = _cluster.Add(Kinds.Pod, name);
         pod["metadata"]!["ownerReferences"] =
@@ -72,6 +105,7 @@ public sealed class OutsideChangesTests
             { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
               "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
             """);
+        return pod;
     }
 
     private async Task<List<string>> FindRefusalsAsync(
