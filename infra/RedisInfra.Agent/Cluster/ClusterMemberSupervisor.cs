@@ -75,6 +75,12 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     public override Task<AgentReply> AnswerAsync(AgentCall call) =>
         call is AgentCall.HoldRoles hold ? Task.FromResult(_roles.Hold(hold)) : base.AnswerAsync(call);
 
+    protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
+    {
+        IsStopped = _state.StoppedAt is not null,
+        IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
+    };
+
     /// <summary>
     /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and
     /// lose the writes that only the replica has.

@@ -33,7 +33,7 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
 
         // The questions may have been open for minutes, in which a machine may have returned.
         var plan = await ReadAsync(cancellationToken);
-        if (!plan.Machines.SequenceEqual(shown.Machines) || !plan.Promoted.SequenceEqual(shown.Promoted))
+        if (!plan.Machines.SequenceEqual(shown.Machines) || !plan.Summaries.SequenceEqual(shown.Summaries))
             throw new DiagnosticException(PlacementErrors.PlanChanged.At(deployment.Name));
         await approval.RequireOffAsync(plan.Census, plan.Machines, cancellationToken);
 
@@ -55,10 +55,10 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
 
         var census = await deployment.ReadCensusAsync(observation, cancellationToken);
         var lost = census.FindLost(pods, observation);
-        var infos = observation.Pods.Where(pod => pod.ReadInfo() is not null)
-            .ToDictionary(pod => pod.Name, pod => pod.ReadInfo()!);
+        var reports = observation.Pods.Where(pod => pod.Agent?.Health is not null)
+            .ToDictionary(pod => pod.Name, pod => pod.Agent!.Health!);
         return new Situation(
-            observation, census, lost, cluster is null ? null : ClusterRecovery.Plan(cluster.Views, lost.Keys, infos),
+            observation, census, lost, cluster is null ? null : ClusterRecovery.Plan(cluster.Views, lost.Keys, reports),
             [.. sets.Select(set => SetRecovery.Plan(set, observation, lost.Keys)).OfType<SetRecovery>()]);
     }
 
@@ -71,7 +71,12 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         if (situation.Cluster is { HasWork: true })
             console.WriteLine("Raise the epochs of all masters, so that no member that returns gets slots back.");
         if (situation.Cluster is { Unserved.IsEmpty: false } cluster)
+        {
             console.WriteLine($"{PlacementErrors.NoCopyLeft.At($"slots {cluster.Unserved}")}");
+            console.WriteLine(
+                "Unless cluster-require-full-coverage is no, all shards stay down until these slots have a master. If "
+                + "you will bring a lost machine back for that, promotions now can lose its writes needlessly.");
+        }
 
         foreach (var set in situation.Sets)
         {
@@ -148,6 +153,6 @@ internal sealed class FailoverRun(IAnsiConsole console, LiveDeployment deploymen
         public IReadOnlyList<string> Machines =>
             [.. Lost.Values.SelectMany(machines => machines).Distinct().Order(StringComparer.Ordinal)];
 
-        public IEnumerable<string> Promoted => Cluster?.Promotions.Select(promotion => promotion.Replica.Name) ?? [];
+        public IEnumerable<string> Summaries => [Cluster?.Summary ?? "", .. Sets.Select(set => set.Summary)];
     }
 }

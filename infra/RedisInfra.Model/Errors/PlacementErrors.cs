@@ -75,8 +75,9 @@ public static class PlacementErrors
 
     public static readonly DiagnosticDescriptor NoCopyLeft = new(
         "RI5155",
-        Text: "A lost master has no replica that answers and has keys.",
-        Cause: "A replica without keys is never promoted, because the master would copy it when it returns.",
+        Text: "A lost master has no replica that answers and is a copy of it.",
+        Cause: "A replica that has started without keys, and hasn't copied its master since, is never promoted, "
+            + "because the master would copy it when it returns.",
         Remedy: "Bring back a member of that shard. If its node is gone for good, run `redisinfra replace-node`, "
             + "which says what would be lost.");
 
@@ -108,7 +109,7 @@ public static class PlacementErrors
 
     public static readonly DiagnosticDescriptor MasterIsLost = new(
         "RI5160",
-        Text: "A shard of the node's pods has a replica with keys, but no master that serves.",
+        Text: "A shard of the node's pods has a member with keys, but no master that serves.",
         Cause: "",
         Remedy: "Run `redisinfra failover NAME --lost` first, and then this command again.");
 

@@ -5,6 +5,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Placement.Recovery;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -39,7 +40,7 @@ public sealed class LostMasterTests
         await WriteToEachMasterAsync(nodes, servers.Members, "before", token);
         await UntilAsync(nodes, servers.Members, view => view.KeyCount == 1, token);
         await CreateWait().UntilAsync(
-            async () => (await ReadInfosAsync(nodes, servers.Members, token)).Values.All(HasAof), token);
+            async () => (await ReadReportsAsync(nodes, servers.Members, token)).Values.All(HasAof), token);
 
         if (hasElected)
         {
@@ -80,10 +81,10 @@ public sealed class LostMasterTests
         while (true)
         {
             var views = await nodes.ObserveAsync(members, token);
-            var infos = await ReadInfosAsync(nodes, views.Live.Select(view => view.Member), token);
+            var reports = await ReadReportsAsync(nodes, views.Live.Select(view => view.Member), token);
             try
             {
-                return ClusterRecovery.Plan(views, s_lost, infos);
+                return ClusterRecovery.Plan(views, s_lost, reports);
             }
             catch (DiagnosticException) when (!wait.IsExpired)
             {
@@ -92,22 +93,25 @@ public sealed class LostMasterTests
         }
     }
 
-    private static async Task<Dictionary<string, InfoText>> ReadInfosAsync(
+    private static async Task<Dictionary<string, HealthReport>> ReadReportsAsync(
         INodes nodes, IEnumerable<Member> members, CancellationToken token)
     {
-        var infos = new Dictionary<string, InfoText>();
+        var reports = new Dictionary<string, HealthReport>();
         foreach (var member in members)
         {
             var replies = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO")], token);
-            infos[member.Name] = InfoText.Parse(replies[0].Text);
+            reports[member.Name] = new HealthReport { Info = replies[0].Text };
         }
 
-        return infos;
+        return reports;
     }
 
     /// <summary>After its first sync, a replica has no AOF until a rewrite has ended.</summary>
-    private static bool HasAof(InfoText info) =>
-        info.Number("aof_rewrite_in_progress") == 0 && info.Number("aof_rewrite_scheduled") == 0;
+    private static bool HasAof(HealthReport report)
+    {
+        var info = InfoText.Parse(report.Info);
+        return info.Number("aof_rewrite_in_progress") == 0 && info.Number("aof_rewrite_scheduled") == 0;
+    }
 
     private static async Task WriteToEachMasterAsync(
         INodes nodes, IReadOnlyList<Member> members, string prefix, CancellationToken token)

@@ -1,7 +1,11 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Sentinel;
+using RedisInfra.Model.Servers;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
@@ -13,7 +17,9 @@ public static class NodeReplacement
     /// <summary>The pods that are stuck on the node, or wait for a volume of the node.</summary>
     /// <param name="name">The deployment in messages.</param>
     /// <param name="pods">The pods of the deployment.</param>
-    /// <exception cref="DiagnosticException">A replica must be promoted first, or a copy can't be checked.</exception>
+    /// <exception cref="DiagnosticException">
+    /// A server of the node still runs, a replica must be promoted first, or a copy can't be checked.
+    /// </exception>
     public static IReadOnlyList<ReplacedPod> Plan(
         string name, string node, IEnumerable<ObservedPod> pods, Observation observation, NodeCensus census)
     {
@@ -26,7 +32,11 @@ public static class NodeReplacement
             if (waitsForSomethingElse)
                 continue;
 
-            if (step.LosesFiles)
+            if (observation.Topologies.Any(topology => Hears(topology, pod.Name)))
+            {
+                refusals.Add(PlacementErrors.StillHeard.At(pod.Name));
+            }
+            else if (step.LosesFiles)
             {
                 var peers = PeersOf(pod.Name, observation);
                 step = step with { Copy = peers.Find(peer => peer.Serves)?.Pod };
@@ -40,6 +50,31 @@ public static class NodeReplacement
         if (refusals.Count > 0)
             throw new DiagnosticException([.. refusals.Distinct()]);
         return replaced;
+    }
+
+    /// <summary>
+    /// Whether other servers still hear the server of a pod. Its machine runs then, whatever was confirmed, and a
+    /// second server would get the same name, and perhaps the same files.
+    /// </summary>
+    private static bool Hears(ObservedTopology topology, string pod) => topology switch
+    {
+        ObservedTopology.RedisCluster cluster => RecordsOf(pod, cluster.Views).Any(ClusterRecovery.IsHeard),
+        ObservedTopology.SentinelSet set => set.Views.Watching.SelectMany(HeardBy).Select(set.NameOf).Contains(pod),
+        _ => false,
+    };
+
+    private static IEnumerable<string> HeardBy(ObservedSentinel sentinel)
+    {
+        var others = sentinel.Replicas.Concat(sentinel.Sentinels).Where(instance => !instance.IsDown)
+            .Select(instance => instance.Endpoint);
+        return sentinel.MasterFlags.Contains("s_down") ? others : others.Append(sentinel.Master);
+    }
+
+    /// <summary>What the members know about a pod; nothing if the pod announces an external address.</summary>
+    private static IEnumerable<NodeRecord> RecordsOf(string pod, ObservedCluster views)
+    {
+        var host = views.Views.FirstOrDefault(view => view.Member.Name == pod)?.Member.Host;
+        return views.Live.SelectMany(view => view.Peers).Where(peer => host is not null && peer.Hostname == host);
     }
 
     /// <summary>The user is only asked to give data up if no other pod that runs may still have the data.</summary>
@@ -63,23 +98,27 @@ public static class NodeReplacement
     {
         var peers = observation.Topologies.SelectMany(topology => topology switch
         {
-            ObservedTopology.RedisCluster cluster => PeersInCluster(pod, cluster.Views),
+            ObservedTopology.RedisCluster cluster => PeersInCluster(pod, cluster.Views, observation),
             ObservedTopology.SentinelSet set when set.Declared.Pods.Contains(pod) => PeersInSet(set, observation),
-            ObservedTopology.Ensemble ensemble when ensemble.Declared.Pods.Contains(pod) => PeersInEnsemble(ensemble),
+            ObservedTopology.Ensemble ensemble when ensemble.Declared.Pods.Contains(pod) =>
+                PeersInEnsemble(ensemble, observation),
             _ => Enumerable.Empty<Peer>(),
         });
         return [.. peers.Where(peer => peer.Pod != pod)];
     }
 
-    private static IEnumerable<Peer> PeersInCluster(string pod, ObservedCluster views)
+    private static IEnumerable<Peer> PeersInCluster(string pod, ObservedCluster views, Observation observation)
     {
         if (views.Views.FirstOrDefault(view => view.Member.Name == pod)?.Member is not { } member)
             yield break;
 
-        // A member may have changed its shard. Its slots are only served elsewhere if every slot is, or if the others
-        // know that it has none.
-        var records = views.Live.SelectMany(view => view.Peers).Where(peer => peer.Hostname == member.Host).ToList();
-        var isKnownWithoutSlots = records.Count > 0 && !records.Any(record => record.HasSlots);
+        // A member may have changed its shard. Its data is only served elsewhere if every slot is, or if the others
+        // know that neither the member nor a master of it that doesn't answer has slots.
+        var records = RecordsOf(pod, views).ToList();
+        var masters = records.Select(record => record.Master).ToHashSet();
+        var silentMasters = views.Live.SelectMany(view => view.Peers)
+            .Where(peer => masters.Contains(peer.Id) && views.ById(peer.Id) is null);
+        var isKnownWithoutSlots = records.Count > 0 && !records.Concat(silentMasters).Any(record => record.HasSlots);
         var isReplaced = isKnownWithoutSlots || views.ClaimedSlots.Equals(SlotSet.All);
         foreach (var view in views.Views)
         {
@@ -87,12 +126,23 @@ public static class NodeReplacement
             var isItsReplica = records.Any(record => record.Id == live?.Self.Master);
             if (view.Member.Shard != member.Shard && !isItsReplica)
                 continue;
-            yield return new Peer(view.Member.Name, HasAnswered: live is not null)
+
+            // A new pod waits without data for the rest of its shard, which may be on the node that is replaced next.
+            var isEmpty = AgentOf(view.Member.Name, observation)?.Health is { IsStoppedWithoutData: true };
+            var hasLostItsMaster = live?.Self.Master is { } master && views.ById(master) is null;
+            yield return new Peer(view.Member.Name, HasAnswered: live is not null || isEmpty)
             {
-                Serves = isReplaced && live is { KeyCount: > 0, Self.HasSlots: true },
-                AwaitsPromotion = live is { KeyCount: > 0, Self.IsReplica: true },
+                Serves = isReplaced && live is { KeyCount: > 0, Self.HasSlots: true } && ReachesMostMasters(live),
+                AwaitsPromotion = hasLostItsMaster && live is { KeyCount: > 0 },
             };
         }
+    }
+
+    /// <summary>The other masters may have replaced a master in the minority with its replica on the node.</summary>
+    private static bool ReachesMostMasters(NodeView.Live view)
+    {
+        var masters = view.Records.Where(record => record.HasSlots).ToList();
+        return 2 * masters.Count(master => !master.IsFailing) > masters.Count;
     }
 
     private static IEnumerable<Peer> PeersInSet(ObservedTopology.SentinelSet set, Observation observation)
@@ -102,7 +152,11 @@ public static class NodeReplacement
             var pod = observation.Pods.FirstOrDefault(found => found.Name == name);
             var info = pod?.ReadInfo();
             var hasKeys = info is { KeyCount: > 0, IsLoading: false };
-            var serves = hasKeys && pod is { IsReady: true } && info?.Text("role") == "master";
+            var isMaster = pod is { IsReady: true } && info?.Text("role") == "master";
+
+            // The Sentinels may have replaced a fenced master with the member on the node.
+            var isFenced = pod?.Agent?.Health is { Fence: not null } or { MinReplicas: WriteFence.CutOff };
+            var serves = hasKeys && isMaster && !isFenced;
             yield return new Peer(name, HasAnswered: info is { IsLoading: false })
             {
                 Serves = serves,
@@ -111,19 +165,31 @@ public static class NodeReplacement
         }
     }
 
-    /// <summary>A leader has a majority, which has every confirmed change.</summary>
-    private static IEnumerable<Peer> PeersInEnsemble(ObservedTopology.Ensemble ensemble) => ensemble.Servers.Select(
-        answer => new Peer(answer.Server.Pod, HasAnswered: answer.Text.Length > 0)
+    /// <summary>
+    /// A leader has a majority, which has every confirmed change. A server whose agent says that it isn't ready is no
+    /// leader: a new pod, for example, waits until the ensemble has one.
+    /// </summary>
+    private static IEnumerable<Peer> PeersInEnsemble(ObservedTopology.Ensemble ensemble, Observation observation)
+    {
+        foreach (var answer in ensemble.Servers)
         {
-            Serves = answer.Role == ZookeeperRole.Leader && ensemble.Split is null,
-        });
+            var isWaiting = AgentOf(answer.Server.Pod, observation)?.Status is { IsReady: false };
+            yield return new Peer(answer.Server.Pod, HasAnswered: answer.Text.Length > 0 || isWaiting)
+            {
+                Serves = answer.Role == ZookeeperRole.Leader && ensemble.Split is null,
+            };
+        }
+    }
+
+    private static AgentReply? AgentOf(string pod, Observation observation) =>
+        observation.Pods.FirstOrDefault(found => found.Name == pod)?.Agent;
 
     private sealed record Peer(string Pod, bool HasAnswered)
     {
         /// <summary>Whether the peer is the master or the leader, and has data.</summary>
         public bool Serves { get; init; }
 
-        /// <summary>Whether the peer has keys, but isn't a master that serves them.</summary>
+        /// <summary>Whether the peer has keys, but no master that serves them.</summary>
         public bool AwaitsPromotion { get; init; }
     }
 }

@@ -12,6 +12,19 @@ public sealed record ReplicaFacts(string Pod, InfoText Info)
     /// <summary>Functions don't count: every member has them, also a member that has lost its keys.</summary>
     public bool HasKeys => Info.KeyCount > 0 && !Info.IsLoading;
 
+    /// <summary>
+    /// Whether the replica has no keys because its master had none. A replica that has restarted, or has dropped its
+    /// keys for a full sync, has no place in its master's history: Redis then reports the offset 0 or 1.
+    /// </summary>
+    public bool IsCopyOfEmptyMaster => Info.KeyCount == 0 && !Info.IsLoading && SilenceSeconds is not null
+        && Offset > 1 && Info.Number("master_sync_in_progress") == 0;
+
+    /// <summary>Whether the replica has all that its master had at some time, so that it may be promoted.</summary>
+    public bool IsCopy => HasKeys || IsCopyOfEmptyMaster;
+
+    /// <summary>What a person agrees to. Unlike the offset, it doesn't change while the master is gone.</summary>
+    public string Summary => HasKeys ? $"{Pod} with keys" : $"{Pod} without keys";
+
     public bool HearsMaster => ReplicaLink.IsCurrent(Info, ReplicaLink.DefaultPingSeconds);
 
     public string ReplicationId => Info.Text("master_replid");

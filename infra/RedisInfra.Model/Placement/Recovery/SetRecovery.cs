@@ -19,8 +19,11 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
     /// <summary>The replicas among which the agents elect; empty if the master has survived.</summary>
     public ImmutableArray<ReplicaFacts> Candidates { get; init; } = [];
 
-    /// <summary>Whether a survivor has keys. If not, an election would make the set start over without data.</summary>
+    /// <summary>Whether a survivor is a copy. If not, an election would make the set start over without data.</summary>
     public bool HasCopy { get; init; }
+
+    /// <summary>What a person agrees to, for a comparison with a later plan.</summary>
+    public string Summary => $"{Name} {HasCopy}: {string.Join(", ", Candidates.Select(replica => replica.Summary))}";
 
     /// <summary>The plan; null if the set has lost no pod, or has a master that accepts writes.</summary>
     /// <param name="lost">The pods that have no ready node.</param>
@@ -42,6 +45,11 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
         {
             refusals.AddRange(replicas.Where(replica => replica.HearsMaster)
                 .Select(replica => PlacementErrors.StillHeard.At(replica.Pod, "This replica still hears its master.")));
+
+            // The plan couldn't say what is lost, and the agents might elect older data.
+            var unread = survivors.Where(pod => pod.Agent is not null && pod.ReadInfo() is not { IsLoading: false });
+            refusals.AddRange(unread.Select(pod =>
+                PlacementErrors.SurvivorUnchecked.At(pod.Name, "Its server doesn't run, or is loading its data.")));
         }
 
         if (refusals.Count > 0)
@@ -49,7 +57,7 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
         return new(declared.Name, [.. gone], [.. survivors.Select(pod => pod.Name)])
         {
             Candidates = hasMaster ? [] : [.. replicas],
-            HasCopy = hasMaster || replicas.Any(replica => replica.HasKeys),
+            HasCopy = hasMaster || replicas.Any(replica => replica.IsCopy),
         };
     }
 

@@ -19,14 +19,64 @@ public sealed class ClusterRecoveryTests
         Assert.True(plan.Unserved.IsEmpty);
     }
 
+    [Theory]
+    [InlineData("master_link_down_since_seconds:-1")]
+    [InlineData("slave_repl_offset:1")]
+    [InlineData("master_sync_in_progress:1")]
+    public void Plan_ReplicasMayHaveLostTheirKeys_LeavesTheirSlotsUnserved(string sign)
+    {
+        var empty = $"db0:keys=0\n{sign}";
+
+        var plan = Plan(new Scene { Down = [.. s_lost], Changes = { ["c-0-1"] = empty, ["c-0-2"] = empty } });
+
+        Assert.Equal("c-1-1", Assert.Single(plan.Promotions).Replica.Name);
+        Assert.Equal("0-5000", $"{plan.Unserved}");
+    }
+
     [Fact]
-    public void Plan_ShardWithOnlyEmptyReplicas_LeavesItsSlotsUnserved()
+    public void Plan_ShardWasEmpty_PromotesAReplicaAndSaysThatItIsEmpty()
     {
         var plan = Plan(
             new Scene { Down = [.. s_lost], Changes = { ["c-0-1"] = "db0:keys=0", ["c-0-2"] = "db0:keys=0" } });
 
-        Assert.Equal("c-1-1", Assert.Single(plan.Promotions).Replica.Name);
-        Assert.Equal("0-5000", $"{plan.Unserved}");
+        Assert.Equal("c-0-1 without keys: 0-5000, c-1-1 with keys: 5001-10000", plan.Summary);
+        Assert.True(plan.Unserved.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData("c-0-2", false)]
+    [InlineData("c-2-2", true)]
+    public void Plan_StoppedSurvivorHasNoDataOfALostShard_GoesOn(string pod, bool hasData) =>
+        Assert.Equal(2, Plan(new Scene { Down = [.. s_lost, pod], Stopped = { [pod] = hasData } }).Promotions.Length);
+
+    [Theory]
+    [InlineData("c-0-2")]
+    [InlineData("c-2-2")]
+    public void Plan_StoppedSurvivorMayHaveNewerData_IsRefused(string pod)
+    {
+        var scene = new Scene { Down = [.. s_lost, pod], Stopped = { [pod] = true }, Strays = { [pod] = 0 } };
+
+        Assert.Equal("RI5153", Scene.Refusal(() => Plan(scene)));
+    }
+
+    [Fact]
+    public void Plan_SilentMasterIsNoDeclaredPod_IsRefused()
+    {
+        var scene = new Scene { Down = [.. s_lost] };
+        var declared = scene.Views with { Views = scene.Views.Views.RemoveAt(0) };
+
+        Assert.Equal("RI5153", Scene.Refusal(() => ClusterRecovery.Plan(declared, ["c-1-0"], scene.Reports)));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Plan_NothingLeftToPromote_RaisesTheEpochsIfTheSurvivorsServe(bool isStateOk)
+    {
+        List<string> lost = [.. s_lost, "c-0-1", "c-0-2", "c-1-1", "c-1-2"];
+        var scene = new Scene { Down = lost, IsStateOk = isStateOk };
+
+        Assert.Equal(isStateOk, ClusterRecovery.Plan(scene.Views, lost, scene.Reports).HasWork);
     }
 
     [Fact]
@@ -51,7 +101,7 @@ public sealed class ClusterRecoveryTests
     {
         var scene = new Scene();
 
-        Assert.False(ClusterRecovery.Plan(scene.Views, [], scene.Infos).HasWork);
+        Assert.False(ClusterRecovery.Plan(scene.Views, [], scene.Reports).HasWork);
     }
 
     [Fact]
@@ -61,5 +111,5 @@ public sealed class ClusterRecoveryTests
         Assert.False(ClusterRecovery.MayRaiseEpochs(new Scene { OpenSlot = $"[7->-{new string('b', 40)}]" }.Views));
     }
 
-    private static ClusterRecovery Plan(Scene scene) => ClusterRecovery.Plan(scene.Views, s_lost, scene.Infos);
+    private static ClusterRecovery Plan(Scene scene) => ClusterRecovery.Plan(scene.Views, s_lost, scene.Reports);
 }

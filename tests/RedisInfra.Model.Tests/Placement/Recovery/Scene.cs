@@ -29,12 +29,20 @@ internal sealed class Scene
     /// <summary>Lines of INFO that differ from a healthy member's, by the member's name.</summary>
     public Dictionary<string, string> Changes { get; } = [];
 
+    /// <summary>The members that are down although their agents answer, and whether their volumes have data.</summary>
+    public Dictionary<string, bool> Stopped { get; } = [];
+
+    /// <summary>The replicas that follow the master of another shard, with the number of that shard.</summary>
+    public Dictionary<string, int> Strays { get; } = [];
+
     public string OpenSlot { get; init; } = "";
+
+    public bool IsStateOk { get; init; } = true;
 
     public ObservedCluster Views => new([.. _members.Select(ViewOf)]);
 
-    public Dictionary<string, InfoText> Infos => _members.Where(member => !Down.Contains(member.Name))
-        .ToDictionary(member => member.Name, member => InfoText.Parse(InfoOf(member)));
+    public Dictionary<string, HealthReport> Reports => _members.Where(member => ReportOf(member) is not null)
+        .ToDictionary(member => member.Name, member => ReportOf(member)!);
 
     public Observation Observe() => new(DateTimeOffset.UnixEpoch)
     {
@@ -57,8 +65,15 @@ internal sealed class Scene
             Container = ServerContainers.Redis,
             DataPvcs = [$"data-{member.Name}"],
             IsReady = isUp,
-            Agent = isUp ? AgentReply.Done with { Health = new HealthReport { Info = InfoOf(member) } } : null,
+            Agent = ReportOf(member) is { } report ? AgentReply.Done with { Health = report } : null,
         };
+    }
+
+    private HealthReport? ReportOf(Member member)
+    {
+        if (Stopped.TryGetValue(member.Name, out var hasData))
+            return new HealthReport { IsStopped = true, IsStoppedWithoutData = !hasData };
+        return Down.Contains(member.Name) ? null : new HealthReport { Info = InfoOf(member) };
     }
 
     private string InfoOf(Member member)
@@ -75,7 +90,7 @@ internal sealed class Scene
             return new NodeView.Unreachable(member, UnreachableReason.Unreachable, "timed out");
         var records = ClusterNodesText.Parse(string.Join('\n', _members.Select(other => LineOf(other, member))));
         var keys = InfoText.Parse(InfoOf(member)).KeyCount;
-        return new NodeView.Live(member, records, IsStateOk: true, keys, IsMasterLinkUp: true, "8.0.0", 15000, 0);
+        return new NodeView.Live(member, records, IsStateOk, keys, IsMasterLinkUp: true, "8.0.0", 15000, 0);
     }
 
     private string LineOf(Member member, Member viewer)
@@ -84,8 +99,9 @@ internal sealed class Scene
         var failing = IsNoticed && Down.Contains(member.Name) ? ",fail?" : "";
         var start = $"{IdOf(member.Shard, member.Index)} 10.0.{member.Shard}.{member.Index}:6379@16379,{member.Host}";
         var openSlot = member == viewer ? OpenSlot : "";
+        var master = IdOf(Strays.GetValueOrDefault(member.Name, member.Shard), 0);
         return member.Index == 0
             ? $"{start} {myself}master{failing} - 0 0 {member.Shard + 1} connected {s_slots[member.Shard]} {openSlot}"
-            : $"{start} {myself}slave{failing} {IdOf(member.Shard, 0)} 0 0 {member.Shard + 1} connected";
+            : $"{start} {myself}slave{failing} {master} 0 0 {member.Shard + 1} connected";
     }
 }

@@ -26,6 +26,25 @@ public sealed class SetRecoveryTests
         Assert.False(Plan(new HealthReport { Info = $"{Replica}\ndb0:keys=0" }, "s_down")!.HasCopy);
 
     [Fact]
+    public void Plan_SetWasEmpty_HasACopy()
+    {
+        const string Empty = $"{Replica}\ndb0:keys=0\nmaster_link_down_since_seconds:40\nslave_repl_offset:700";
+
+        Assert.True(Plan(new HealthReport { Info = Empty }, "s_down")!.HasCopy);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData($"{Replica}\nloading:1")]
+    public void Plan_SurvivorIsStoppedOrLoads_IsRefused(string info) =>
+        Assert.Equal("RI5153", Scene.Refusal(() => Plan(new HealthReport { Info = info }, "s_down")));
+
+    [Fact]
+    public void Summary_MasterHasEndedSinceThePlanWasShown_Differs() => Assert.NotEqual(
+        Plan(new HealthReport { Info = "role:master", WriteError = "NOREPLICAS" }, "master")!.Summary,
+        Plan(new HealthReport { Info = Replica }, "s_down")!.Summary);
+
+    [Fact]
     public void Plan_SurvivingMaster_IsOnlyHelpedIfItRefusesWrites()
     {
         Assert.Null(Plan(new HealthReport { Info = "role:master" }, "master"));
