@@ -18,6 +18,9 @@ public abstract record PodGroup
     /// <summary>Whether the data of a pod is lost with the pod.</summary>
     public bool IsEphemeral { get; init; }
 
+    /// <summary>The number of replicas without which a master refuses writes.</summary>
+    public int MinReplicasToWrite { get; init; }
+
     public abstract IEnumerable<PlacedPod> Pods { get; }
 
     /// <summary>The nodes or zones of the pods, ordered by their names.</summary>
@@ -49,6 +52,17 @@ public abstract record PodGroup
             : new Outage(domain, FailureOutcome.DataUnavailable, $"{copies}, on volumes that keep the data", pods);
     }
 
+    /// <summary>The outage if the master, or its successor, is left with too few replicas; otherwise null.</summary>
+    private Outage? TooFewReplicas(FailureDomain domain, PlacedShard shard, string setting)
+    {
+        var failed = PodsIn(domain, MembersOf(shard));
+        if (failed.IsEmpty || shard.Replicas.Length - failed.Length >= MinReplicasToWrite)
+            return null;
+        var reason = $"it has {Amounts.List(failed.Select(member => member.Name), MaxNamed)}, and too few "
+            + $"replicas are left for {setting}: {MinReplicasToWrite}";
+        return new Outage(domain, FailureOutcome.Stops, reason, failed);
+    }
+
     /// <summary>A Redis Cluster. By default, all shards stop while any slot has no master.</summary>
     /// <param name="Shards">The shards that have slots.</param>
     public sealed record RedisCluster(ImmutableArray<PlacedShard> Shards) : PodGroup
@@ -70,10 +84,14 @@ public abstract record PodGroup
                 return new Outage(domain, FailureOutcome.Stops, reason, PodsIn(domain, Pods));
             }
 
-            if (failed.Find(shard => !shard.Replicas.Any(CanBePromoted)) is not { } stuck)
-                return null;
-            var text = $"it has the master {stuck.Master.Name}, whose replicas may not be promoted";
-            return new Outage(domain, FailureOutcome.Stops, text, [stuck.Master]);
+            if (failed.Find(shard => !shard.Replicas.Any(CanBePromoted)) is { } stuck)
+            {
+                var text = $"it has the master {stuck.Master.Name}, whose replicas may not be promoted";
+                return new Outage(domain, FailureOutcome.Stops, text, [stuck.Master]);
+            }
+
+            var starved = Shards.Select(shard => TooFewReplicas(domain, shard, "min-replicas-to-write"));
+            return MinReplicasToWrite == 0 ? null : starved.FirstOrDefault(outage => outage is not null);
 
             bool CanBePromoted(PlacedPod replica) =>
                 !domain.Contains(replica.Place) && !NeverPromoted.Contains(replica.Name);
@@ -84,13 +102,11 @@ public abstract record PodGroup
     /// <param name="Quorum">The number of Sentinels that must agree that the master is down.</param>
     public sealed record SentinelSet(PlacedShard Members, ImmutableArray<PlacedPod> Sentinels, int Quorum) : PodGroup
     {
-        /// <summary>The number of replicas without which a master refuses writes.</summary>
-        public int MinReplicasToWrite { get; init; }
-
         public override IEnumerable<PlacedPod> Pods => MembersOf(Members).Concat(Sentinels);
 
         public override Outage? WhatIfFails(FailureDomain domain) =>
-            LastCopies(domain, [Members]) ?? TooFewSentinels(domain) ?? TooFewReplicas(domain);
+            LastCopies(domain, [Members]) ?? TooFewSentinels(domain)
+            ?? TooFewReplicas(domain, Members, "minReplicasToWrite");
 
         private Outage? TooFewSentinels(FailureDomain domain)
         {
@@ -112,16 +128,6 @@ public abstract record PodGroup
             if (!hasMajority && !PodsIn(domain, Members.Replicas).IsEmpty)
                 return " and a replica, so that master is fenced";
             return left == 0 ? ", so clients can't ask for the master" : null;
-        }
-
-        private Outage? TooFewReplicas(FailureDomain domain)
-        {
-            var failed = PodsIn(domain, MembersOf(Members));
-            if (failed.IsEmpty || Members.Replicas.Length - failed.Length >= MinReplicasToWrite)
-                return null;
-            var reason = $"it has {Amounts.List(failed.Select(member => member.Name), MaxNamed)}, and too few "
-                + $"replicas are left for minReplicasToWrite: {MinReplicasToWrite}";
-            return new Outage(domain, FailureOutcome.Stops, reason, failed);
         }
     }
 

@@ -110,6 +110,48 @@ public sealed class PlacementRulesTests
     }
 
     [Fact]
+    public void Evaluate_NodesMayNotBeReadButPodsHaveZones_JudgesZones()
+    {
+        var cluster = Cluster(TwoZones, supply: null);
+        var gap = new Gap(Kinds.Node, Name: null, "it is forbidden") { Permission = "get on nodes" };
+        var pods = cluster.Seen.Pods.Select(pod =>
+            pod with { Labels = new Dictionary<string, string>(pod.Labels) { [Place.ZoneLabel] = pod.Node![..1] } });
+        cluster.Seen = cluster.Seen with { Nodes = [], Gaps = [gap], Pods = [.. pods] };
+
+        Assert.Contains(Evaluate(cluster).Findings, finding => $"{finding}".Contains("If zone a fails"));
+    }
+
+    [Fact]
+    public void Evaluate_MastersNeedTheirOnlyReplicaToWrite_IsAtRisk()
+    {
+        var cluster = Cluster(Safe, s_threeZones);
+        cluster.ChangePod(
+            0, pod => pod with { Agent = TestDeployment.Reply(pod.Agent!.Health! with { MinReplicas = 1 }) });
+
+        var finding = Assert.Single(Evaluate(cluster).Findings);
+
+        Assert.Equal(HealthLevel.AtRisk, finding.Level);
+        Assert.Contains("Decrease min-replicas-to-write", finding.Message.Remedy);
+    }
+
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(3, "quorum: 2")]
+    public void Check_SetOnThreeNodes_IsSafeUnlessTheQuorumIsAboveTheMajority(int quorum, string? remedy)
+    {
+        var set = new DeclaredGroup(GroupKind.SentinelSet, "s", Shards: 1, Copies: 2)
+        {
+            Sentinels = 3,
+            Quorum = quorum,
+        };
+
+        var findings = new SupplyRules(new Redundancy("s", FaultTolerance.Zone, [set]), s_threeZones).Check().ToList();
+
+        Assert.Equal(remedy is null, findings.Count == 0);
+        Assert.All(findings, finding => Assert.Contains(remedy!, finding.Message.Remedy));
+    }
+
+    [Fact]
     public void Evaluate_PodIsNotReady_OnlyReportsThatCause()
     {
         var cluster = Cluster(TwoMastersOnANode, s_threeZones);

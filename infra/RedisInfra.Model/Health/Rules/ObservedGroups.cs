@@ -13,8 +13,7 @@ namespace RedisInfra.Model.Health.Rules;
 /// </summary>
 internal sealed class ObservedGroups(Declaration declaration, Observation observation, PodRoster roster)
 {
-    private readonly Dictionary<string, string?> _zoneByNode =
-        observation.Nodes.ToDictionary(node => node.Name, node => node.Zone);
+    private readonly Dictionary<string, string?> _zoneByNode = ReadZones(observation);
 
     /// <summary>Each group by its declaration; null if a place or a role isn't known, or isn't settled.</summary>
     public Dictionary<DeclaredGroup, PodGroup>? Read(IEnumerable<DeclaredGroup> declaredGroups)
@@ -31,6 +30,19 @@ internal sealed class ObservedGroups(Declaration declaration, Observation observ
         }
 
         return groups;
+    }
+
+    /// <summary>Since Kubernetes 1.35, pods have the zone of their node, also for users who can't get Nodes.</summary>
+    private static Dictionary<string, string?> ReadZones(Observation observation)
+    {
+        var zones = observation.Nodes.ToDictionary(node => node.Name, node => node.Zone);
+        foreach (var pod in observation.Pods)
+        {
+            if (pod.Node is { } node && pod.Labels.TryGetValue(Place.ZoneLabel, out var zone))
+                zones.TryAdd(node, zone);
+        }
+
+        return zones;
     }
 
     private PodGroup? Read(DeclaredGroup declared, List<ObservedPod> pods) => declared.Kind switch
@@ -50,7 +62,11 @@ internal sealed class ObservedGroups(Declaration declaration, Observation observ
             .SelectMany(cluster => cluster.Views.Live)
             .Where(view => view.Self.Flags.HasFlag(NodeFlags.NoFailover))
             .Select(view => view.Member.Name);
-        return new PodGroup.RedisCluster([.. shards]) { NeverPromoted = [.. neverPromoted] };
+        return new PodGroup.RedisCluster([.. shards])
+        {
+            NeverPromoted = [.. neverPromoted],
+            MinReplicasToWrite = members.Max(member => member.Agent?.Health?.MinReplicas ?? 0),
+        };
     }
 
     private PodGroup.SentinelSet? ReadSet(DeclaredGroup declared, List<ObservedPod> members)

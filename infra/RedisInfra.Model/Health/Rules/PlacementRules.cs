@@ -102,7 +102,9 @@ public sealed class PlacementRules
     {
         if (group is PodGroup.RedisCluster cluster && outage.Outcome == FailureOutcome.Stops)
         {
-            if ((cluster with { NeverPromoted = [] }).WhatIfFails(outage.Domain) is null)
+            if ((cluster with { MinReplicasToWrite = 0 }).WhatIfFails(outage.Domain) is null)
+                return "Decrease min-replicas-to-write in config, or add replicas, and run `redisinfra up`.";
+            if ((cluster with { NeverPromoted = [], MinReplicasToWrite = 0 }).WhatIfFails(outage.Domain) is null)
                 return "Remove cluster-replica-no-failover from config, and run `redisinfra up`.";
             if (new PodGroup.RedisCluster(switched!.Shards).WhatIfFails(outage.Domain) is null)
                 return SwitchoverRemedy(switched);

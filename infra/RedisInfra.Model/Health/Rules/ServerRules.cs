@@ -158,6 +158,10 @@ internal static class ServerRules
         var lacksReplicas = health.WriteError?.StartsWith("NOREPLICAS", StringComparison.Ordinal) is true;
         if (!lacksReplicas || health.MinReplicas is not (> 0 and < WriteFence.CutOff))
             return null;
+
+        // A cluster has no such option: its setting is a directive in config.
+        if (InfoText.Parse(health.Info).Number("cluster_enabled") == 1)
+            return null;
         return Failing(
             PlacementErrors.TooFewReplicasToWrite,
             $"The master refuses writes, because `minReplicasToWrite` is {health.MinReplicas}, and fewer replicas are "

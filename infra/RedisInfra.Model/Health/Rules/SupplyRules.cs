@@ -68,6 +68,9 @@ public sealed class SupplyRules(Redundancy redundancy, NodeSupply supply)
             yield return $"{group.Copies + 1} servers";
         if (group.MinReplicasToWrite > 0 && IsSafe(group with { MinReplicasToWrite = 0 }))
             yield return "minReplicasToWrite: 0";
+        var majority = (group.Sentinels / 2) + 1;
+        if (group.Quorum > majority && IsSafe(group with { Quorum = majority }))
+            yield return $"quorum: {majority}";
 
         bool IsSafe(DeclaredGroup shape) => shape.CanBeSafeIn(domains);
     }

@@ -19,7 +19,7 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
     /// <summary>The replicas among which the agents elect; empty if the master has survived.</summary>
     public ImmutableArray<ReplicaFacts> Candidates { get; init; } = [];
 
-    /// <summary>Whether a survivor is a copy. If not, an election would make the set start over without data.</summary>
+    /// <summary>Whether a survivor is a copy. If not, an election would restart the set without its data.</summary>
     public bool HasCopy { get; init; }
 
     /// <summary>What a person agrees to, for a comparison with a later plan.</summary>
