@@ -31,8 +31,12 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
 
     /// <summary>Begins anew while no server runs.</summary>
     /// <param name="known">The nodes.conf with which the next server starts.</param>
-    public void Reset(NodeTable known) =>
-        _state = new() { Problem = NoLink, ShardAtStart = [.. known.ShardPeers.Select(peer => peer.Id)] };
+    public void Reset(NodeTable known) => _state = new()
+    {
+        Problem = NoLink,
+        MasterAtStart = known.Self?.Master,
+        ShardAtStart = [.. known.ShardPeers.Select(peer => peer.Id)],
+    };
 
     /// <param name="replication">The server's answer to INFO replication.</param>
     /// <returns>Whether the link was lost less than a second ago.</returns>
@@ -91,6 +95,10 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
     /// <returns>Why the member's role doesn't make it a copy of its shard; null if the role is right.</returns>
     private async Task<string?> ReviewRoleAsync(NodeTable known)
     {
+        // A member whose role has changed since its start may have been moved to another shard by up.
+        if (known.Self?.Master != _state.MasterAtStart)
+            _state = _state with { ShardAtStart = [] };
+
         var names = files.Cluster.Names;
         if (ShardRole.MissedMaster(known, names) is not { } master)
         {
@@ -145,7 +153,13 @@ internal sealed class CopyWatcher(ServerFiles files, LocalServer server, Cluster
 
         public long? PeersCountedAt { get; init; }
 
-        /// <summary>The other members of the shard at the server's start; empty if this agent didn't see it.</summary>
+        /// <summary>The member's master at the server's start; null for a master.</summary>
+        public NodeId? MasterAtStart { get; init; }
+
+        /// <summary>
+        /// The other members of the shard at the server's start; empty if this agent didn't see the start, or if the
+        /// member has had another role since.
+        /// </summary>
         public IReadOnlyList<NodeId> ShardAtStart { get; init; } = [];
 
         /// <summary>The timestamp since which the member has a <see cref="ShardRole.MissedMaster"/>.</summary>

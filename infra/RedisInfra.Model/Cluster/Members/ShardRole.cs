@@ -33,8 +33,9 @@ public static class ShardRole
 
     /// <summary>How long a member must be a stray before it follows its <see cref="MissedMaster"/>.</summary>
     /// <param name="wereInOneShard">
-    /// Whether both were in one shard when this member's server started. If not, only the list of members says so, and
-    /// that list may be from before a run of up that has made this member the master of a new shard.
+    /// Whether both were in one shard when this member's server started, and this member has kept its role. If not,
+    /// only the list of members says so, and that list may be from before a run of up that has moved this member to a
+    /// new shard.
     /// </param>
     public static TimeSpan Patience(bool wereInOneShard) => wereInOneShard ? s_gossipTime : s_memberListDelay;
 
