@@ -14,6 +14,9 @@ internal sealed class SpreadReferee(ClusterWorld world)
     /// <summary>Two minutes, less the time in which an agent notices a change.</summary>
     private const int Calm = 110_000;
 
+    /// <summary>The least time between two switchovers.</summary>
+    private const int Rest = 30_000;
+
     private readonly List<Ban> _bans = [];
     private long? _lastOrderAt;
 
@@ -45,7 +48,7 @@ internal sealed class SpreadReferee(ClusterWorld world)
 
         if (_bans.Find(ban => world.Now > ban.From + Reaction && world.Now < ban.Until) is { } ban)
             throw world.Fail($"{replica.Host} is promoted although {ban.Reason}");
-        if (world.Now - _lastOrderAt < Calm)
+        if (world.Now - _lastOrderAt < Rest)
             throw world.Fail($"the switchover to {replica.Host} follows another one too soon");
         if (replica.FlushedKeys > 0)
             throw world.Fail($"{replica.Host} is promoted although it was flushed");

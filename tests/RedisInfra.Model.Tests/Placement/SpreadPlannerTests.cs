@@ -107,12 +107,25 @@ public sealed class SpreadPlannerTests
         var minutes = new List<double>();
         for (var attempt = 0; attempt < 4; attempt++)
         {
-            minutes.Add(schedule.DueAt.TotalMinutes);
+            minutes.Add(Math.Floor(schedule.DueAt.TotalMinutes));
             schedule = schedule.Seen("view", schedule.DueAt).After(order, schedule.DueAt);
         }
 
-        Assert.Equal([2, 12, 32, 72], minutes);
-        Assert.Equal(TimeSpan.FromMinutes(75), schedule.Seen("another view", TimeSpan.FromMinutes(73)).DueAt);
+        Assert.Equal([0, 10, 30, 70], minutes);
+        Assert.Equal(TimeSpan.FromMinutes(73, 20), schedule.Seen("another view", TimeSpan.FromMinutes(73)).DueAt);
+    }
+
+    [Theory]
+    [InlineData(120, 20)]
+    [InlineData(600, 100)]
+    [InlineData(86_400, 600)]
+    public void Schedule_AnObstacleLasts_AsksLessOften(int seconds, int pause)
+    {
+        var now = TimeSpan.FromSeconds(seconds);
+
+        var schedule = SpreadSchedule.None.Seen("view", TimeSpan.Zero).After(new SpreadDecision.Wait("a hold"), now);
+
+        Assert.Equal(TimeSpan.FromSeconds(pause), schedule.DueAt - now);
     }
 
     private static string IdOf(int index) => new((char)('1' + index), 40);

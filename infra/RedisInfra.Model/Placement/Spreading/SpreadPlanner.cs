@@ -15,7 +15,7 @@ public static class SpreadPlanner
     /// How long all members must have been ready before an agent acts. The next pod of a node upgrade usually stops
     /// sooner, and would undo the switchover.
     /// </summary>
-    internal static readonly TimeSpan CalmTime = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_calmTime = TimeSpan.FromMinutes(2);
 
     /// <summary>
     /// The switchovers that remove single points of failure. There are none while slots move, or unless the masters of
@@ -76,7 +76,7 @@ public static class SpreadPlanner
         { Role.IsMovingSlots: true } => $"{host} moves slots",
         { Role.Place: null } => $"the zone of {host} is unknown until the next up",
         _ when answer.View != view => $"{host} knows other roles or slots",
-        _ when !answer.Role.IsConnected || answer.ReadyFor < CalmTime => $"{host} hasn't been ready for long",
+        _ when !answer.Role.IsConnected || answer.ReadyFor < s_calmTime => $"{host} hasn't been ready for long",
         _ => null,
     };
 

@@ -7,7 +7,12 @@ internal sealed record SpreadSchedule(string View, TimeSpan DueAt)
     /// <summary>A pod may have moved without any trace in the view, or a replica may have been repaired.</summary>
     private static readonly TimeSpan s_settledPause = TimeSpan.FromHours(1);
 
-    private static readonly TimeSpan s_firstWaitPause = TimeSpan.FromSeconds(30);
+    /// <summary>
+    /// Roles and slots must be at rest for two looks of the coordinator, so that it doesn't interrupt another tool.
+    /// The members themselves say for how long they have been ready.
+    /// </summary>
+    private static readonly TimeSpan s_restTime = TimeSpan.FromSeconds(20);
+
     private static readonly TimeSpan s_maxWaitPause = TimeSpan.FromMinutes(10);
 
     /// <summary>A failed switchover pauses the writes of its shard for up to 10 s, so it is repeated rarely.</summary>
@@ -17,21 +22,22 @@ internal sealed record SpreadSchedule(string View, TimeSpan DueAt)
     /// <summary>The schedule of an agent that isn't the coordinator. Any view starts a new schedule.</summary>
     public static SpreadSchedule None { get; } = new("", TimeSpan.MaxValue);
 
-    private TimeSpan WaitPause { get; init; } = s_firstWaitPause;
+    /// <summary>When the view has changed, or when the last pause of a settled cluster ends.</summary>
+    private TimeSpan Since { get; init; }
 
     private TimeSpan OrderPause { get; init; } = s_firstOrderPause;
 
-    /// <summary>After any change, including a successful switchover, the cluster must become calm first.</summary>
     public SpreadSchedule Seen(string view, TimeSpan now) =>
-        view == View ? this : new(view, now + SpreadPlanner.CalmTime);
+        view == View ? this : new(view, now + s_restTime) { Since = now };
 
     public SpreadSchedule After(SpreadDecision decision, TimeSpan now) => decision switch
     {
-        SpreadDecision.Wait => this with { DueAt = now + WaitPause, WaitPause = Doubled(WaitPause, s_maxWaitPause) },
+        // The longer an obstacle lasts, the less often the members are asked.
+        SpreadDecision.Wait => this with { DueAt = now + Min((now - Since) / 6, s_maxWaitPause) },
         SpreadDecision.SwitchOver =>
-            this with { DueAt = now + OrderPause, OrderPause = Doubled(OrderPause, s_maxOrderPause) },
-        _ => new(View, now + s_settledPause),
+            this with { DueAt = now + OrderPause, OrderPause = Min(2 * OrderPause, s_maxOrderPause) },
+        _ => new(View, now + s_settledPause) { Since = now + s_settledPause },
     };
 
-    private static TimeSpan Doubled(TimeSpan pause, TimeSpan max) => 2 * pause < max ? 2 * pause : max;
+    private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
 }
