@@ -36,7 +36,8 @@ internal sealed record ClusterMemberStatus
         [
             RespCommand.Create("CLUSTER", "NODES"), RespCommand.Create("CLUSTER", "INFO"),
             RespCommand.Create("INFO", "replication", "persistence", "memory", "keyspace"),
-            RespCommand.Create("CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover),
+            RespCommand.Create(
+                "CONFIG", "GET", ClusterSettings.NodeTimeout, ClusterSettings.NoFailover, ClusterSettings.Title),
             RespCommand.Create("PING"),
         ]);
         if (replies is not [var nodes, var clusterInfo, var info, var settings, var ping])
@@ -45,11 +46,14 @@ internal sealed record ClusterMemberStatus
         if (hasError || InfoText.Parse(info.Text).IsLoading)
             return Unknown;
 
+        // A master that stops must wait for a replica that only delays its own election.
+        var values = settings.Items.Select(value => value.Text).ToList();
+        var isNeverElected = values.Contains("yes") && !values.Contains(ClusterSettings.CutOffTitle);
         return new()
         {
             Nodes = nodes.Text,
             Info = $"{clusterInfo.Text}\n{info.Text}",
-            Declines = settings.Items.Any(value => value.Text == "yes" || value.Text == ClusterSettings.RetiredTimeout),
+            Declines = isNeverElected || values.Contains(ClusterSettings.RetiredTimeout),
             HasDiskError = ping.ErrorCode == "MISCONF",
         };
     }

@@ -33,6 +33,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     private readonly ClusterResponder _responder;
     private readonly Switchover _switchover;
     private readonly CopyWatcher _copy;
+    private readonly ElectionGuard _elections;
     private State _state;
 
     public ClusterMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Cluster, planner)
@@ -47,6 +48,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         _responder = new ClusterResponder(Files, Server, _roles, () => _state.StatusWithoutServer, Wake);
         _switchover = new Switchover(Files, Server, _peers, _actions);
         _copy = new CopyWatcher(Files, Server, _peers);
+        _elections = new ElectionGuard(Files, Server);
     }
 
     public override AgentStatus Status
@@ -216,6 +218,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
         var known = _clusterFiles.ReadNodes();
         _copy.Reset(known);
+        _elections.Reset();
         var saved = isDamaged ? new SavedData.Damaged() : _clusterFiles.ReadSavedData();
         var round = _state.Round;
         _state = _state with
@@ -268,7 +271,9 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
             _clusterFiles.SaveReplicationId(info.Text("master_replid"));
         }
 
-        return await _copy.StepAsync(info) || isSwitchingOver;
+        var hasJustLostLink = await _copy.StepAsync(info);
+        await _elections.StepAsync(info);
+        return hasJustLostLink || isSwitchingOver;
     }
 
     /// <summary>

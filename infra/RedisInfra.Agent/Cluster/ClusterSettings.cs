@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Servers;
 
 namespace RedisInfra.Agent;
 
@@ -7,7 +8,23 @@ internal static class ClusterSettings
 {
     public const string NodeTimeout = "cluster-node-timeout";
     public const string NoFailover = "cluster-replica-no-failover";
+    public const string Title = "proc-title-template";
+
+    /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
+    public const string StoppingTitle = "{title} {listen-addr} " + ServerSetup.StoppingMark;
+
+    /// <summary>The process title of a replica that starts no election, but accepts a failover order.</summary>
+    public const string CutOffTitle = "{title} {listen-addr} " + ServerSetup.CutOffMark;
+
+    private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
 
     /// <inheritdoc cref="NodeView.Live.RetiredTimeoutMs"/>
     public static readonly string RetiredTimeout = $"{NodeView.Live.RetiredTimeoutMs}";
+
+    /// <summary>The settings of a member that starts no election, with the title that says why.</summary>
+    public static KeyValuePair<string, string>[] Marked(string title) => [new(NoFailover, "yes"), new(Title, title)];
+
+    /// <summary>The declared values of the <see cref="Marked"/> settings.</summary>
+    public static KeyValuePair<string, string>[] Unmarked(ServerFiles files) =>
+        [new(NoFailover, files.DeclaredValue(NoFailover, "no")), new(Title, files.DeclaredValue(Title, DefaultTitle))];
 }

@@ -1,5 +1,4 @@
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
@@ -10,12 +9,6 @@ namespace RedisInfra.Agent;
 /// </summary>
 internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions)
 {
-    private const string TitleSetting = "proc-title-template";
-    private const string DefaultTitle = "{title} {listen-addr} {server-mode}";
-
-    /// <summary>This process title tells a running slot migration to open no more slots on this member.</summary>
-    private const string StoppingTitle = "{title} {listen-addr} " + ServerSetup.StoppingMark;
-
     /// <summary>Longer than a step whose queries time out. The pause ends by itself if the agent fails.</summary>
     private const string PauseMs = "4000";
 
@@ -85,7 +78,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     /// </summary>
     private async Task MarkAsync(bool isLeaving)
     {
-        var settings = await server.GetSettingsAsync(TitleSetting, ClusterSettings.NodeTimeout);
+        var settings = await server.GetSettingsAsync(ClusterSettings.Title, ClusterSettings.NodeTimeout);
         var hasLeftCluster = settings[ClusterSettings.NodeTimeout] == ClusterSettings.RetiredTimeout;
         if (isLeaving && hasLeftCluster)
         {
@@ -94,15 +87,11 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         }
         else if (isLeaving)
         {
-            await server.SetAsync([new(ClusterSettings.NoFailover, "yes"), new(TitleSetting, StoppingTitle)]);
+            await server.SetAsync(ClusterSettings.Marked(ClusterSettings.StoppingTitle));
         }
-        else if (settings[TitleSetting] == StoppingTitle)
+        else if (settings[ClusterSettings.Title] == ClusterSettings.StoppingTitle)
         {
-            await server.SetAsync(
-            [
-                new(ClusterSettings.NoFailover, files.DeclaredValue(ClusterSettings.NoFailover, "no")),
-                new(TitleSetting, files.DeclaredValue(TitleSetting, DefaultTitle)),
-            ]);
+            await server.SetAsync(ClusterSettings.Unmarked(files));
         }
 
         _state = new() { IsMarkedAsLeaving = isLeaving };

@@ -14,6 +14,9 @@ public sealed record ServerSetup(
     /// <summary>The end of the process title of a cluster's member whose pod stops.</summary>
     internal const string StoppingMark = "redisinfra:stopping";
 
+    /// <summary>The end of the process title of a cluster's replica that delays its election after a cut.</summary>
+    internal const string CutOffMark = "redisinfra:cut-off";
+
     private const string NoFailover = "cluster-replica-no-failover";
 
     /// <summary>
@@ -27,8 +30,10 @@ public sealed record ServerSetup(
         "proc-title-template", "cluster-node-timeout", "cluster-allow-replica-migration",
     ];
 
-    private bool IsStopping =>
-        Settings.GetValueOrDefault("proc-title-template", "").Contains(StoppingMark, StringComparison.Ordinal);
+    private string Title => Settings.GetValueOrDefault("proc-title-template", "");
+
+    private bool IsMarked =>
+        Title.Contains(StoppingMark, StringComparison.Ordinal) || Title.Contains(CutOffMark, StringComparison.Ordinal);
 
     private bool IsFenced => Settings.GetValueOrDefault(WriteFence.ReplicasSetting) == $"{WriteFence.Closed}";
 
@@ -68,7 +73,7 @@ public sealed record ServerSetup(
     private bool IsIgnored(string setting, ServerSetup now) => setting switch
     {
         // The agent sets it together with the process title.
-        NoFailover => IsStopping || now.IsStopping,
+        NoFailover => IsMarked || now.IsMarked,
         // In a cluster, only a takeover sets it. In a Sentinel set, drains and updates do, too.
         WriteFence.ReplicasSetting => !now.IsClusterMember || IsFenced || now.IsFenced,
         _ => s_ignored.Any(setting.Contains),

@@ -109,11 +109,13 @@ public static class ClusterNodesText
                 throw Malformed(line, $"{field} is no slot range");
         }
         var slots = ranges.Count == 0 ? SlotSet.Empty : SlotSet.FromRanges(ranges);
+        var hasPing = long.TryParse(fields[4], NumberStyles.None, CultureInfo.InvariantCulture, out var pingMs);
         var hasPong = long.TryParse(fields[5], NumberStyles.None, CultureInfo.InvariantCulture, out var pongMs);
         return new NodeRecord(id, address.Ip, address.Port, address.BusPort, address.Hostname, ParseFlags(fields[2]),
             master, epoch, fields[7] == "connected", slots, open.ToImmutable())
         {
             AuxiliaryFields = address.AuxiliaryFields,
+            PingSentMs = hasPing ? pingMs : 0,
             PongReceivedMs = hasPong ? pongMs : 0,
         };
     }

@@ -22,6 +22,9 @@ public sealed record NodeRecord(
     /// <summary>What later versions add to the address, as it was printed: ",tls-port=0,shard-id=…".</summary>
     public string AuxiliaryFields { get; init; } = "";
 
+    /// <summary>When the unanswered ping to it was sent, in milliseconds since 1970; 0 if there is none.</summary>
+    public long PingSentMs { get; init; }
+
     /// <summary>When it last answered a ping, in milliseconds since 1970; 0 if it never has.</summary>
     public long PongReceivedMs { get; init; }
 

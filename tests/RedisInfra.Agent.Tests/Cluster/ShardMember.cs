@@ -24,6 +24,9 @@ internal sealed class ShardMember : SimulatedPod
     private (int History, long Offset) _previous;
     private long _loadedAt;
     private long _heardAt;
+    private long _heardOthersAt;
+    private long _heardByOthersAt;
+    private long? _flaggedMasterAt;
     private long? _linkedAt;
     private long _pausedUntil;
     private bool _hasHadLink;
@@ -58,6 +61,12 @@ internal sealed class ShardMember : SimulatedPod
     public bool IsEphemeral { get; set; }
 
     public long CutUntil { get; set; }
+
+    /// <summary>Until then, the member only reaches other shards, because links return one after another.</summary>
+    public long ApartUntil { get; set; }
+
+    /// <summary>When the other masters have flagged this member as failed; null if they don't flag it.</summary>
+    public long? FailedAt { get; private set; }
 
     /// <summary>Until then, the member's replication is far behind.</summary>
     public long SlowUntil { get; set; }
@@ -102,8 +111,21 @@ internal sealed class ShardMember : SimulatedPod
         return true;
     }
 
+    /// <summary>Whether this replica's CLUSTER NODES has the flag "fail" for the node.</summary>
+    public bool Flags(SimulatedPod node) => node == Upstream && _flaggedMasterAt is not null;
+
+    /// <summary>How long a ping to the node has been unanswered. It is sent after half of the node timeout.</summary>
+    public long PingAge(SimulatedPod node)
+    {
+        if (!IsStarted || node == this || (node != Upstream && node != _world.Others))
+            return 0;
+        var heardAt = node == Upstream ? _heardAt : _heardOthersAt;
+        return Math.Max(0, Now - heardAt - (_world.NodeTimeout / 2));
+    }
+
     public void Tick()
     {
+        UpdateFailFlag();
         if (!IsRunning)
             return;
 
@@ -141,6 +163,8 @@ internal sealed class ShardMember : SimulatedPod
         _previous = continuesHistory ? (NoHistory, 0) : (savedHistory ?? NoHistory, _offset);
         _loadedAt = Now + (Data.IsEmpty ? 0 : LoadingTime);
         _heardAt = Now;
+        _heardOthersAt = Now;
+        _flaggedMasterAt = null;
         _hasHadLink = false;
         _failoverEndsAt = 0;
         Settings["proc-title-template"] = "{title}";
@@ -182,7 +206,7 @@ internal sealed class ShardMember : SimulatedPod
         ["PING"] => Files.IsFull ? Replies.Error("MISCONF Errors writing to the disk") : Replies.Ok,
         ["CLUSTER", "NODES"] => RespValue.Bulk(Claim is null ? "" : _world.NodesOf(this, Claim)),
         ["CLUSTER", "INFO"] => RespValue.Bulk($"cluster_current_epoch:{Claim?.Epoch}"),
-        ["CLUSTER", "SAVECONFIG"] => Replies.Ok,
+        ["CLUSTER", "SAVECONFIG" or "MEET", ..] => Replies.Ok,
         ["CLUSTER", "REPLICATE", _] => Ok(() => IsStray = false),
         ["CLIENT", "PAUSE", var milliseconds, "WRITE"] => Ok(() => _pausedUntil = Now + int.Parse(milliseconds)),
         ["CLUSTER", "FAILOVER", ..] when Upstream == this => Replies.Error("ERR You should send it to a replica"),
@@ -232,6 +256,18 @@ internal sealed class ShardMember : SimulatedPod
         _failoverEndsAt = Now + ManualFailoverTimeout;
     }
 
+    /// <summary>As in cluster.c, a master that returns stays flagged until twice the node timeout is over.</summary>
+    private void UpdateFailFlag()
+    {
+        var isHeard = IsStarted && !IsCut;
+        if (isHeard)
+            _heardByOthersAt = Now;
+        if (Now - _heardByOthersAt > _world.NodeTimeout && Now >= _world.NoVotesUntil)
+            FailedAt ??= Now;
+        if (isHeard && (Upstream != this || Now - FailedAt > 2 * _world.NodeTimeout))
+            FailedAt = null;
+    }
+
     private void Gossip()
     {
         var claims = _world.Members.Where(other => other.IsRunning && Hears(other)).Select(other => other.Claim);
@@ -243,6 +279,14 @@ internal sealed class ShardMember : SimulatedPod
 
         if (IsMaster ? Hears(_world.Others) : Upstream.IsStarted && Hears(Upstream))
             _heardAt = Now;
+        if (Hears(_world.Others))
+            _heardOthersAt = Now;
+
+        // A replica that misses its master adopts the flag from the other masters.
+        if (Upstream.FailedAt is null || IsMaster)
+            _flaggedMasterAt = null;
+        else if (Hears(_world.Others) && Now - _heardAt > _world.NodeTimeout)
+            _flaggedMasterAt ??= Now;
     }
 
     private void Believe(Claim claim)
@@ -257,6 +301,7 @@ internal sealed class ShardMember : SimulatedPod
         IsLinked = false;
         _linkedAt = null;
         _heardAt = Now;
+        _flaggedMasterAt = null;
         _failoverEndsAt = 0;
     }
 
@@ -293,7 +338,7 @@ internal sealed class ShardMember : SimulatedPod
 
         // As in cluster.c, a replica waits for up to half a second, and for a second for each replica that is ahead.
         var rank = _world.Members.Count(other => other.IsRunning && !other.IsMaster && other._offset > _offset);
-        var overdue = unreachableFor - _world.NodeTimeout - (1_000 * rank);
+        var overdue = Now - _flaggedMasterAt - (1_000 * rank);
         return overdue > 0 && isValid && isAllowed && (overdue > 500 || _world.OneIn(2));
     }
 

@@ -1,4 +1,5 @@
 using System.Text;
+using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Agent.Tests.Harness;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Pods;
@@ -15,10 +16,12 @@ internal sealed class ShardWorld : World
     private const int Tick = 250;
 
     private readonly List<int> _acknowledged = [];
+    private readonly SimulatedTime _clock;
     private int _histories;
 
     public ShardWorld(int seed) : base(seed)
     {
+        _clock = new(Agenda, Pump, () => true);
         Persistence = (Persistence)Between(0, 3);
         NodeTimeout = OneIn(2) ? 5_000 : 15_000;
         Members = [.. Enumerable.Range(0, Between(2, 4)).Select(index => new ShardMember(this, index))];
@@ -60,7 +63,9 @@ internal sealed class ShardWorld : World
     public override bool Connects(SimulatedPod first, SimulatedPod second)
     {
         var isCut = first is ShardMember { IsCut: true } || second is ShardMember { IsCut: true };
-        return first == second || (!isCut && (second != Others || Now >= NoVotesUntil));
+        var areApart = first is ShardMember one && second is ShardMember other
+            && Now < Math.Max(one.ApartUntil, other.ApartUntil);
+        return first == second || (!isCut && !areApart && (second != Others || Now >= NoVotesUntil));
     }
 
     /// <summary>CLUSTER NODES of a server that believes in this claim.</summary>
@@ -76,14 +81,25 @@ internal sealed class ShardWorld : World
             AppendLine(member, isMaster ? null : owner, claim.Epoch, member == owner ? " 0-99" : "");
         }
 
-        AppendLine(Others, null, 0, " 100-16383");
+        // The other shards are a majority.
+        AppendLine(Others, null, 0, " 100-199");
+        text.Append($"{new string('f', NodeId.Length)} 10.255.0.1:6379@16379 master - ");
+        text.Append($"{PingSentTo(Others)} {long.MaxValue} 0 connected 200-16383\n");
         return text.ToString();
 
         void AppendLine(SimulatedPod node, SimulatedPod? master, long epoch, string slots)
         {
             var flags = (node == self ? "myself," : "") + (master is null ? "master" : "slave");
+            if (self is ShardMember viewer && viewer.Flags(node))
+                flags += ",fail";
             text.Append($"{IdOf(node)} {node.Ip}:6379@16379,{node.Host} {flags} {IdOf(master)} ");
-            text.Append($"0 {long.MaxValue} {epoch} connected{slots}\n");
+            text.Append($"{PingSentTo(node)} {long.MaxValue} {epoch} connected{slots}\n");
+        }
+
+        long PingSentTo(SimulatedPod node)
+        {
+            var age = (self as ShardMember)?.PingAge(node) ?? 0;
+            return age == 0 ? 0 : _clock.GetUtcNow().ToUnixTimeMilliseconds() - age;
         }
     }
 

@@ -57,6 +57,35 @@ public sealed class StaleCopySimulationTests
         world.RequireAllWrites();
     });
 
+    [Fact]
+    public void Master_ReturnsAndIsStillFlagged_WinsOverItsStaleReplicas() =>
+        Seeds.AllPass(0, Count, seed => ReturnWhileFlagged(new(seed)));
+
+    [Fact]
+    public void Master_WhenStaleReplicasDoNotDelayTheirElection_FindsTheLoss()
+    {
+        var deception = new Deception { Info = info => info.Replace("role:slave", "role:master") };
+
+        Seeds.OneFailsWith("writes are lost", seed => ReturnWhileFlagged(new(seed) { Deception = deception }));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Master_StaysAwayAfterACut_IsReplaced(bool agentsDie) => Seeds.AllPass(0, Count, seed =>
+    {
+        var world = new ShardWorld(seed);
+        var master = CutReplicasOff(world, 20_000);
+        master.Replace(downFor: 1_000_000);
+        world.Pass(19_000);
+        foreach (var replica in world.Members.Except([master]).Where(_ => agentsDie))
+            replica.KillAgent(5_000);
+
+        world.Pass(world.NodeTimeout + 12_000);
+
+        Assert.NotNull(world.Master);
+    });
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -80,6 +109,33 @@ public sealed class StaleCopySimulationTests
         Assert.Same(elected, world.Master);
         Assert.Empty(writes.Except(former.Data));
     });
+
+    /// <summary>The replicas reach the other masters a little sooner than their own master.</summary>
+    private static void ReturnWhileFlagged(ShardWorld world)
+    {
+        if (world.Persistence != Persistence.Aof)
+            return;
+        var master = CutReplicasOff(world, 1_000_000);
+        world.Pass(world.Between(UnreadyAfter, 12_000));
+        master.Replace(world.NodeTimeout + world.Between(1_000, 5_000));
+        while (!master.IsRunning)
+            world.Pass(250);
+        Assert.NotNull(master.FailedAt);
+
+        foreach (var replica in world.Members.Except([master]))
+        {
+            replica.CutUntil = world.Now + world.Between(0, world.NodeTimeout);
+            replica.ApartUntil = replica.CutUntil + world.Between(0, world.NodeTimeout);
+            if (world.OneIn(3))
+                replica.KillAgent(world.Between(0, 10_000));
+        }
+
+        world.Recover();
+        world.Pass(3 * world.NodeTimeout);
+
+        world.RequireAllWrites();
+        Assert.Same(master, world.Master);
+    }
 
     /// <summary>A drain tries to evict the master every second, until the budget allows that.</summary>
     private static void Drain(ShardWorld world)

@@ -1,0 +1,66 @@
+using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Sets cluster-replica-no-failover while the <see cref="ElectionDelay"/> is on. The process title tells the next agent
+/// who has set it. Failovers that are ordered ignore this setting. While all is well, the guard sends no command.
+/// </summary>
+internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
+{
+    private readonly Pod _pod = files.Pod;
+
+    /// <summary>The delay as the server's settings have it; null if they haven't been checked.</summary>
+    private ElectionDelay? _delay;
+
+    private long NowMs => _pod.Time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    private bool IsNeverElected =>
+        files.DeclaredValue(ClusterSettings.NoFailover, "no").Equals("yes", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The next server starts with its declared settings.</summary>
+    public void Reset() => _delay = null;
+
+    /// <param name="replication">The server's answer to INFO replication.</param>
+    public async Task StepAsync(InfoText replication)
+    {
+        // The switchover uses the same settings for a pod that stops.
+        if (_pod.IsLeaving)
+        {
+            Reset();
+            return;
+        }
+
+        _delay ??= await ReadDelayAsync();
+        var isCurrent =
+            replication.Text("role") == "master" || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
+        if (isCurrent && !_delay.IsOn)
+            _delay = ElectionDelay.None;
+        else if (!IsNeverElected)
+            await ApplyAsync(_delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs));
+    }
+
+    private async Task<ElectionDelay> ReadDelayAsync()
+    {
+        var title = (await server.GetSettingsAsync(ClusterSettings.Title))[ClusterSettings.Title];
+        return title == ClusterSettings.CutOffTitle ? ElectionDelay.Resume(NowMs) : ElectionDelay.None;
+    }
+
+    private async Task ApplyAsync(ElectionDelay next)
+    {
+        if (next.IsOn != _delay!.IsOn)
+        {
+            // A command that fails may still have changed the settings.
+            Reset();
+            await server.SetAsync(
+                next.IsOn ? ClusterSettings.Marked(ClusterSettings.CutOffTitle) : ClusterSettings.Unmarked(files));
+            if (next.IsOn)
+                _pod.Log.Write("delay-election", "it hears neither its master's writes nor most masters");
+            else
+                _pod.Log.Write("allow-election", "it has caught up, or its master hasn't returned");
+        }
+
+        _delay = next;
+    }
+}
