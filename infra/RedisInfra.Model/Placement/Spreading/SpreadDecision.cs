@@ -13,6 +13,6 @@ internal abstract record SpreadDecision
     /// <summary>The cluster isn't calm, so the masters stay where they are for now.</summary>
     public sealed record Wait(string Reason) : SpreadDecision;
 
-    /// <summary>The first switchover of a plan. The rest is planned again when all members know the new roles.</summary>
+    /// <summary>The first switchover of a plan. The rest is planned when all members know the new roles.</summary>
     public sealed record SwitchOver(PlannedSwitchover Step) : SpreadDecision;
 }
