@@ -62,15 +62,15 @@ public sealed class StaleElectionTests : IAsyncLifetime
         Assert.DoesNotContain("redisinfra", await _pods.CliAsync(Replica, "CONFIG", "GET", "proc-title-template"));
     }
 
-    /// <summary>Redis only repeats an unanswered ping on a new link. A tiny buffer makes it open new links.</summary>
+    /// <summary>Redis only repeats an unanswered ping on a new link. A short timeout makes it open new links.</summary>
     private async Task HealAsync()
     {
         await SetAsync("masteruser", _replicationUser);
         await _pods.CliAsync(Replica, "DEBUG", "DROP-CLUSTER-PACKET-FILTER", NoPacket);
-        await SetAsync("cluster-link-sendbuf-limit", "1");
+        await SetAsync("cluster-node-timeout", "200");
         await _pods.UntilAsync(async () =>
             (await ReadNodesAsync()).Lines.All(line => line.PingSentMs == 0 || IsDeadMaster(line)));
-        await SetAsync("cluster-link-sendbuf-limit", "0");
+        await SetAsync("cluster-node-timeout", "2000");
 
         bool IsDeadMaster(NodeRecord line) => line.Ip == Master.Address && Master.Server is null;
     }
