@@ -14,6 +14,8 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
 
     public Dictionary<string, string> Ips { get; } = [];
 
+    public Dictionary<string, Dictionary<string, string>> Secrets { get; } = [];
+
     public List<PodState> Running { get; } = [];
 
     /// <summary>The pods that are absent because of their nodes, whatever the selector is.</summary>
@@ -51,7 +53,7 @@ internal sealed class FakePods(params string[] claims) : IKubernetesPods
     }
 
     public Task<IReadOnlyDictionary<string, string>> SecretAsync(string name, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyDictionary<string, string>>(new Dictionary<string, string>());
+        Task.FromResult<IReadOnlyDictionary<string, string>>(Secrets.GetValueOrDefault(name, []));
 
     public Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken) => CallMeter.CountAsync();
 
