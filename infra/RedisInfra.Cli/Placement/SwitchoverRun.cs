@@ -1,5 +1,4 @@
-using RedisInfra.Admin.Cluster.Removal;
-using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Admin.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
@@ -55,10 +54,9 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
             ? "The agents don't spread the masters for one hour. The next up does, unless spreadMasters is false."
             : $"warning: the agents may spread the masters again in a few minutes: {replies[0].Message}");
 
-        var members = cluster.Views.Live.ToDictionary(view => view.Member.Name, view => view.Member);
         await using var connections = await deployment.ConnectToMembersAsync(cancellationToken);
-        await new DrainExecutor(connections, cluster.Views, new DrainOptions()).RunAsync(
-            new RemovalStep.Switchover(members[plan.Master], [members[plan.Replica]]), cancellationToken);
+        await using var switcher = new MasterSwitcher(connections, deployment.Name, cluster.Views);
+        await switcher.SwitchOverAsync(plan.Master, plan.Replica, cancellationToken);
         return true;
     }
 

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
+using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Placement;
+using RedisInfra.Redis.Diagnostics;
 
 namespace Redis.Tests.Placement;
 
@@ -46,6 +49,22 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
 
         Assert.True(await _pods.IsMasterAsync(_pods.Of(0, 0)));
         Assert.DoesNotContain(await PlanAsync(), step => step.Replica.Name == "cache-0-1");
+    }
+
+    [Fact]
+    public async Task SwitchOver_AnotherRunHasTheLock_IsRefused()
+    {
+        await PlanAsync();
+        await using var connections =
+            new ClusterConnections(new DirectConnector(), new ClusterAccess { Password = LocalPod.Password });
+        await using var first = new MasterSwitcher(_pods.Connections, "cache", _observed);
+        await using var second = new MasterSwitcher(connections, "cache", _observed);
+        await first.SwitchOverAsync("cache-0-0", "cache-0-1", _pods.Deadline);
+
+        await Assert.ThrowsAsync<DiagnosticException>(
+            () => second.SwitchOverAsync("cache-1-0", "cache-1-1", _pods.Deadline));
+
+        Assert.True(await _pods.IsMasterAsync(_pods.Of(1, 0)));
     }
 
     private MasterSpreader Spreader() => new(
