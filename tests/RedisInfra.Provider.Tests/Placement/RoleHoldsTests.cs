@@ -23,7 +23,7 @@ public sealed class RoleHoldsTests
         var time = new Mock<TimeProvider>();
         time.Setup(clock => clock.CreateTimer(
                 It.IsAny<TimerCallback>(), It.IsAny<object?>(), It.IsAny<TimeSpan>(), It.IsAny<TimeSpan>()))
-            .Returns(CreateTimer);
+            .Returns<TimerCallback, object?, TimeSpan, TimeSpan>(CreateTimer);
         _holds = new(new(time.Object, (_, _) => Task.FromResult<IKubernetesPods>(_pods), default)
         {
             HoldsRoles = true,
