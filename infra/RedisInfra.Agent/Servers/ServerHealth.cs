@@ -65,6 +65,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         return report with
         {
             HasLostFiles = volume is { Disk: not null } && HasLostFiles(info),
+            PingSeconds = files.Access.PingSeconds,
             Disk = volume.Disk,
             DiskError = volume.DiskError,
             RecentFullSyncs = _fullSyncs.Count(info.Number(FullSyncs), now),

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -5,7 +6,8 @@ using RedisInfra.Redis.Info;
 namespace RedisInfra.Model.Placement.Recovery;
 
 /// <summary>What the answer of a replica to INFO says about its copy.</summary>
-public sealed record ReplicaFacts(string Pod, InfoText Info)
+/// <param name="PingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
+public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds = ReplicaLink.DefaultPingSeconds)
 {
     public long Offset => Info.Number("slave_repl_offset");
 
@@ -25,7 +27,7 @@ public sealed record ReplicaFacts(string Pod, InfoText Info)
     /// <summary>What a person agrees to. Unlike the offset, it doesn't change while the master is gone.</summary>
     public string Summary => HasKeys ? $"{Pod} with keys" : $"{Pod} without keys";
 
-    public bool HearsMaster => ReplicaLink.IsCurrent(Info, ReplicaLink.DefaultPingSeconds);
+    public bool HearsMaster => ReplicaLink.IsCurrent(Info, PingSeconds);
 
     public string ReplicationId => Info.Text("master_replid");
 
@@ -41,6 +43,10 @@ public sealed record ReplicaFacts(string Pod, InfoText Info)
     }
 
     private bool IsLinkUp => Info.Text("master_link_status") == "up";
+
+    /// <param name="pod">A pod whose server has answered.</param>
+    public static ReplicaFacts From(ObservedPod pod) =>
+        new(pod.Name, pod.ReadInfo()!, pod.Agent?.Health?.PingSeconds ?? ReplicaLink.DefaultPingSeconds);
 
     /// <summary>Whether the replica follows this master now, and doesn't provably lack any of its keys.</summary>
     public bool IsCurrentCopyOf(InfoText master) =>

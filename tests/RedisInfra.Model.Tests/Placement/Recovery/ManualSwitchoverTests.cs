@@ -31,6 +31,14 @@ public sealed class ManualSwitchoverTests
     }
 
     [Fact]
+    public void Plan_AnIdleMasterIsDeclaredToPingRarely_AcceptsItsReplica()
+    {
+        var scene = new Scene { PingSeconds = 10, Changes = { ["c-1-1"] = "master_last_io_seconds_ago:9" } };
+
+        Assert.Equal("c-1-1", ManualSwitchover.Plan("c", scene.Observe(), "c-1-1").Replica);
+    }
+
+    [Fact]
     public void Plan_OpenSlot_IsRefused()
     {
         var observation = new Scene { OpenSlot = $"[7->-{new string('b', 40)}]" }.Observe();

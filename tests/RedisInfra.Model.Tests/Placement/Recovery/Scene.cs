@@ -39,6 +39,8 @@ internal sealed class Scene
 
     public bool IsStateOk { get; init; } = true;
 
+    public int? PingSeconds { get; init; }
+
     public ObservedCluster Views => new([.. _members.Select(ViewOf)]);
 
     public Dictionary<string, HealthReport> Reports => _members.Where(member => ReportOf(member) is not null)
@@ -73,7 +75,7 @@ internal sealed class Scene
     {
         if (Stopped.TryGetValue(member.Name, out var hasData))
             return new HealthReport { IsStopped = true, IsStoppedWithoutData = !hasData };
-        return Down.Contains(member.Name) ? null : new HealthReport { Info = InfoOf(member) };
+        return Down.Contains(member.Name) ? null : new HealthReport { Info = InfoOf(member), PingSeconds = PingSeconds };
     }
 
     private string InfoOf(Member member)
