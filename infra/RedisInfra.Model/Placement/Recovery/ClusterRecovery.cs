@@ -4,7 +4,6 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Placement.Recovery;
@@ -66,7 +65,7 @@ public sealed record ClusterRecovery(ImmutableArray<Promotion> Promotions, SlotS
         Promotion PromotionOf(NodeView.Live view)
         {
             var name = view.Member.Name;
-            return new(view.Member, MasterOf(view)!, new ReplicaFacts(name, InfoText.Parse(reports[name].Info)));
+            return new(view.Member, MasterOf(view)!, ReplicaFacts.From(name, reports[name]));
         }
     }
 

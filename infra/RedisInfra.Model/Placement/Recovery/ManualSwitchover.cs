@@ -26,7 +26,7 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         var best = shard.Replicas.Where(replica => !isReplicaNamed || replica == pod)
             .Select(replica => pods.GetValueOrDefault(replica))
             .Where(replica => replica is { IsReady: true, IsTerminating: false } && replica.ReadInfo() is not null)
-            .Select(replica => ReplicaFacts.From(replica!))
+            .Select(replica => ReplicaFacts.From(replica!.Name, replica.Agent!.Health!))
             .Where(replica => replica.IsCurrentCopyOf(master) && replica.Info.Text("slave_priority") != "0")
             .OrderByDescending(replica => replica.Offset)
             .ThenBy(replica => replica.Pod, StringComparer.Ordinal)

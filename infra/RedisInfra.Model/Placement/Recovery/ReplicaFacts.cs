@@ -1,4 +1,4 @@
-using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Placement.Recovery;
 
 /// <summary>What the answer of a replica to INFO says about its copy.</summary>
 /// <param name="PingSeconds">The declared <see cref="ReplicaLink.PingSetting"/>.</param>
-public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds = ReplicaLink.DefaultPingSeconds)
+public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds)
 {
     public long Offset => Info.Number("slave_repl_offset");
 
@@ -44,9 +44,9 @@ public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds = R
 
     private bool IsLinkUp => Info.Text("master_link_status") == "up";
 
-    /// <param name="pod">A pod whose server has answered.</param>
-    public static ReplicaFacts From(ObservedPod pod) =>
-        new(pod.Name, pod.ReadInfo()!, pod.Agent?.Health?.PingSeconds ?? ReplicaLink.DefaultPingSeconds);
+    /// <param name="report">The report of an agent whose server has answered.</param>
+    public static ReplicaFacts From(string pod, HealthReport report) =>
+        new(pod, InfoText.Parse(report.Info), report.PingSeconds ?? ReplicaLink.DefaultPingSeconds);
 
     /// <summary>Whether the replica follows this master now, and doesn't provably lack any of its keys.</summary>
     public bool IsCurrentCopyOf(InfoText master) =>

@@ -39,7 +39,7 @@ public sealed record SetRecovery(string Name, ImmutableArray<DeclaredMember> Los
 
         var hasMaster = survivors.Any(pod => pod.ReadInfo()?.Text("role") == "master");
         var replicas = survivors.Where(pod => pod.ReadInfo()?.Text("role") == "slave")
-            .Select(ReplicaFacts.From).ToList();
+            .Select(pod => ReplicaFacts.From(pod.Name, pod.Agent!.Health!)).ToList();
         List<Diagnostic> refusals = [.. CheckAnswers(set, survivors, lost), .. CheckSentinels(set, lost, hasMaster)];
         if (!hasMaster)
         {

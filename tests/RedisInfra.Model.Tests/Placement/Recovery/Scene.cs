@@ -75,7 +75,7 @@ internal sealed class Scene
     {
         if (Stopped.TryGetValue(member.Name, out var hasData))
             return new HealthReport { IsStopped = true, IsStoppedWithoutData = !hasData };
-        return Down.Contains(member.Name) ? null : new HealthReport { Info = InfoOf(member), PingSeconds = PingSeconds };
+        return Down.Contains(member.Name) ? null : new() { Info = InfoOf(member), PingSeconds = PingSeconds };
     }
 
     private string InfoOf(Member member)
