@@ -31,11 +31,8 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// The number of replicas of each shard. A shard with replicas has three Sentinels of its own, and the proxies
     /// follow its failovers.
     /// </summary>
-    /// <value>
-    /// 0 to 4; 0 unless set. It can't be changed from or to 0 later. With 1, a master that is cut off continues to
-    /// accept writes, which are lost; with 2 or more, it stops accepting them.
-    /// </value>
-    [OnChange(ChangeKind.Restart | ChangeKind.Refused)]
+    /// <value>0 to 4; 0 unless set. It can't be changed from or to 0 later.</value>
+    [OnChange(ChangeKind.Live | ChangeKind.Refused)]
     public int ReplicasPerShard { get; set; }
 
     /// <summary>The hash function for keys.</summary>
