@@ -127,8 +127,8 @@ internal sealed class MoveWork(
             name,
             $"The pod was restarted because {found.Move.Reason}, but the scheduler has chosen node "
             + $"{replacement.Spec?.NodeName} instead of {better}.",
-            remedy: "Make room on these nodes. Then let the next up try again: "
-                + $"kubectl -n {_kubernetes.Namespace} annotate pod {name} {MovablePods.FailedMoveAnnotation}-");
+            remedy: $"Make room on these nodes. Then run `kubectl -n {_kubernetes.Namespace} annotate pod {name} "
+                + $"{MovablePods.FailedMoveAnnotation}-`, so that the next `up` tries again.");
         await log.WarnAsync(change.Urn, warning.ToString());
     }
 

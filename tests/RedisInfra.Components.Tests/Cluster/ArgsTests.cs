@@ -26,7 +26,7 @@ public sealed class ArgsTests
         ["FaultTolerance"] = args => args.FaultTolerance = RedisFaultTolerance.Node,
         ["SpreadMasters"] = args => args.SpreadMasters = false,
         ["Spread"] = args => args.Spread = RedisSpread.Required,
-        ["TopologyKey"] = args => args.TopologyKey = "topology.kubernetes.io/zone",
+        ["TopologyKey"] = args => args.TopologyKey = "example.com/rack",
         ["Storage"] = args => args.Storage = new RedisStorage.Ephemeral(),
         ["Persistence"] = args => args.Persistence = new RedisPersistence { Snapshots = false },
         ["EndpointType"] = args => args.EndpointType = RedisEndpointType.Hostname,

@@ -25,10 +25,12 @@ public sealed class DeadlineTests
         var server = new FakeServer((request, _) => (HttpStatusCode.OK, request.RequestUri!.AbsolutePath switch
         {
             "/apis/batch/v1" => """{"resources":[{"name":"jobs","kind":"Job","namespaced":true}]}""",
-            "/api/v1" => """{"resources":[{"name":"pods","kind":"Pod","namespaced":true}]}""",
             "/api/v1/namespaces/here/pods" => """{"items":[]}""",
             _ => """{"metadata":{"name":"restore","deletionTimestamp":"2026-01-01T00:00:00Z"}}""",
-        }));
+        }))
+        {
+            Kinds = """{"resources":[{"name":"pods","kind":"Pod","namespaced":true}]}""",
+        };
         await using var client = new KubeClient(server, s_context, new FastTime());
         var spec = JsonNode.Parse("""{"template":{"metadata":{"labels":{}},"spec":{"containers":[{}]}}}""")!;
         var job = new BackupJob("here", "restore", spec) { IsKept = true };
