@@ -30,6 +30,12 @@ public sealed class NodeList(IEnumerable<V1Node> nodes)
     /// <summary>Whether a node exists, is ready, and isn't cordoned.</summary>
     public bool IsAvailable(string node) => Find(node) is { IsReady: true, IsCordoned: false };
 
+    /// <summary>
+    /// Whether a node is deleted, cordoned, or no longer ready. A node that an autoscaler has just added isn't ready
+    /// either, but is worth waiting for.
+    /// </summary>
+    public bool HasOutage(string node) => !IsAvailable(node) && Find(node) is not { IsStarting: true };
+
     /// <summary>The places of all nodes that match the node selector, whether they accept the pods or not.</summary>
     public ImmutableArray<Place> SelectedBy(SpreadNeed pods) =>
         [.. All.Where(node => node.IsSelectedBy(pods)).Select(node => node.Place)];
@@ -55,11 +61,11 @@ public sealed class NodeList(IEnumerable<V1Node> nodes)
     public ImmutableArray<UsableNode> UsableBy(V1PodSpec pod) =>
         [.. UsableBy(NeedsOf(pod)).Where(node => MeetsAffinity(_nodes[node.Place.Node], pod))];
 
-    /// <summary>The nodes that are cordoned or not ready, and that would accept a pod after their return.</summary>
+    /// <summary>The nodes that have an outage, and that would accept a pod after their return.</summary>
     public IEnumerable<string> AwaitedBy(V1PodSpec pod)
     {
         var needs = NeedsOf(pod);
-        return All.Where(node => !IsAvailable(node.Name) && node.IsSelectedBy(needs) && MeetsAffinity(node, pod))
+        return All.Where(node => HasOutage(node.Name) && node.IsSelectedBy(needs) && MeetsAffinity(node, pod))
             .Where(node => node.TaintsAgainst(needs).All(EndsWithOutage)).Select(node => node.Name);
 
         static bool EndsWithOutage(NodeTaint taint) => taint.IsTemporary || taint.Key == NodeTaint.OutOfService;

@@ -182,7 +182,7 @@ public sealed class NodeOutages
                 continue;
             var volume = await _client.GetAsync<V1PersistentVolume>(null, volumeName, cancellationToken);
             var able = nodes.ReachOf(volume)?.Nodes ?? [];
-            if (!able.IsEmpty && !able.Any(nodes.IsAvailable))
+            if (!able.IsEmpty && able.All(nodes.HasOutage))
                 return Describe(pod, able[0], Absence.VolumeOnNode);
         }
 

@@ -33,6 +33,9 @@ public sealed class NodeOutagesTests
 
     private bool _isCordoned;
 
+    /// <summary>When the condition Ready has last changed. The Node was created at 10:00.</summary>
+    private string _nodeChangedAt = "2026-01-01T12:00:00Z";
+
     [Theory]
     [InlineData("Unknown", "False", true)]
     [InlineData("True", "False", false)]
@@ -73,6 +76,21 @@ public sealed class NodeOutagesTests
         var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
 
         Assert.Equal(isAbsent, absent.Any(pod => pod is { Node: "node-b", MayRun: false }));
+    }
+
+    [Theory]
+    [InlineData("2026-01-01T10:00:01Z", false)]
+    [InlineData("2026-01-01T10:30:00Z", true)]
+    public async Task Find_PendingPod_IsNotAbsentWhileANewNodeStarts(string changedAt, bool isAbsent)
+    {
+        _nodeStatus = "False";
+        _nodeChangedAt = changedAt;
+        _pod = PendingPod;
+        await using var client = Server().Client();
+
+        var absent = await client.Outages.FindAsync("prod", null, CancellationToken.None);
+
+        Assert.Equal(isAbsent, absent.Any(pod => pod.Node == "node-b"));
     }
 
     [Theory]
@@ -170,9 +188,11 @@ public sealed class NodeOutagesTests
             return (HttpStatusCode.Forbidden, """{"kind":"Status","reason":"Forbidden","message":"forbidden"}""");
 
         var node = $$"""
-            { "metadata": { "name": "node-b", "labels": { "kubernetes.io/hostname": "node-b" } },
+            { "metadata": { "name": "node-b", "labels": { "kubernetes.io/hostname": "node-b" },
+                "creationTimestamp": "2026-01-01T10:00:00Z" },
               "spec": { "unschedulable": {{(_isCordoned ? "true" : "false")}} },
-              "status": { "conditions": [{ "type": "Ready", "status": "{{_nodeStatus}}" }] } }
+              "status": { "conditions": [{ "type": "Ready", "status": "{{_nodeStatus}}",
+                "lastTransitionTime": "{{_nodeChangedAt}}" }] } }
             """;
         var body = path.Split('/')[^1] switch
         {

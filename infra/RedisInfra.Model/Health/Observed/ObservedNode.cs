@@ -17,6 +17,9 @@ public sealed record ObservedNode(string Name, bool IsReady)
     /// <summary>The conditions under which the kubelet evicts pods, such as DiskPressure, that are true.</summary>
     public ImmutableArray<string> Pressures { get; init; } = [];
 
+    /// <summary>Whether the node has joined the Kubernetes cluster, and hasn't been ready yet.</summary>
+    public bool IsStarting { get; init; }
+
     public bool IsCordoned { get; init; }
 
     public ImmutableDictionary<string, string> Labels { get; init; } = ImmutableDictionary<string, string>.Empty;
