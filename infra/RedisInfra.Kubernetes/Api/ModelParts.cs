@@ -10,6 +10,10 @@ public static class ModelParts
 
     public static IList<V1Volume> Volumes(this V1Pod pod) => pod.Spec?.Volumes ?? [];
 
+    /// <summary>The names of all PVCs among the pod's volumes.</summary>
+    public static IEnumerable<string> Pvcs(this V1Pod pod) =>
+        pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>();
+
     public static V1PodCondition? Condition(this V1Pod pod, string type) =>
         pod.Status?.Conditions?.FirstOrDefault(condition => condition.Type == type);
 

@@ -175,7 +175,7 @@ public sealed class NodeOutages
 
     private async Task<AbsentPod?> CheckVolumesAsync(V1Pod pod, NodeList nodes, CancellationToken cancellationToken)
     {
-        foreach (var name in PvcsOf(pod))
+        foreach (var name in pod.Pvcs())
         {
             var pvc = await _client.GetAsync<V1PersistentVolumeClaim>(pod.Namespace(), name, cancellationToken);
             if (pvc?.Spec?.VolumeName is not { Length: > 0 } volumeName)
@@ -212,11 +212,8 @@ public sealed class NodeOutages
     {
         StatefulSet = StuckPods.SetOf(pod),
         Job = pod.OwnerReferences()?.FirstOrDefault(owner => owner.Kind == "Job")?.Name,
-        Pvcs = [.. PvcsOf(pod)],
+        Pvcs = [.. pod.Pvcs()],
     };
 
     private static string NodeOf(V1Pod pod) => pod.Spec?.NodeName ?? "";
-
-    private static IEnumerable<string> PvcsOf(V1Pod pod) =>
-        pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>();
 }

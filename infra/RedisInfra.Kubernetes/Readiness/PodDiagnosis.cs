@@ -134,10 +134,7 @@ public static class PodDiagnosis
         var isAboutStorage = message.Contains("PersistentVolumeClaim", StringComparison.OrdinalIgnoreCase)
             || message.Contains("storageclass", StringComparison.Ordinal);
         if (isAboutStorage)
-        {
-            var pvcNames = pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>();
-            reasons.AddRange(pvcNames.Select(name => DiagnosePvc(name, events)).OfType<NotReadyReason>());
-        }
+            reasons.AddRange(pod.Pvcs().Select(name => DiagnosePvc(name, events)).OfType<NotReadyReason>());
 
         return reasons;
     }

@@ -66,7 +66,7 @@ internal static class ObservedModels
             WasReady = PodDiagnosis.WasReady(pod),
             IsTerminating = pod.IsTerminating(),
             State = reason ?? PodDiagnosis.Describe(pod),
-            Pvcs = [.. pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>()],
+            Pvcs = [.. pod.Pvcs()],
             DataPvcs = [.. MountedVolumes.PvcNames(pod)],
             DataLocation = DataLocation.Describe(pod.Spec, pod.Name()),
             IsEphemeral = PodDiagnosis.IsEphemeral(pod),

@@ -80,7 +80,7 @@ internal sealed record MovablePods(NodeList Nodes, ImmutableArray<ImmutableArray
         if (Volumes is not { } byPvc)
             return Nodes.Places;
 
-        var pvcs = pod.Volumes().Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>().ToList();
+        var pvcs = pod.Pvcs().ToList();
         if (!pvcs.All(byPvc.ContainsKey))
             return [];
 
