@@ -64,7 +64,7 @@ internal sealed class PreflightBuilder
         };
         _scope.Inventory.Redundancy = new(_scope.Name, tolerance, [.. _groups]) { SpreadsMasters = SpreadsMasters };
         if (_groups.Any(group => group.HasReplicas))
-            Needs.Scheduling = SchedulingOf(_scope.Args.Pod);
+            Needs.Scheduling = ToNeed("pods", count: 1, _scope.Args.Pod, new(TopologyKey: "", IsEven: false));
         ClusterChecks.DeclareFirst(_scope, Needs, _options);
     }
 
@@ -198,14 +198,6 @@ internal sealed class PreflightBuilder
         // on also as create.
         AddPermission(CoreGroup, ["pods/portforward"], ["get", "create"]);
     }
-
-    private static Output<JsonElement> SchedulingOf(RedisPodArgs pod) => Output
-        .Tuple((pod.DeclaredNodeSelector ?? new()).ToOutput(), Output.All(pod.Tolerations.Select(ToToleration)))
-        .Apply(values => SpecJson.Write(new SpreadNeed("pods", Count: 1, Key: "")
-        {
-            NodeSelector = values.Item1,
-            Tolerations = values.Item2,
-        }));
 
     private static Output<JsonElement> ToNeed(string pods, int count, RedisPodArgs pod, RequiredSpread spread)
     {
