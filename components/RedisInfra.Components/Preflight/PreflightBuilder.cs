@@ -129,7 +129,7 @@ internal sealed class PreflightBuilder
     public void AddSentinels(int count, Placement placement)
     {
         if (placement.AllowsRequirableKeys)
-            Needs.Sentinels = ToNeed("Sentinels", count, placement.Pod, new(SentinelSpread.NodeLabel, IsEven: true));
+            Needs.Sentinels = ToNeed("Sentinels", count, placement.Pod, new(Place.NodeLabel, IsEven: true));
     }
 
     /// <summary>Adds the Secret with the certificate, or the permissions for cert-manager, if declared.</summary>

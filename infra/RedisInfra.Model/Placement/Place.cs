@@ -5,6 +5,9 @@ namespace RedisInfra.Model.Placement;
 /// <param name="Zone">The node's label topology.kubernetes.io/zone; null if the node has none.</param>
 public sealed record Place(string Node, string? Zone)
 {
+    /// <summary>The label whose value is the name of a node.</summary>
+    public const string NodeLabel = "kubernetes.io/hostname";
+
     /// <summary>The label whose value is the name of a node's zone.</summary>
     public const string ZoneLabel = "topology.kubernetes.io/zone";
 

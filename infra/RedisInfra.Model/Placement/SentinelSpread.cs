@@ -13,9 +13,6 @@ namespace RedisInfra.Model.Placement;
 /// </param>
 public sealed record SentinelSpread(int Sentinels, ImmutableArray<UsableNode> Usable, ImmutableArray<Place> Counted)
 {
-    /// <summary>The label whose value is the name of a node.</summary>
-    public const string NodeLabel = "kubernetes.io/hostname";
-
     /// <summary>With fewer nodes or zones, one of them has most of the Sentinels anyway.</summary>
     private const int MinDomains = 3;
 
@@ -27,8 +24,8 @@ public sealed record SentinelSpread(int Sentinels, ImmutableArray<UsableNode> Us
     public ImmutableArray<string> RequirableKeys(IReadOnlyCollection<string> required)
     {
         var keys = new List<string>();
-        if (AllowsEvenSpread(PlacesFor(NodeLabel), FailureDomainKind.Node))
-            keys.Add(NodeLabel);
+        if (AllowsEvenSpread(PlacesFor(Place.NodeLabel), FailureDomainKind.Node))
+            keys.Add(Place.NodeLabel);
         if (AllowsSpreadOverZones(PlacesFor(Place.ZoneLabel)))
             keys.Add(Place.ZoneLabel);
         return [.. keys];

@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Tests.Placement;
 /// <summary>The letter before a node's number is its zone.</summary>
 public sealed class SentinelSpreadTests
 {
-    private const string Node = SentinelSpread.NodeLabel;
+    private const string Node = Place.NodeLabel;
     private const string Both = $"{Node} {Place.ZoneLabel}";
 
     [Theory]

@@ -48,13 +48,13 @@ public sealed class DeadNodeTests
         var declaration = new Declaration([new(Kinds.StatefulSet, "cache"), new(Kinds.StatefulSet, "cache-sentinel")]);
         var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") })
             .SetItem(Declaration.InputName, InputValues.Write(declaration));
-        var old = declared.SetItem("requirableKeys", PropertyValues.Texts([SentinelSpread.NodeLabel]));
+        var old = declared.SetItem("requirableKeys", PropertyValues.Texts([Place.NodeLabel]));
 
         var inputs = await SetsWithAbsentPods.AddAsync(_environment, old, declared, default);
         inputs = await RequirableKeys.AddAsync(_environment, old, inputs, default);
 
         Assert.Equal("cache", Assert.Single(inputs.Read<string[]>("setsWithAbsentPods")!));
-        Assert.Equal(SentinelSpread.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
+        Assert.Equal(Place.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
     }
 
     [Theory]
