@@ -39,18 +39,21 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();
         foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))
-        {
-            var effect = losses.Contains(finding) ? EffectKind.DataLoss : EffectOf(finding);
-            // Nothing has drifted if no placement can be safe, and a nightly check would fail for ever.
-            if (finding.Message.Is(HealthErrors.NoSafePlacement))
-                await log.WarnAsync(urn, $"{finding}");
-            else
-                await log.WarnAsync(urn, effect, $"{finding}");
-        }
+            await log.WarnAsync(urn, Describe(finding, isLoss: losses.Contains(finding)));
 
         List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return isComplete || refusals.Count > 0 ? refusals : null;
+    }
+
+    /// <summary>The warning about a finding, marked with the effect for which <c>--fail-on</c> looks.</summary>
+    private static string Describe(Finding finding, bool isLoss)
+    {
+        // Nothing has drifted if no placement can be safe, and a nightly check would fail for ever.
+        if (finding.Message.Is(HealthErrors.NoSafePlacement))
+            return $"{finding}";
+        var kind = isLoss ? EffectKind.DataLoss : EffectOf(finding);
+        return new Effect(kind, $"{finding}").ToString();
     }
 
     private static EffectKind EffectOf(Finding finding) =>
