@@ -80,11 +80,15 @@ internal sealed class PodReplacer(IAnsiConsole console, LiveDeployment deploymen
 
             foreach (var (old, successor) in waiting)
                 console.WriteLine($"{successor?.Name ?? old.Name} isn't ready: {successor?.State ?? "it is missing"}");
-            if (steps.Any(step => step.Pvcs.Any(pvc => !pvc.EndsWith(step.Pod.Name, StringComparison.Ordinal))))
-                console.WriteLine($"No StatefulSet creates the PVC of {deployment.Name}. Run: redisinfra up --refresh");
+            foreach (var pvc in steps.SelectMany(PvcsCreatedByUp))
+                console.WriteLine($"To create the PVC {pvc} again, run: redisinfra up --refresh");
             return false;
         }
     }
+
+    /// <summary>A StatefulSet only creates the PVCs of its templates, whose names end with the pod's name.</summary>
+    private static IEnumerable<string> PvcsCreatedByUp(ReplacedPod step) =>
+        step.Pvcs.Where(pvc => !pvc.EndsWith(step.Pod.Name, StringComparison.Ordinal));
 
     /// <summary>The new pod of a Deployment has another name, so the least ready pod of the workload counts.</summary>
     private ObservedPod? SuccessorOf(ObservedPod old, IReadOnlyList<ObservedPod> pods)
