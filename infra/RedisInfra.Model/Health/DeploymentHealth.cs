@@ -105,7 +105,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         if (PlacementRules.For(declaration, observation, roster) is { } rules)
             return new([.. rules.Check()]) { Predictions = rules.Predict() };
 
-        // Without the servers' topology, unsettled roles are the business of the resource Topology.
+        // A preview doesn't read the servers' topology, and leaves unsettled roles to the resource Topology.
         if (declaration.Redundancy is not { } redundancy || observation.Topologies.IsEmpty)
             return new([]);
         var unsettled = HealthErrors.ServerUnchecked.At(

@@ -35,18 +35,18 @@ public static class AbsentPods
     /// <param name="cause">A sentence that says why the change needs the pods.</param>
     public static Diagnostic Refusal(this IReadOnlyList<AbsentPod> absent, string where, string cause) =>
         PlacementErrors.ChangeNeedsNode.At(
-            where, Describe(absent), cause, $"{WaysOn(absent)} Until then, leave this change out.");
+            where, Describe(absent), cause, $"{RemedyFor(absent)} Until then, leave this change out.");
 
     /// <summary>Reports that work can't go on without these pods.</summary>
     /// <param name="state">Sentences that say what was done and what is left.</param>
     public static Diagnostic Stop(this IReadOnlyList<AbsentPod> absent, string where, string state) =>
         PlacementErrors.StoppedByNode.At(
-            where, Describe(absent), state, $"{WaysOn(absent)} The next up continues as far as is safe.");
+            where, Describe(absent), state, $"{RemedyFor(absent)} The next up continues as far as is safe.");
 
     /// <summary>Warns that an update goes on without these pods.</summary>
     /// <param name="consequence">Sentences that say what the pods miss, and when they get it.</param>
     public static Diagnostic Warning(this IReadOnlyList<AbsentPod> absent, string where, string consequence) =>
-        PlacementErrors.PodsLeftOut.At(where, Describe(absent), consequence, WaysOn(absent));
+        PlacementErrors.PodsLeftOut.At(where, Describe(absent), consequence, RemedyFor(absent));
 
     private static string Describe(IEnumerable<AbsentPod> absent)
     {
@@ -68,7 +68,7 @@ public static class AbsentPods
         };
     }
 
-    private static string WaysOn(IReadOnlyList<AbsentPod> absent)
+    private static string RemedyFor(IReadOnlyList<AbsentPod> absent)
     {
         var nodes = absent.Select(pod => pod.Node).Distinct().ToList();
         var node = nodes.Count == 1 ? nodes[0] : "NODE";

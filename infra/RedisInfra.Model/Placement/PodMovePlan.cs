@@ -129,8 +129,8 @@ public sealed class PodMovePlan
     }
 
     /// <summary>
-    /// The other places of a pod in which it has no more of its group on the same node or in the same zone, with the
-    /// emptiest zone first.
+    /// The other places in which a pod shares neither its node nor its zone with more pods of its group than now. The
+    /// emptiest zone comes first.
     /// </summary>
     private IEnumerable<Place> HarmlessDestinations(PlacedPod pod, ImmutableArray<PlacedPod> group)
     {

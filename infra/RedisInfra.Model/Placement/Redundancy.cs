@@ -7,12 +7,12 @@ namespace RedisInfra.Model.Placement;
 /// <param name="Deployment">The name of the deployment.</param>
 public sealed record Redundancy(string Deployment, FaultTolerance FaultTolerance, ImmutableArray<DeclaredGroup> Groups)
 {
-    /// <summary>Whether <c>up</c> and the agents switch masters over to spread them. Only a cluster does.</summary>
+    /// <summary>Whether <c>up</c> and the agents spread the masters. Only a Redis Cluster sets this.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SpreadsMasters { get; init; }
 
     /// <summary>
-    /// Whether a group is meant to survive a failure. Proxies are only if some of the data behind them is.
+    /// Whether a group is meant to survive a failure. Proxies only count if some data behind them has replicas.
     /// </summary>
     public bool IsRedundant(DeclaredGroup group) =>
         group.Kind == GroupKind.Proxies ? Groups.Any(other => other.HasReplicas) : group.HasReplicas;

@@ -47,7 +47,7 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
     public ImmutableArray<VolumeFault> VolumeFaults { get; init; } = [];
 
-    /// <summary>Whether a volume keeps the pod on its node or in its zone; null if none is known to.</summary>
+    /// <summary>Whether a volume keeps the pod on its node or in its zone; null if no such volume is known.</summary>
     public FailureDomainKind? VolumeBoundTo { get; init; }
 
     /// <summary>The Secrets without which the pod can't start.</summary>

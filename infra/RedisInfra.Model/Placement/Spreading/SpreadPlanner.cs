@@ -58,7 +58,7 @@ public static class SpreadPlanner
         return plan.IsEmpty ? new SpreadDecision.Settled() : new SpreadDecision.SwitchOver(plan[0]);
     }
 
-    /// <summary>What the coordinator's own server has against a switchover; null if nothing.</summary>
+    /// <summary>The obstacle to a switchover in the coordinator's own view; null if there is none.</summary>
     internal static string? FindObstacle(NodeTable known, int declaredMembers)
     {
         if (known.Lines.Count != declaredMembers)
@@ -66,7 +66,7 @@ public static class SpreadPlanner
         return known.Lines.Any(line => line.IsFailing) ? "a member has failed" : null;
     }
 
-    /// <summary>What the answer of one member has against a switchover; null if nothing.</summary>
+    /// <summary>The obstacle to a switchover in the answer of one member; null if there is none.</summary>
     /// <param name="view">The coordinator's <see cref="AgentRoleReport.View"/>.</param>
     internal static string? FindObstacle(string host, AgentRoleReport? answer, string view) => answer switch
     {
