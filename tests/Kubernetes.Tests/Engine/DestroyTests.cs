@@ -61,7 +61,7 @@ public sealed class DestroyTests
         ["PersistentVolumeClaim"] = 6,
         ["Pod"] = 6,
         ["PodDisruptionBudget"] = 3,
-        ["Secret"] = 9,
+        ["Secret"] = 10,
         ["Service"] = 8,
         ["ServiceAccount"] = 1,
         ["StatefulSet"] = 3,
