@@ -55,6 +55,7 @@ public sealed class CurrentCopyTests : IAsyncLifetime
 
         await _pods.StartAsync(Master);
 
+        await _pods.UntilReadyAsync(Master);
         await _pods.UntilAsync(async () =>
             (await _pods.CliAsync(Master, "INFO", "replication")).Contains("master_link_status:up"));
         await _pods.UntilReadyAsync(Master);
