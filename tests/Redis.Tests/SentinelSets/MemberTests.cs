@@ -101,7 +101,7 @@ public sealed class MemberTests : SetTest
 
         Assert.Equal(0, Signals.Kill(master.Server!.Id, 19));
         var next = await SuccessorAsync(master);
-        await next.UntilLoggedAsync("it is the master, in term", Set.Deadline);
+        await next.UntilLoggedAsync("the Sentinels have elected it, in term", Set.Deadline);
         Assert.Equal(0, Signals.Kill(master.Server.Id, 18));
 
         Assert.Equal(next, await Set.FormedAsync());
