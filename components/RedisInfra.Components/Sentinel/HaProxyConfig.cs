@@ -84,8 +84,9 @@ internal static class HaProxyConfig
             # The id of the server that is the master, or 0, and the number of its term.
             set-var proc.master int(0)
             set-var proc.term int(0)
-            # The id of the last replica that has answered with the set's data, or 0. When it and the master last did.
+            # The id of the last replica that has answered with the set's data, or 0.
             set-var proc.stale int(0)
+            # The times at which that replica and the master have last answered.
             set-var proc.stale_at int(0)
             set-var proc.master_at int(0)
 
