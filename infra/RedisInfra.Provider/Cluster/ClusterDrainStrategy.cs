@@ -127,7 +127,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         try
         {
             var options = MoveLine.Options(log, change);
-            var after = await StoppedMove.FinishAsync(session.Connections, before.Spec.Desired, options, linked.Token);
+            var after = await StoppedMove.FinishAsync(
+                session.Connections, before.Spec.Desired, dead: [], options, linked.Token);
             if (after is not null)
                 ExpectInTopology(change.Urn, before, after);
         }
@@ -272,10 +273,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
     /// <summary>The id of an unreachable member isn't known, so that member is recognized by its address.</summary>
     private static bool IsDeclared(NodeRecord record, ObservedCluster observed) =>
-        observed.ById(record.Id) is not null || observed.Unreachable.Any(view => HasAddressOf(record, view.Member));
-
-    private static bool HasAddressOf(NodeRecord record, Member member) =>
-        record.Hostname == member.Host || (record.Ip == member.Host && record.Port == member.Port);
+        observed.ById(record.Id) is not null || observed.Unreachable.Any(view => view.Member.HasAddressOf(record));
 
     private static string Summary(DrainOutcome outcome, RemovalRequest request)
     {

@@ -177,7 +177,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         // The preview of a new cluster stores no fingerprint, so any fingerprint is from a cluster that is gone.
         if (!change.IsNew)
             await RefuseOutdatedPlanAsync(urn, session, inputs, cancellationToken);
-        await StoppedMove.FinishAsync(session.Connections, desired, MoveLine.Options(log, change), cancellationToken);
+        await StoppedMove.FinishAsync(
+            session.Connections, desired, dead, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
         // An adopted cluster keeps its slots where they are, unless a declared shard has none.
         var keepsSlots = change.IsNew && outcome.IsAdopted && !HasEmptyMaster(outcome.Observed);

@@ -13,7 +13,7 @@ using RedisInfra.Redis.Slots;
 namespace Redis.Tests.ClusterResources;
 
 /// <summary>A cluster's Drain and Topology together, as an engine calls them when shards come and go.</summary>
-public sealed class ScaleTests : IAsyncLifetime
+public sealed partial class ScaleTests : IAsyncLifetime
 {
     private const int Keys = 2000;
     private const string Drain = "Drain::cache-drain";

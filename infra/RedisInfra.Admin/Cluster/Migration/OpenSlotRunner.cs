@@ -50,6 +50,11 @@ internal sealed class OpenSlotRunner(MoveContext context, ObservedCluster observ
     /// </summary>
     private async Task CloseAsync(Member member, ImmutableArray<int> slots)
     {
+        // Gossip would correct a dead owner after the slots are closed, but the member would be down until then.
+        var failed = _masters.ViewOf(member).Peers.Where(record => record.IsFailing).ToList();
+        var outdated = slots.Where(slot => failed.Any(record => record.Slots.Contains(slot)));
+        foreach (var group in outdated.GroupBy(_masters.OwnerOf))
+            await TellAsync(group.Key, member, [.. group]);
         await DropCopiesAsync(member, slots);
         List<RespCommand> commands = [.. slots.Select(SlotCommands.CountKeys), SlotCommands.Nodes];
         var replies = await context.ExecuteAsync(member, commands);

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
@@ -12,16 +13,21 @@ public static class StoppedMove
     /// <summary>
     /// Finishes the open slots, and moves no other slot. Members that haven't joined yet are ignored.
     /// </summary>
+    /// <param name="dead">The failed members that <paramref name="desired"/> leaves out.</param>
     /// <returns>The cluster afterwards; null if no slot was open.</returns>
     /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress.</exception>
     public static async Task<ObservedCluster?> FinishAsync(
-        INodes nodes, DesiredCluster desired, MoveOptions options, CancellationToken cancellationToken)
+        INodes nodes, DesiredCluster desired, IReadOnlyList<Member> dead, MoveOptions options,
+        CancellationToken cancellationToken)
     {
         var observed = await nodes.ObserveAsync(desired, cancellationToken);
         if (!OpenSlotPlan.IsOpen(observed))
             return null;
         var joined = desired.Members.Where(member => observed.ViewOf(member) is not { Records.Length: 1 });
-        var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, joined));
+        var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, joined))
+        {
+            Successors = DeadReplicas.Successors(observed, dead),
+        };
         var rebalancer = new Rebalancer(nodes, request, options with { OnlyOpenSlots = true });
         return (await rebalancer.RunAsync(cancellationToken)).Observed;
     }

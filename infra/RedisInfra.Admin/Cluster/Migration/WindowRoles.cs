@@ -135,7 +135,7 @@ internal static class WindowRoles
                 continue;
             }
             var mayFollowFailover = window.IsResumed && !isOpen;
-            var isPeer = openSlot.Peer == peer || (mayFollowFailover && IsReplica(records, openSlot.Peer, peer));
+            var isPeer = openSlot.Peer == peer || (mayFollowFailover && IsReplaced(records, openSlot.Peer, peer));
             if (openSlot.Direction != direction || !isPeer)
                 return $"slot {slot} is open at {name} towards another node";
             if (!isOpen && !window.IsResumed)
@@ -145,9 +145,13 @@ internal static class WindowRoles
     }
 
     /// <summary>
-    /// Whether the peer that an open slot names has become a replica of this master in a failover. The slot is then
-    /// opened again towards the new master.
+    /// Whether the peer that an open slot names has become a replica of this master in a failover, or has failed and
+    /// lost its slots. The slot is then opened again towards the new master, which the plan has identified.
     /// </summary>
-    private static bool IsReplica(ImmutableArray<NodeRecord> records, NodeId id, NodeId master) =>
-        records.Any(record => record.Id == id && record.Master == master);
+    private static bool IsReplaced(ImmutableArray<NodeRecord> records, NodeId id, NodeId master)
+    {
+        var peer = records.FirstOrDefault(record => record.Id == id);
+        var isDead = peer is { HasSlots: false } && peer.Flags.HasFlag(NodeFlags.Failed);
+        return isDead || peer?.Master == master;
+    }
 }

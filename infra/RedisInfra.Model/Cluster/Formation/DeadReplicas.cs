@@ -1,6 +1,8 @@
+using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
@@ -33,8 +35,35 @@ public static class DeadReplicas
         bool HasMarkedAllAsFailed(NodeView.Live owner)
         {
             var missing = owner.Peers.Where(record => observed.ById(record.Id) is null).ToList();
-            return missing.Count >= unreachable.Count && missing.All(FormationPredecessors.IsGone);
+            // A master ignores gossip about the slots that it imports, so it still lists them at a replaced source.
+            var imported = SlotSet.FromSlots(owner.Self.OpenSlots
+                .Where(open => open.Direction == OpenSlotDirection.Importing).Select(open => open.Slot));
+            var current = missing.Select(record => record with { Slots = record.Slots.Except(imported) });
+            return missing.Count >= unreachable.Count && current.All(FormationPredecessors.IsGone);
         }
+    }
+
+    /// <summary>
+    /// For the id of each dead member, the id of the master that owns the slots of its shard now. An open slot may
+    /// still name a dead member, which can't say whom it follows. Members that can't be identified are left out.
+    /// </summary>
+    /// <param name="observed">The views of the other members.</param>
+    /// <param name="dead">The result of <see cref="Find"/>.</param>
+    public static ImmutableDictionary<NodeId, NodeId> Successors(ObservedCluster observed, IReadOnlyList<Member> dead)
+    {
+        var owners = observed.Live.Where(view => !view.Self.Slots.IsEmpty).ToList();
+        var failed = owners.SelectMany(view => view.Peers)
+            .Where(record => record.Flags.HasFlag(NodeFlags.Failed)).DistinctBy(record => record.Id);
+        var successors = ImmutableDictionary.CreateBuilder<NodeId, NodeId>();
+        foreach (var record in failed)
+        {
+            var shards = dead.Where(member => member.HasAddressOf(record)).Select(member => member.Shard).ToList();
+            var masters = owners.Where(owner => shards.Contains(owner.Member.Shard)).ToList();
+            if (masters.Count == 1)
+                successors.Add(record.Id, masters[0].Self.Id);
+        }
+
+        return successors.ToImmutable();
     }
 
     /// <summary>Whether the members that answer agree that the owners of all slots work.</summary>

@@ -8,9 +8,11 @@ namespace RedisInfra.Model.Cluster.Migration;
 internal sealed class OpenSlotInput
 {
     private readonly Dictionary<NodeId, NodeView.Live> _byId;
+    private readonly ImmutableDictionary<NodeId, NodeId> _successors;
 
-    private OpenSlotInput(ObservedCluster observed)
+    private OpenSlotInput(ObservedCluster observed, ImmutableDictionary<NodeId, NodeId> successors)
     {
+        _successors = successors;
         Observed = observed;
         _byId = observed.Live.GroupBy(view => view.Self.Id).ToDictionary(group => group.Key, group => group.First());
         Masters = [.. observed.Live.Where(view => view.Self.IsMaster)
@@ -28,7 +30,9 @@ internal sealed class OpenSlotInput
 
     public ImmutableArray<OpenSlotCase> Cases { get; }
 
-    public static OpenSlotInput Create(ObservedCluster observed) => new(observed);
+    public static OpenSlotInput Create(
+        ObservedCluster observed, ImmutableDictionary<NodeId, NodeId>? successors = null) =>
+        new(observed, successors ?? ImmutableDictionary<NodeId, NodeId>.Empty);
 
     private IEnumerable<OpenSlotCase> CasesOf()
     {
@@ -46,12 +50,12 @@ internal sealed class OpenSlotInput
     }
 
     /// <summary>
-    /// The member with this id if it is a master. If a failover has made it a replica, its new master, which has its
-    /// keys. Null if no such master has answered.
+    /// The member with this id if it is a master. If it is a replica now, or dead and replaced, the new master, which
+    /// has its keys. Null if no such master has answered.
     /// </summary>
     private NodeView.Live? PresentMaster(NodeId id)
     {
-        if (!_byId.TryGetValue(id, out var view))
+        if (!_byId.TryGetValue(_successors.GetValueOrDefault(id, id), out var view))
             return null;
         if (view.Self.IsMaster)
             return view;

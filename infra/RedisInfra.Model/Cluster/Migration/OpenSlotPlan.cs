@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Migration;
 
@@ -40,9 +41,11 @@ public static class OpenSlotPlan
     /// <summary>Decides what to do with every open slot.</summary>
     /// <param name="observed">The members' own views.</param>
     /// <param name="counts">The number of keys that every master holds of these slots.</param>
-    public static OpenSlotResolution Resolve(ObservedCluster observed, OpenSlotCounts counts)
+    /// <param name="successors">For the ids of dead members, the masters that have replaced them.</param>
+    public static OpenSlotResolution Resolve(
+        ObservedCluster observed, OpenSlotCounts counts, ImmutableDictionary<NodeId, NodeId>? successors = null)
     {
-        var input = OpenSlotInput.Create(observed);
+        var input = OpenSlotInput.Create(observed, successors);
         var verdicts = new OpenSlotVerdicts(input);
         foreach (var open in input.Cases)
             OpenSlotEvidence.Judge(input, open, counts, verdicts);

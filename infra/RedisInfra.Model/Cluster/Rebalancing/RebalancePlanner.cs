@@ -64,7 +64,7 @@ public static class RebalancePlanner
 
     private static RebalanceResult Resume(RebalanceInput input, OpenSlotCounts counts)
     {
-        var resolution = OpenSlotPlan.Resolve(input.Observed, counts);
+        var resolution = OpenSlotPlan.Resolve(input.Observed, counts, input.Request.Successors);
         if (resolution.Refusals.Length > 0)
             return new RebalanceResult.Refused(resolution.Refusals);
         if (resolution.Waiting is { } reason)

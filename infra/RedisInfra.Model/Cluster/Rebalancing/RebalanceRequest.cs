@@ -19,6 +19,12 @@ public sealed record RebalanceRequest(DesiredCluster Desired)
     public ImmutableArray<NodeId> Departed { get; init; } = [];
 
     /// <summary>
+    /// For the ids of dead members, the masters that have replaced them. A slot that is open towards a dead member is
+    /// finished with its successor.
+    /// </summary>
+    public ImmutableDictionary<NodeId, NodeId> Successors { get; init; } = ImmutableDictionary<NodeId, NodeId>.Empty;
+
+    /// <summary>
     /// For previews: whether a declared shard without any answering member counts as new, empty and with enough memory.
     /// Otherwise no plan is made.
     /// </summary>

@@ -1,4 +1,5 @@
 using RedisInfra.Redis.Addresses;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Topology;
 
@@ -22,4 +23,10 @@ public sealed record Member(string Name, int Shard, int Index, string Host, int 
 
     /// <summary>The address for clients as a string: "host:port".</summary>
     public string Endpoint => Address.ToString();
+
+    /// <summary>
+    /// Whether a record has this member's address. That identifies an unreachable member, whose id isn't known.
+    /// </summary>
+    public bool HasAddressOf(NodeRecord record) =>
+        record.Hostname == Host || (record.Ip == Host && record.Port == Port);
 }
