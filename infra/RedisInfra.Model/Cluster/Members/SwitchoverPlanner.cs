@@ -33,9 +33,9 @@ public static class SwitchoverPlanner
         if (input.ClosedFor < s_settleTime && !isOutOfTime)
             return Wait("it waits until no slot is being moved");
 
-        var candidates = input.Replicas.Where(host => MayBeWilling(answers.GetValueOrDefault(host))).ToList();
-        if (input.Order is { } order && order.Age < NodeOrder.Timeout && candidates.Contains(order.Replica))
+        if (input.Order is { } order && MayTakeEffect(order))
             return Wait($"{order.Replica} takes over");
+        var candidates = input.Replicas.Where(host => MayBeWilling(answers.GetValueOrDefault(host))).ToList();
         if (candidates.Count == 0)
             return Finish(input, "no replica can take over");
         var current = candidates.Where(host => answers.GetValueOrDefault(host) is { IsLinkUp: true });
@@ -47,6 +47,15 @@ public static class SwitchoverPlanner
 
         bool MayBeWilling(NodeReport? replica) =>
             replica is null || (replica.Follows(input.Self) && !replica.Declines && !replica.HasDiskError);
+
+        // A promoted replica drops its link, and answers as a master, before this server's own line shows the change.
+        // An order to another replica would then replace the new master at once.
+        bool MayTakeEffect(NodeOrder given)
+        {
+            var replica = answers.GetValueOrDefault(given.Replica);
+            var isPromoted = replica?.Nodes?.Self is { HasSlots: true };
+            return given.Age < NodeOrder.Timeout && (isPromoted || MayBeWilling(replica));
+        }
     }
 
     /// <summary>

@@ -1,0 +1,54 @@
+using RedisInfra.Model.Cluster.Members;
+
+namespace RedisInfra.Model.Tests.Cluster.Members;
+
+/// <summary>
+/// A stopping master has ordered the first of its two replicas to take over. The simulations rarely hit these moments.
+/// </summary>
+public sealed class SwitchoverPlannerTests
+{
+    private const string First = "10.0.0.2";
+    private const string Second = "10.0.0.3";
+
+    private static readonly string s_masterId = new('a', 40);
+    private static readonly NodeReport s_master = Report(s_masterId, "master -", slots: " 0-99");
+    private static readonly NodeReport s_promoted = Report(new('b', 40), "master -", slots: " 0-99");
+    private static readonly NodeReport s_replica =
+        Report(new('c', 40), $"slave {s_masterId}", slots: "") with { IsLinkUp = true };
+
+    [Fact]
+    public void Next_TheReplicaIsPromotedBeforeTheMasterKnows_Waits()
+    {
+        Assert.Equal(NodeStep.Wait, Next(1, new() { [First] = s_promoted, [Second] = s_replica }).Step);
+        Assert.Equal(NodeStep.Wait, Next(1, new() { [First] = s_promoted }).Step);
+    }
+
+    [Fact]
+    public void Next_TheReplicaHasDroppedItsLink_WaitsUntilTheOrderExpires()
+    {
+        Assert.Equal(NodeStep.Wait, Next(4, new() { [Second] = s_replica }).Step);
+        Assert.Equal(Second, Next(5, new() { [Second] = s_replica }).Replica);
+    }
+
+    [Fact]
+    public void Next_TheReplicaDeclines_OrdersAnotherAtOnce()
+    {
+        var declining = s_replica with { Declines = true };
+
+        Assert.Equal(Second, Next(1, new() { [First] = declining, [Second] = s_replica }).Replica);
+    }
+
+    private static NodeDecision Next(int secondsSinceOrder, Dictionary<string, NodeReport> onlineReplicas)
+    {
+        var waited = TimeSpan.FromSeconds(secondsSinceOrder + 1);
+        var input = new SwitchoverInput(s_master.Nodes!.Self!, IsLeaving: true, [.. onlineReplicas.Keys], waited)
+        {
+            ClosedFor = waited,
+            Order = new(NodeStep.SwitchOver, First, TimeSpan.FromSeconds(secondsSinceOrder)),
+        };
+        return SwitchoverPlanner.Next(input, onlineReplicas);
+    }
+
+    private static NodeReport Report(string id, string roleAndMaster, string slots) =>
+        new(NodeTable.Parse($"{id} 10.0.0.1:6379@16379 myself,{roleAndMaster} 0 0 1 connected{slots}\n"));
+}
