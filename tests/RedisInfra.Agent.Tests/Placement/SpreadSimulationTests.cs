@@ -117,11 +117,12 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
         switch (kind)
         {
             case 0:
-                Hold(member, duration);
-                Hold(member, 1_000);
+                var seconds = duration / 1_000;
+                Hold(member, seconds);
+                Hold(member, seconds: 1);
                 world.Disturb();
                 member.KillAgent(world.Between(0, 2_000));
-                world.Referee.Forbid("the roles are held", duration);
+                world.Referee.Forbid("the roles are held", seconds * 1_000);
                 break;
             case 1:
                 var client = world.OneIn(2) ? $"name= user={BackupLayout.User}" : $"name={HoldingClients.RunPrefix}1";
@@ -150,8 +151,8 @@ public sealed class SpreadSimulationTests(ITestOutputHelper output)
         EndObstacles(world);
     }
 
-    private static void Hold(ClusterMember member, int duration) =>
-        Assert.True(member.Agent!.Supervisor.AnswerAsync(new AgentCall.HoldRoles(duration / 1_000)).IsCompleted);
+    private static void Hold(ClusterMember member, int seconds) =>
+        Assert.True(member.Agent!.Supervisor.AnswerAsync(new AgentCall.HoldRoles(seconds)).IsCompleted);
 
     private static void EndObstacles(ClusterWorld world)
     {
