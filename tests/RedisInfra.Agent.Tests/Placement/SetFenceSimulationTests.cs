@@ -65,6 +65,30 @@ public sealed class SetFenceSimulationTests
     public void Election_WhileTheSuccessorOfASwitchoverIsCutOff_IsNotUndone() =>
         Seeds.AllPass(0, 30, seed => new SetOnNodes(new(seed)).CutOffSuccessor());
 
+    /// <summary>The old master hasn't recorded its successor's term, and the Sentinels don't name it yet.</summary>
+    [Fact]
+    public void OldMaster_PromotedAgainWhileItsSuccessorIsCutOff_DoesNotStepDown() => Seeds.AllPass(0, 5, seed =>
+    {
+        var world = Start(seed);
+        world.MayFence = true;
+        world.MayLoseWrites = true;
+        var master = world.Master!;
+        var successor = world.Members.Last(member => member != master);
+        var oldTerms = successor.Files.Read(PodLayout.Terms);
+        world.Call(master, new AgentCall.SwitchOver(successor.Host));
+        for (var left = 3_000; left > 0 && successor.Files.Read(PodLayout.Terms) == oldTerms; left--)
+            world.Pass(1);
+        master.KillAgent(3_000);
+        world.Pass(2_000);
+        Assert.Same(successor, world.Master);
+
+        world.CutOff(successor, 30_000);
+        master.Promote();
+        world.Pass(4_000);
+
+        Assert.True(master.IsMaster);
+    });
+
     [Fact]
     public void Election_AfterTheSentinelsHaveVotedInVain_IsNotDelayed() => Seeds.AllPass(0, 10, seed =>
     {

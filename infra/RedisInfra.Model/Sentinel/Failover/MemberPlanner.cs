@@ -95,10 +95,17 @@ public static class MemberPlanner
             return PlanReplica(input);
         if (latestMaster == self.Host)
             return PlanMaster(input);
-        if (self.Term.Master == self.Host)
+        if (self.Term.Master == self.Host && !IsPromotedAgain(input))
             return new(MemberStep.Detach, $"{latestMaster} has replaced it");
         return PlanPromoted(input);
     }
+
+    /// <summary>
+    /// Whether a former master has been promoted in place of its successor, whose term it has never recorded. Every
+    /// promotion changes the replication id, and the Sentinels only name the member a moment later.
+    /// </summary>
+    private static bool IsPromotedAgain(MemberInput input) =>
+        input.Set.Master is null && input.Self.ReplicationId != input.Self.Term.ReplicationId;
 
     /// <summary>
     /// Whether a leaving member must keep running: it is the master or is still regarded as the master, and some other
