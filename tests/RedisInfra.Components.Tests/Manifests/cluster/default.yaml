@@ -80,9 +80,21 @@ template:
             topologyKey: kubernetes.io/hostname
           weight: 100
         - podAffinityTerm:
-            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}}
+            topologyKey: topology.kubernetes.io/zone
+          weight: 80
+        - podAffinityTerm:
+            labelSelector:
+              matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+              matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
             topologyKey: kubernetes.io/hostname
-          weight: 50
+          weight: 4
+        - podAffinityTerm:
+            labelSelector:
+              matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+              matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+            topologyKey: topology.kubernetes.io/zone
+          weight: 4
     automountServiceAccountToken: false
     containers:
     - name: redis
@@ -116,6 +128,8 @@ template:
       - {name: MALLOC_ARENA_MAX, value: "1"}
       - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
       - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+      - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
+      - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
       - {name: OWNED_FOLDERS, value: /data}
       - {name: MEMBER, value: $(POD_NAME)}
       - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -139,6 +153,7 @@ template:
       - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
       - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
       - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+      - {name: zones, mountPath: /etc/redisinfra-zones, readOnly: true}
       - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
     securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
     serviceAccountName: cache
@@ -151,6 +166,7 @@ template:
     - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
     - {name: set, secret: {secretName: cache-set}}
     - {name: ips, secret: {secretName: cache-ips}}
+    - {name: zones, secret: {optional: true, secretName: cache-zones}}
     - {name: assignment, secret: {secretName: cache-folders}}
     - name: access
       secret:
@@ -461,7 +477,12 @@ spec:
 # Rollout cache-rollout
 allowsLoss: false
 kubernetes: {namespace: default, deployment: cache}
-spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-0, cache-1, cache-2]}
+spec:
+  deployment: cache
+  maxUnavailable: 1
+  moves: shards
+  pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  workloads: [cache-0, cache-1, cache-2]
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---
 # Secret cache-auth
@@ -557,9 +578,21 @@ spec:
               topologyKey: kubernetes.io/hostname
             weight: 100
           - podAffinityTerm:
-              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "0"}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
               topologyKey: kubernetes.io/hostname
-            weight: 50
+            weight: 4
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 4
       automountServiceAccountToken: false
       containers:
       - name: redis
@@ -593,6 +626,8 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
+        - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -616,6 +651,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: zones, mountPath: /etc/redisinfra-zones, readOnly: true}
         - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -628,6 +664,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: zones, secret: {optional: true, secretName: cache-zones}}
       - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
@@ -689,9 +726,21 @@ spec:
               topologyKey: kubernetes.io/hostname
             weight: 100
           - podAffinityTerm:
-              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "1"}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
               topologyKey: kubernetes.io/hostname
-            weight: 50
+            weight: 4
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 4
       automountServiceAccountToken: false
       containers:
       - name: redis
@@ -725,6 +774,8 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
+        - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -748,6 +799,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: zones, mountPath: /etc/redisinfra-zones, readOnly: true}
         - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -760,6 +812,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: zones, secret: {optional: true, secretName: cache-zones}}
       - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
@@ -821,9 +874,21 @@ spec:
               topologyKey: kubernetes.io/hostname
             weight: 100
           - podAffinityTerm:
-              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/shard: "2"}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
               topologyKey: kubernetes.io/hostname
-            weight: 50
+            weight: 4
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions: [{key: redisinfra.io/shard, operator: In, values: ["0", "1", "2", "3", "4", "5"]}]
+                matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 4
       automountServiceAccountToken: false
       containers:
       - name: redis
@@ -857,6 +922,8 @@ spec:
         - {name: MALLOC_ARENA_MAX, value: "1"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
+        - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
+        - {name: POD_ZONE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -880,6 +947,7 @@ spec:
         - {name: agent, mountPath: /opt/redisinfra, readOnly: true}
         - {name: set, mountPath: /etc/redisinfra-set, readOnly: true}
         - {name: ips, mountPath: /etc/redisinfra-ips, readOnly: true}
+        - {name: zones, mountPath: /etc/redisinfra-zones, readOnly: true}
         - {name: assignment, mountPath: /etc/redisinfra-folders, readOnly: true}
       securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch, runAsGroup: 999, runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: cache
@@ -892,6 +960,7 @@ spec:
       - {name: agent, secret: {defaultMode: 292, secretName: cache-agent}}
       - {name: set, secret: {secretName: cache-set}}
       - {name: ips, secret: {secretName: cache-ips}}
+      - {name: zones, secret: {optional: true, secretName: cache-zones}}
       - {name: assignment, secret: {secretName: cache-folders}}
       - name: access
         secret:
@@ -936,6 +1005,7 @@ spec:
   - {name: cache-2-0, host: cache-2-0.cache-nodes, index: 0, port: 6379, shard: 2}
   - {name: cache-2-1, host: cache-2-1.cache-nodes, index: 1, port: 6379, shard: 2}
   nodeTimeoutMs: 15000
+  spreadsMasters: true
 username: redisinfra-provider
 workloads: {cache-0: (digest), cache-1: (digest), cache-2: (digest)}
 ---

@@ -75,6 +75,17 @@ template:
     annotations: {redisinfra.io/config-digest: (digest)}
     labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
   spec:
+    affinity:
+      podAntiAffinity:
+        preferredDuringSchedulingIgnoredDuringExecution:
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+            topologyKey: kubernetes.io/hostname
+          weight: 100
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+            topologyKey: topology.kubernetes.io/zone
+          weight: 80
     automountServiceAccountToken: false
     containers:
     - name: redis
@@ -184,6 +195,17 @@ spec:
       annotations: {redisinfra.io/config-digest: (digest)}
       labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: haproxy}
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: haproxy
@@ -208,6 +230,7 @@ spec:
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}}
+        matchLabelKeys: [pod-template-hash]
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -471,8 +494,9 @@ files:
         # The id of the server that is the master, or 0, and the number of its term.
         set-var proc.master int(0)
         set-var proc.term int(0)
-        # The id of the last replica that has answered with the set's data, or 0. When it and the master last did.
+        # The id of the last replica that has answered with the set's data, or 0.
         set-var proc.stale int(0)
+        # The times at which that replica and the master have last answered.
         set-var proc.stale_at int(0)
         set-var proc.master_at int(0)
 
@@ -695,6 +719,7 @@ spec:
   - {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}
   - {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}
   - {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: haproxy}
+  sentinels: {count: 3, isEven: true, key: kubernetes.io/hostname, nodeSelector: {}, pods: Sentinels, tolerations: []}
   service: cache
   sizes: {cache: 3, cache-sentinel: 3}
   subject: RedisSentinel "cache"
@@ -705,10 +730,26 @@ spec:
 # RandomPassword cache-own-random
 {length: 32, special: false}
 ---
+# Rollout cache-proxy-rollout
+allowsLoss: false
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  deployment: cache
+  maxUnavailable: 1
+  moves: proxies
+  pods: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=haproxy
+  workloads: []
+workloads: {}
+---
 # Rollout cache-rollout
 allowsLoss: false
 kubernetes: {namespace: default, deployment: cache}
-spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache, cache-sentinel]}
+spec:
+  deployment: cache
+  maxUnavailable: 1
+  moves: servers
+  pods: app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra
+  workloads: [cache, cache-sentinel]
 workloads: {cache: (digest), cache-sentinel: (digest)}
 ---
 # Secret cache-auth
@@ -818,6 +859,17 @@ spec:
       annotations: {redisinfra.io/config-digest: (digest)}
       labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: redis
@@ -933,6 +985,17 @@ spec:
       annotations: {redisinfra.io/config-digest: (digest)}
       labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: sentinel
@@ -990,7 +1053,7 @@ spec:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis-sentinel}}
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
-        whenUnsatisfiable: ScheduleAnyway
+        whenUnsatisfiable: DoNotSchedule
       volumes:
       - {name: config, secret: {defaultMode: 292, secretName: cache-sentinel-config-(digest)}}
       - {name: run, emptyDir: {medium: Memory, sizeLimit: 8Mi}}

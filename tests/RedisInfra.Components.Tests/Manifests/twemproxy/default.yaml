@@ -76,6 +76,17 @@ template:
       app.kubernetes.io/name: redis
       redisinfra.io/pool: main
   spec:
+    affinity:
+      podAntiAffinity:
+        preferredDuringSchedulingIgnoredDuringExecution:
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
+            topologyKey: kubernetes.io/hostname
+          weight: 100
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
+            topologyKey: topology.kubernetes.io/zone
+          weight: 80
     automountServiceAccountToken: false
     containers:
     - name: redis
@@ -175,6 +186,17 @@ spec:
       annotations: {redisinfra.io/config-digest: (digest)}
       labels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: twemproxy}
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: nutcracker
@@ -229,6 +251,7 @@ spec:
       terminationGracePeriodSeconds: 20
       topologySpreadConstraints:
       - labelSelector: {matchLabels: {app.kubernetes.io/component: proxy, app.kubernetes.io/instance: cache, app.kubernetes.io/name: twemproxy}}
+        matchLabelKeys: [pod-template-hash]
         maxSkew: 1
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: ScheduleAnyway
@@ -517,6 +540,17 @@ kubernetes: {namespace: default, deployment: cache}
 spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-main]}
 workloads: {cache-main: (digest)}
 ---
+# Rollout cache-proxy-rollout
+allowsLoss: false
+kubernetes: {namespace: default, deployment: cache}
+spec:
+  deployment: cache
+  maxUnavailable: 1
+  moves: proxies
+  pods: app.kubernetes.io/component=proxy,app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra,app.kubernetes.io/name=twemproxy
+  workloads: []
+workloads: {}
+---
 # Secret cache-auth
 apiVersion: v1
 kind: Secret
@@ -608,6 +642,17 @@ spec:
         app.kubernetes.io/name: redis
         redisinfra.io/pool: main
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/pool: main}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: redis

@@ -49,6 +49,10 @@ template:
             labelSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
             topologyKey: kubernetes.io/hostname
           weight: 100
+        - podAffinityTerm:
+            labelSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+            topologyKey: topology.kubernetes.io/zone
+          weight: 80
     automountServiceAccountToken: false
     containers:
     - name: zookeeper
@@ -288,7 +292,7 @@ spec:
 # Rollout zk-rollout
 allowsLoss: false
 kubernetes: {namespace: default, deployment: zk}
-spec: {deployment: zk, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
+spec: {deployment: zk, maxUnavailable: 1, moves: servers, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
 workloads: {zk: (digest)}
 ---
 # Secret zk-auth
@@ -368,6 +372,10 @@ spec:
               labelSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
               topologyKey: kubernetes.io/hostname
             weight: 100
+          - podAffinityTerm:
+              labelSelector: {matchLabels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/name: zookeeper}}
+              topologyKey: topology.kubernetes.io/zone
+            weight: 80
       automountServiceAccountToken: false
       containers:
       - name: zookeeper
