@@ -164,6 +164,15 @@ public static class DestructiveAdvice
     public static string RemapRing(string shards) =>
         $"To accept the loss of all keys of {shards}, set onRingChange to remap";
 
+    /// <summary>Offers to give up a node. The command refuses unless the machine is confirmed to be off.</summary>
+    /// <param name="node">The name of the node.</param>
+    /// <param name="deletesNode">Whether the Node object has to go, too.</param>
+    public static string ReplaceNode(string node, bool deletesNode)
+    {
+        var replace = $"Only if its machine is off for good, run redisinfra replace-node {node}";
+        return deletesNode ? $"{replace}, and then delete the Node" : replace;
+    }
+
     /// <summary>Offers to give up the files of a pod whose node is gone for good.</summary>
     /// <param name="pod">The pod, whose data no other server was seen to serve.</param>
     public static string AbandonFiles(string pod) =>

@@ -76,9 +76,8 @@ public static class AbsentPods
             return $"When the node's maintenance is over, run kubectl uncordon {node}.";
 
         // The scheduler counts a node for as long as its Node exists.
-        var lastStep = absent.Any(pod => pod.Reason == Absence.SpreadNeedsNode) ? ", and then delete the Node" : "";
-        return $"Bring the node back. Only if its machine is off for good, run redisinfra replace-node {node}"
-            + $"{lastStep}.";
+        var blocksScheduling = absent.Any(pod => pod.Reason == Absence.SpreadNeedsNode);
+        return $"Bring the node back. {DestructiveAdvice.ReplaceNode(node, deletesNode: blocksScheduling)}.";
     }
 
     /// <summary>The name of a StatefulSet's pod ends with a hyphen and the pod's ordinal.</summary>
