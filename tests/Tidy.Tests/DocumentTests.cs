@@ -20,8 +20,9 @@ public class DocumentTests
     [Fact]
     public void Test_NamedInADocument_Exists()
     {
+        // The parts of a partial class are in files such as ScaleTests.DeadNode.cs.
         var tests = SourceTree.CSharp.In("tests")
-            .ToLookup(f => Path.GetFileNameWithoutExtension(f.Path), f => f.Text);
+            .ToLookup(f => Path.GetFileName(f.Path).Split('.')[0], f => f.Text);
         Findings.None(
             from named in Named(@"`(\w+Tests\.\w+\*?)`")
             let parts = named.Name.Split('.')
