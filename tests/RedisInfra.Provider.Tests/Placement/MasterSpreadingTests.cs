@@ -24,7 +24,7 @@ public sealed class MasterSpreadingTests
     private static readonly INodes s_servers = Mock.Of<INodes>();
 
     private readonly FakeObjects _cluster =
-        new() { Served = { "v1/Node", "v1/Pod", "v1/Secret", "v1/PersistentVolume" } };
+        new() { Served = { "v1/Node", "v1/Pod", "v1/Secret", "v1/PersistentVolume", "v1/PersistentVolumeClaim" } };
 
     private readonly FakeEngine _engine = new();
 
@@ -105,26 +105,22 @@ public sealed class MasterSpreadingTests
     }
 
     [Theory]
-    [InlineData("topology.kubernetes.io/zone", "In", "a", 1, "prod", true)]
-    [InlineData("topology.ebs.csi.aws.com/zone", "In", "a", 1, "prod", true)]
-    [InlineData("topology.kubernetes.io/zone", "In", "a b", 1, "prod", false)]
-    [InlineData("topology.kubernetes.io/zone", "In", "a", 2, "prod", false)]
-    [InlineData("topology.kubernetes.io/zone", "NotIn", "b", 1, "prod", false)]
-    [InlineData("topology.kubernetes.io/region", "In", "north", 1, "prod", false)]
-    [InlineData("topology.kubernetes.io/zone", "In", "a", 1, "staging", false)]
+    [InlineData("topology.kubernetes.io/zone", "In", "a", 1, "volume", true)]
+    [InlineData("topology.ebs.csi.aws.com/zone", "In", "a", 1, "volume", true)]
+    [InlineData("topology.kubernetes.io/zone", "In", "a b", 1, "volume", false)]
+    [InlineData("topology.kubernetes.io/zone", "In", "a", 2, "volume", false)]
+    [InlineData("topology.kubernetes.io/zone", "NotIn", "b", 1, "volume", false)]
+    [InlineData("topology.kubernetes.io/region", "In", "north", 1, "volume", false)]
+    [InlineData("topology.kubernetes.io/zone", "In", "a", 1, "other", false)]
     public async Task Run_AVolume_PinsItsPodOnlyToASingleZone(
-        string key, string comparison, string values, int terms, string pvcNamespace, bool isPinned)
+        string key, string comparison, string values, int terms, string boundVolume, bool isPinned)
     {
         var list = string.Join(',', values.Split(' ').Select(value => $"\"{value}\""));
         var rule = $$"""{ "key": "{{key}}", "operator": "{{comparison}}", "values": [{{list}}] }""";
         var selector = string.Join(',', Enumerable.Repeat($$"""{ "matchExpressions": [{{rule}}] }""", terms));
-        var volume = _cluster.Add("PersistentVolume", "volume");
-        volume["status"] = new JsonObject { ["phase"] = "Bound" };
-        volume["spec"] = JsonNode.Parse($$"""
-            {
-              "claimRef": { "namespace": "{{pvcNamespace}}", "name": "data" },
-              "nodeAffinity": { "required": { "nodeSelectorTerms": [{{selector}}] } }
-            }
+        _cluster.Add("PersistentVolumeClaim", "data")["spec"] = new JsonObject { ["volumeName"] = boundVolume };
+        _cluster.Add("PersistentVolume", "volume")["spec"] = JsonNode.Parse($$"""
+            { "nodeAffinity": { "required": { "nodeSelectorTerms": [{{selector}}] } } }
             """);
 
         await RunAsync();
