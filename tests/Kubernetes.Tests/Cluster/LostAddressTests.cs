@@ -33,12 +33,12 @@ public sealed class LostAddressTests
         (await project.RunAsync("up", "--yes", "--refresh")).Succeeded();
     }
 
-    /// <summary>Each takes all others for dead.</summary>
+    /// <summary>Each takes all others for dead. The flag nofailover of an isolated replica doesn't count.</summary>
     private static async Task<bool> AreLostAsync(LiveCluster cluster)
     {
         var views = await Task.WhenAll((await cluster.AddressesAsync()).Values.Select(
             address => cluster.AskAsync(address, "CLUSTER", "NODES")));
         return views.All(view => view.Split('\n').Count(
-            line => line.Contains("fail", StringComparison.Ordinal)) == LiveCluster.Members - 1);
+            line => line.Contains(",fail", StringComparison.Ordinal)) == LiveCluster.Members - 1);
     }
 }
