@@ -24,7 +24,10 @@ public static class ShardRole
     {
         if (known.Self is not { } self || known.Find(self.Master ?? self.Id) is not { } source)
             return null;
-        if (source.HasSlots || self.HasOpenSlots)
+
+        // A source that has died during a move still lists its slots as migrating, although it has lost them.
+        var isImporting = self.OpenSlots.Any(open => open.Direction == OpenSlotDirection.Importing);
+        if (source.HasSlots || isImporting)
             return null;
 
         var owners = known.Lines.Where(line => line.HasSlots && names.ShardPeers.Contains(names.HostOf(line))).ToList();

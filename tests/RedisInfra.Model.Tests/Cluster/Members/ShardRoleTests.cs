@@ -21,6 +21,16 @@ public sealed class ShardRoleTests
         Assert.Equal(isStray ? "p" : null, ShardRole.MissedMaster(Table(lines), s_names)?.Hostname);
 
     [Theory]
+    [InlineData("->-", "p")]
+    [InlineData("-<-", null)]
+    public void MissedMaster_WithAnOpenSlot_OnlyAFormerSourceIsAStray(string arrow, string? missed)
+    {
+        var known = Table($"s myself,master - [7{arrow}{NodeIds.Of("o").Value}]", "p master - 0-99", "o master - 100");
+
+        Assert.Equal(missed, ShardRole.MissedMaster(known, s_names)?.Hostname);
+    }
+
+    [Theory]
     [InlineData(null, 0, "p myself,master - 0-99", "s master -")]
     [InlineData("it has keys", 1, "p myself,master - 0-99", "s master -")]
     [InlineData("doesn't know it", 0, "p myself,master - 0-99")]
