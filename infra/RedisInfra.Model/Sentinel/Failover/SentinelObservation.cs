@@ -35,8 +35,11 @@ public sealed record SentinelObservation(
     /// <summary>The latest term that a Sentinel knows.</summary>
     public Term LatestSentinelTerm => Term.Latest(Sentinels.Select(sentinel => sentinel.Term));
 
-    /// <summary>The latest term that a Sentinel knows, or a member that has no foreign term.</summary>
-    public Term LatestTerm => Term.Latest(TrustedMembers.Select(member => member.Term).Append(LatestSentinelTerm));
+    /// <summary>
+    /// The latest term that a Sentinel knows, or a member that has no foreign term. That is the term with the highest
+    /// number, unless the Sentinels have replaced its master without ever learning of that term.
+    /// </summary>
+    public Term LatestTerm => HasElectionAfterSwitchover() ? LatestSentinelTerm : HighestTerm;
 
     /// <summary>The master of the latest term; null unless it answers as a master.</summary>
     public MemberReport? Master =>
@@ -66,6 +69,8 @@ public sealed record SentinelObservation(
         && RunningMembers.Count(member => member.IsMaster) <= 1;
 
     private IEnumerable<MemberReport> TrustedMembers => Members.Where(member => !HasForeignTerm(member));
+
+    private Term HighestTerm => Term.Latest(TrustedMembers.Select(member => member.Term).Append(LatestSentinelTerm));
 
     /// <summary>Whether the pod of a member or a Sentinel was reached.</summary>
     public bool Reaches(string host) => Contacts.Contains(host) || Members.Any(member => member.Host == host)
@@ -127,5 +132,22 @@ public sealed record SentinelObservation(
     /// only unreachable members and Sentinels know.
     /// </summary>
     public Term NextTerm(string master, DateTimeOffset now) =>
-        new(Math.Max(LatestTerm.Number + 1, now.ToUnixTimeSeconds()), master);
+        new(Math.Max(HighestTerm.Number + 1, now.ToUnixTimeSeconds()), master);
+
+    /// <summary>
+    /// Whether the new master of a switchover was cut off before any Sentinel knew its term, and the Sentinels have
+    /// elected another member since. Sentinels only add 1 to the term that they know, so the election has the lower
+    /// number until the elected member begins a term of its own. That member already takes writes, and must win.
+    /// </summary>
+    private bool HasElectionAfterSwitchover()
+    {
+        var election = LatestSentinelTerm;
+        var elected = RunningMembers.FirstOrDefault(member => member.Host == election.Master);
+        if (elected is not { IsMaster: true, HasJoined: true, Contents: Contents.Keys })
+            return false;
+
+        var switchover = HighestTerm;
+        var hasAllEarlierWrites = switchover.CompleteSince <= elected.Term.Number;
+        return hasAllEarlierWrites && election.IsAfter(elected.Term) && switchover.Master != elected.Host;
+    }
 }

@@ -146,6 +146,22 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(step, StepAfterWaiting(leaving, set, 10));
     }
 
+    /// <summary>The Sentinels have elected m1 while m2, whose term they never knew, was cut off.</summary>
+    [Theory]
+    [InlineData(Contents.Keys, "m1")]
+    [InlineData(Contents.Nothing, "m2")]
+    public void Election_AfterASwitchoverThatNoSentinelKnew_WinsIfItHasKeys(Contents contents, string winner)
+    {
+        var elected = s_master with { Term = s_first, HasJoined = true, Contents = contents };
+        var switchover = new Term(9, "m2", "x") { CompleteSince = s_first.Number };
+        var successor = Replica("m2", switchover) with { IsMaster = true, HasJoined = true, Replicas = [] };
+        var set = Set(s_sentinel, elected, successor) with { Sentinels = [s_sentinel, s_sentinel] };
+
+        Assert.Equal(winner, SentinelPlanner.ToMonitor(set).Master);
+        Assert.Equal(MemberStep.Detach, StepAfterWaiting(winner == "m1" ? successor : elected, set, 5));
+        Assert.True(set.NextTerm(winner, DateTimeOffset.UnixEpoch).IsAfter(switchover));
+    }
+
     private static MemberReport Replica(string host, Term term) =>
         new(host, MemberPhase.Running, term) { Contents = Contents.Keys, ReplicationId = term.ReplicationId };
 
