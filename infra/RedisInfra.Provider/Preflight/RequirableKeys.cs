@@ -40,11 +40,12 @@ internal static class RequirableKeys
         return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));
     }
 
-    /// <param name="nodes">Null if the user may not read them. Then nothing is required.</param>
+    /// <param name="nodes">Null if the user may not list them.</param>
     private static string[] Find(NodeList? nodes, SpreadNeed sentinels, string[] required)
     {
+        // Otherwise, users with different permissions would restart the Sentinels whenever they take turns.
         if (nodes is null)
-            return [];
+            return required;
 
         var spread = new SentinelSpread(sentinels.Count, nodes.UsableBy(sentinels), nodes.SelectedBy(sentinels));
         return [.. spread.RequirableKeys(required)];

@@ -57,6 +57,18 @@ public sealed class DeadNodeTests
         Assert.Equal(Place.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
     }
 
+    [Fact]
+    public async Task Preflight_UserMayNotListNodes_KeepsTheSpreadOfSentinels()
+    {
+        _cluster.Forbidden = [Kinds.Node];
+        var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") });
+        var old = declared.SetItem("requirableKeys", PropertyValues.Texts([Place.NodeLabel]));
+
+        var inputs = await RequirableKeys.AddAsync(_environment, old, declared, default);
+
+        Assert.Equal(Place.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
+    }
+
     [Theory]
     [InlineData("fewer shards", "cache-0-1")]
     [InlineData("more replicas", "cache-0-1")]
