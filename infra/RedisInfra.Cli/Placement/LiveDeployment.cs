@@ -3,7 +3,6 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
-using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
@@ -42,17 +41,7 @@ internal sealed class LiveDeployment(
             declaration, deployed.ReadLogins(), cancellationToken);
         if (!observation.Knows(Kinds.Pod))
             throw new DiagnosticException(HealthErrors.ObjectsUnchecked.At(Name, "The pods couldn't be listed."));
-
-        // An observation only names the PVCs that are in use, but Pending and Terminating pods matter most here.
-        var models = await client.ListAsync<V1Pod>(Namespace, labels: null, cancellationToken);
-        var volumes = models.ToLookup(pod => pod.Name(), pod => PodDiagnosis.DataVolumes(pod.Spec));
-        return observation with { Pods = [.. observation.Pods.Select(WithAllDataPvcs)] };
-
-        ObservedPod WithAllDataPvcs(ObservedPod pod)
-        {
-            var pvcs = volumes[pod.Name].SelectMany(all => all).Select(volume => volume.PersistentVolumeClaim);
-            return pod with { DataPvcs = [.. pvcs.Select(pvc => pvc?.ClaimName).OfType<string>().Distinct()] };
-        }
+        return observation;
     }
 
     /// <summary>Only asks Kubernetes.</summary>

@@ -18,11 +18,8 @@ public static class MountedVolumes
     /// </summary>
     public static IEnumerable<string> PvcNames(V1Pod pod)
     {
-        if (string.IsNullOrEmpty(pod.Spec?.NodeName) || pod.IsTerminating())
-            return [];
-        return PodDiagnosis.DataVolumes(pod.Spec)
-            .Select(volume => volume.PersistentVolumeClaim?.ClaimName ?? "")
-            .Where(name => name != "");
+        var hasMounts = !string.IsNullOrEmpty(pod.Spec?.NodeName) && !pod.IsTerminating();
+        return hasMounts ? PodDiagnosis.DataPvcs(pod) : [];
     }
 
     /// <summary>The reason why the pod wouldn't get a volume back after a restart; null if there is none.</summary>

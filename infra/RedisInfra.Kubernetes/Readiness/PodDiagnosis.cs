@@ -57,6 +57,10 @@ public static class PodDiagnosis
     public static IEnumerable<V1Volume> DataVolumes(V1PodSpec? spec) =>
         (spec?.Volumes ?? []).Where(volume => volume.Name is "data" or "log");
 
+    /// <summary>The names of the PVCs among the <see cref="DataVolumes"/>.</summary>
+    public static IEnumerable<string> DataPvcs(V1Pod pod) =>
+        DataVolumes(pod.Spec).Select(volume => volume.PersistentVolumeClaim?.ClaimName).OfType<string>().Distinct();
+
     /// <summary>The pod's state in a word or two, such as "Pending" or "ContainerCreating".</summary>
     public static string Describe(V1Pod pod)
     {

@@ -150,7 +150,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     private ObservedPod WithVolumeFaults(V1Pod pod, List<string> ownPvcs, Observation observation)
     {
         var observed = ObservedModels.FromPod(pod);
-        var known = observed.DataPvcs.Intersect(ownPvcs).Where(name => observation.Knows(Kinds.Pvc, name));
+        var known = MountedVolumes.PvcNames(pod).Intersect(ownPvcs).Where(name => observation.Knows(Kinds.Pvc, name));
         return observed with { VolumeFaults = [.. known.Select(FindFault).OfType<VolumeFault>()] };
 
         VolumeFault? FindFault(string name)

@@ -67,7 +67,7 @@ internal static class ObservedModels
             IsTerminating = pod.IsTerminating(),
             State = reason ?? PodDiagnosis.Describe(pod),
             Pvcs = [.. pod.Pvcs()],
-            DataPvcs = [.. MountedVolumes.PvcNames(pod)],
+            DataPvcs = [.. PodDiagnosis.DataPvcs(pod)],
             DataLocation = DataLocation.Describe(pod.Spec, pod.Name()),
             IsEphemeral = PodDiagnosis.IsEphemeral(pod),
             MountedSecrets = SecretsIn(pod.Spec),

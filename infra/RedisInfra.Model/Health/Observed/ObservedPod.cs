@@ -35,7 +35,7 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
     /// <summary>The names of all PVCs that the pod mounts.</summary>
     public ImmutableArray<string> Pvcs { get; init; } = [];
 
-    /// <summary>The names of the PVCs with the server's data.</summary>
+    /// <summary>The names of the PVCs with the server's data, also while the pod is pending or terminating.</summary>
     public ImmutableArray<string> DataPvcs { get; init; } = [];
 
     /// <summary>Where the server has its files, as a string that is only meant for comparisons.</summary>
