@@ -53,6 +53,10 @@ internal sealed class ClusterPods : IAsyncDisposable
 
     public CancellationToken Deadline => _deadline.Token;
 
+    /// <summary>The end of each pod's log, for the message of a failure.</summary>
+    public string LastLogs =>
+        string.Join('\n', All.SelectMany(pod => pod.Log.Split('\n').TakeLast(20).Prepend(pod.Address)));
+
     public static IEnumerable<string> Keys(string tag) =>
         Enumerable.Range(0, 100).Select(number => $"{{{tag}}}:{number}");
 
@@ -129,6 +133,18 @@ internal sealed class ClusterPods : IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// A master gets a new replication id with its first replica, and with a promotion. Until its agent has seen that
+    /// id, the agent can't tell whether a replica has all writes, and restarts the master from its own files.
+    /// </summary>
+    public async Task UntilReplicationIdIsNotedAsync(LocalPod master)
+    {
+        var info = InfoText.Parse(await CliAsync(master, "INFO", "replication"));
+        var file = $"{master.Store}/redisinfra-replication-id";
+        await UntilAsync(() =>
+            Task.FromResult(File.Exists(file) && File.ReadAllText(file) == info.Text("master_replid")));
+    }
+
     /// <summary>Waits until something holds. If it never does, the failure shows the logs.</summary>
     public async Task UntilAsync(Func<Task<bool>> holds)
     {
@@ -139,8 +155,7 @@ internal sealed class ClusterPods : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            Assert.Fail(
-                string.Join('\n', All.SelectMany(pod => pod.Log.Split('\n').TakeLast(20).Prepend(pod.Address))));
+            Assert.Fail(LastLogs);
         }
     }
 

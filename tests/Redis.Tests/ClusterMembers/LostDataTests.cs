@@ -67,10 +67,7 @@ public sealed class LostDataTests
         await pods.UntilAsync(() => pods.IsMasterAsync(master));
         Assert.Equal("OK", await pods.CliAsync(master, "SET", "{b}:late", "1"));
         await pods.UntilAsync(async () => await pods.CliAsync(replica, "DBSIZE") == "101");
-        var info = await pods.CliAsync(master, "INFO", "replication");
-        var noted = $"{master.Store}/redisinfra-replication-id";
-        await pods.UntilAsync(() => Task.FromResult(
-            File.Exists(noted) && info.Contains($"replid:{File.ReadAllText(noted)}", StringComparison.Ordinal)));
+        await pods.UntilReplicationIdIsNotedAsync(master);
 
         await replica.StopAsync(pods.Deadline);
         await master.KillAsync(pods.Deadline);
@@ -91,13 +88,16 @@ public sealed class LostDataTests
             isPersistent ? RedisPersistence.Both() : RedisPersistence.None, nodeTimeout: 60);
         await pods.FillAsync();
         var shards = Enumerable.Range(0, masters).ToList();
+        foreach (var shard in shards)
+            await pods.UntilReplicationIdIsNotedAsync(pods.Of(shard, 0));
         var start = TimeProvider.System.GetTimestamp();
 
         shards.ForEach(shard => Signals.KillGroup(pods.Of(shard, 0).Server!));
         foreach (var shard in shards)
             await pods.UntilAsync(() => pods.IsMasterAsync(pods.Of(shard, 1)));
 
-        Assert.InRange(TimeProvider.System.GetElapsedTime(start).TotalSeconds, 0, 15);
+        var elapsed = TimeProvider.System.GetElapsedTime(start);
+        Assert.True(elapsed <= TimeSpan.FromSeconds(15), $"The replicas took {elapsed}.\n{pods.LastLogs}");
         await pods.UntilReadyAsync(pods.All);
         await pods.HasAllAsync();
     }
