@@ -144,9 +144,10 @@ public static class PodDiagnosis
     }
 
     // The latest event often only says "timed out waiting for the condition". An earlier event may have the cause.
-    private static string? FindMountFailure(List<Corev1Event> events)
+    private static string? FindMountFailure(List<Corev1Event> latestFirst)
     {
-        var messages = events
+        // The kubelet only turns to the images when all volumes are mounted, and a pull may take minutes.
+        var messages = latestFirst.TakeWhile(entry => entry.Reason is not ("Pulling" or "Pulled"))
             .Where(entry => entry.Reason is "FailedMount" or "FailedAttachVolume" or "FailedMapVolume")
             .Select(entry => entry.OneLine()).ToList();
         foreach (var message in messages)

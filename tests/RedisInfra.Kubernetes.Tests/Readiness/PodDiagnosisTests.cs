@@ -82,6 +82,24 @@ public sealed class PodDiagnosisTests
             reason.Message);
     }
 
+    [Theory]
+    [InlineData("FailedMount", "Pulling", 0)]
+    [InlineData("Pulled", "FailedMount", 1)]
+    public void Diagnose_MountFailure_IsOverWhenAnImageIsPulled(string earlier, string later, int reasons)
+    {
+        var pod = Recorded.Load("secret").Pod;
+        pod.Status.ContainerStatuses[0].State.Waiting = new() { Reason = "ContainerCreating" };
+        var events = new[] { earlier, later }
+            .Select((reason, second) => new Corev1Event
+            {
+                Reason = reason,
+                LastTimestamp = DateTime.UnixEpoch.AddSeconds(second),
+                InvolvedObject = new() { Kind = "Pod", Name = pod.Name() },
+            }).ToList();
+
+        Assert.Equal(reasons, PodDiagnosis.Diagnose(pod, events).Count);
+    }
+
     [Fact]
     public void Diagnose_UnboundClaim_NamesTheClaimsReasonToo()
     {
