@@ -56,7 +56,9 @@ internal sealed record CliResult(int Exit, string Output)
             return;
 
         // Errors come first, because the runner shows only the beginning of a failure while it runs.
-        var errors = Output.Split('\n').Where(line => line.TrimStart().StartsWith("error: "));
+        // Pulumi lists the reasons below "error: 1 error occurred:", each after an asterisk.
+        var errors = Output.Split('\n').Select(line => line.TrimStart())
+            .Where(line => line.StartsWith("error: ") || line.StartsWith("* "));
         Assert.Fail(string.Join('\n', [$"{problem}; exit code {Exit}:", .. errors, Output]));
     }
 }
