@@ -13,7 +13,6 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
-using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
@@ -85,9 +84,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
         var old = change.OldInputs!;
         var staying = old.Spec.Pods.Intersect(change.Inputs.Spec.Pods).ToHashSet();
-        await NodeCheck.For(environment, change.Inputs).GuardAsync(
-            pod => staying.Contains(pod.Name), stop => DrainAsync(change, old, request, stop),
-            () => "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
+        await new MoveGuard(environment, log, change, old).RunAsync(
+            staying, stop => DrainAsync(change, old, request, stop),
+            "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
     }
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
@@ -169,9 +168,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         await using var session = await TopologySession.OpenAsync(
-            environment, before, change.Inputs, Timeouts.Update, linked.Token);
+            environment, before, change.Inputs, Timeouts.Update, cancellationToken);
         var options = new DrainOptions
         {
             ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
@@ -179,7 +177,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };
-        var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(linked.Token);
+        var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
         ExpectInTopology(urn, before, outcome.Observed);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)

@@ -17,7 +17,6 @@ using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -30,7 +29,6 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     private const int MaxReportedErrors = 10;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     protected override bool IsIdentifiedByName => true;
 
@@ -147,9 +145,10 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         }
 
         var needed = inputs.Spec.Pods.Except(absent.Pods.Select(pod => pod.Name)).ToHashSet();
-        await NodeCheck.For(environment, inputs).GuardAsync(
-            pod => needed.Contains(pod.Name), stop => ReconcileAsync(change, absent, stop),
-            () => "Slots that have moved stay at their new masters.", cancellationToken);
+        var guard = new MoveGuard(environment, log, change, inputs);
+        await guard.RunAsync(
+            needed, stop => ReconcileAsync(change, absent, guard, stop),
+            "Slots that have moved stay at their new masters.", cancellationToken);
         if (absent.Pods.Count > 0)
         {
             var warning = absent.Pods.Warning(inputs.Where, "These members catch up when their node is back.");
@@ -158,13 +157,13 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     }
 
     private async Task ReconcileAsync(
-        Change<ClusterInputs> change, AbsentMembers absent, CancellationToken cancellationToken)
+        Change<ClusterInputs> change, AbsentMembers absent, MoveGuard guard, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
         await using var session = await TopologySession.OpenAsync(
             environment, inputs, Timeouts.Update, cancellationToken);
-        var dead = await FindDeadAsync(urn, session, inputs.Spec.Desired, cancellationToken);
+        var dead = await guard.FindDeadAsync(session, cancellationToken);
         if (dead.Count == 0 && absent.Blocked is not null)
             throw absent.Stop(inputs.Where);
         var desired = inputs.Spec.Desired.Without(dead);
@@ -204,27 +203,6 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             await log.WarnAsync(urn, difference.ToString());
         var isAdopted = change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) is true;
         TopologyOutputs.AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
-    }
-
-    /// <summary>
-    /// Waits until each unreachable replica answers again or is marked as failed by the cluster. Returns the failed
-    /// replicas; an empty list if the wait times out.
-    /// </summary>
-    private async Task<IReadOnlyList<Member>> FindDeadAsync(
-        Urn urn, TopologySession session, DesiredCluster desired, CancellationToken cancellationToken)
-    {
-        var limit = 2 * TimeSpan.FromMilliseconds(desired.NodeTimeoutMs ?? FormationDefaults.NodeTimeoutMs);
-        var wait = new Wait(
-            "each replica to answer or to be marked as failed", limit, s_pollInterval, environment.Time);
-        do
-        {
-            if (DeadReplicas.Find(await session.Connections.ObserveAsync(desired, cancellationToken)) is { } dead)
-                return dead;
-            log.Progress(urn, "waiting: a member doesn't answer");
-        }
-        while (await wait.TryPauseAsync(cancellationToken));
-
-        return [];
     }
 
     private async Task RefuseOutdatedPlanAsync(

@@ -40,6 +40,8 @@ public sealed class NodeDiesDuringUpTests : ProjectFixture
             await scenario.Node(source.Node).UncordonAsync();
             await run.EndAfterFaultAsync();
             await scenario.Node(source.Node).WaitUntilNotReadyAsync();
+            await scenario.CheckAsync(
+                "all slots are served before the next up", () => BulkKeys.AssertAllInClusterAsync(Project, Name));
 
             (await Project.UpAsync()).Succeeded();
 
