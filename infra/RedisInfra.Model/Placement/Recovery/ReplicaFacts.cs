@@ -31,7 +31,9 @@ public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds)
 
     public string ReplicationId => Info.Text("master_replid");
 
-    /// <summary>The time without a word from the master; null if the replica had no link since its start.</summary>
+    /// <summary>
+    /// The time without a word from the master; null if the replica has had no link since it started or stepped down.
+    /// </summary>
     public long? SilenceSeconds
     {
         get
@@ -57,7 +59,7 @@ public sealed record ReplicaFacts(string Pod, InfoText Info, int PingSeconds)
     {
         var silence = SilenceSeconds is { } seconds
             ? $"for at least {Amounts.Time(TimeSpan.FromSeconds(seconds))}"
-            : "since its start";
+            : "since it has started or stepped down as a master, so it may lack any number of writes";
         return $"{Pod} has {Amounts.Count(Info.KeyCount, "key")} at offset {Amounts.Count(Offset)}, and hasn't heard "
             + $"its master {silence}";
     }
