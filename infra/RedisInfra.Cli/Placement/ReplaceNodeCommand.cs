@@ -88,6 +88,13 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         }
 
         var steps = shown.SelectMany(plan => plan.Pods).ToList();
+        if (steps.Any(step => !step.Pvcs.IsEmpty))
+        {
+            console.WriteLine(
+                $"The new volumes stay on the nodes that their pods get now. Add a node in place of {node} first. "
+                + "Otherwise, the failure of one more node may stop the deployment.");
+        }
+
         var unaccepted = steps.Where(step => step.MayBeLastCopy).Select(step => step.Pod.Name).Except(givenUp).ToList();
         if (unaccepted.Count > 0)
             throw new DiagnosticException([.. unaccepted.Select(LastCopy)]);
