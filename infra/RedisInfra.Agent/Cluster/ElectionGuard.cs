@@ -36,9 +36,14 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         var isCurrent =
             replication.Text("role") == "master" || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
         if (isCurrent && !_delay.IsOn)
+        {
             _delay = ElectionDelay.None;
+        }
         else if (!IsNeverElected)
-            await ApplyAsync(_delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs));
+        {
+            var next = _delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs);
+            await ApplyAsync(next, isCurrent);
+        }
     }
 
     private async Task<ElectionDelay> ReadDelayAsync()
@@ -47,7 +52,7 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         return title == ClusterSettings.CutOffTitle ? ElectionDelay.Resume(NowMs) : ElectionDelay.None;
     }
 
-    private async Task ApplyAsync(ElectionDelay next)
+    private async Task ApplyAsync(ElectionDelay next, bool isCurrent)
     {
         if (next.IsOn != _delay!.IsOn)
         {
@@ -57,8 +62,10 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
                 next.IsOn ? ClusterSettings.Marked(ClusterSettings.CutOffTitle) : ClusterSettings.Unmarked(files));
             if (next.IsOn)
                 _pod.Log.Write("delay-election", "it hears neither its master's writes nor most masters");
+            else if (isCurrent)
+                _pod.Log.Write("allow-election", "it has caught up");
             else
-                _pod.Log.Write("allow-election", "it has caught up, or its master hasn't returned");
+                _pod.Log.Write("allow-election", "it has no link to its master, and lacks the writes since the cut");
         }
 
         _delay = next;
