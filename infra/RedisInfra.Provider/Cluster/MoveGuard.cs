@@ -79,7 +79,7 @@ internal sealed class MoveGuard(
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            await log.WarnAsync(change.Urn, $"Open slots may be left. The next up finishes them. {exception.Message}");
+            await log.WarnAsync(change.Urn, $"Open slots may be left. {exception.Message}");
         }
     }
 
