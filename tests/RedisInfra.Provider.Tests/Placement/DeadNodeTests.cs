@@ -60,6 +60,7 @@ public sealed class DeadNodeTests
     [Fact]
     public async Task Preflight_UserMayNotListNodes_KeepsTheSpreadOfSentinels()
     {
+        _cluster.Served.Add("v1/Node");
         _cluster.Forbidden = [Kinds.Node];
         var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") });
         var old = declared.SetItem("requirableKeys", PropertyValues.Texts([Place.NodeLabel]));
