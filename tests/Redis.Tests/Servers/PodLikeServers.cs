@@ -26,6 +26,9 @@ internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
 
     public bool CanReachAnnounced => false;
 
+    /// <summary>How long it takes to open a tunnel.</summary>
+    public TimeSpan TunnelDelay { get; set; }
+
     /// <summary>Three servers that don't know each other yet.</summary>
     public static async Task<PodLikeServers> StartAsync(CancellationToken cancellationToken)
     {
@@ -58,8 +61,11 @@ internal sealed class PodLikeServers : IMemberConnector, IAsyncDisposable
             ], cancellationToken)));
     }
 
-    public ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken) =>
-        new DirectConnector().ConnectAsync(Real(member), cancellationToken);
+    public async ValueTask<Stream> ConnectAsync(Member member, CancellationToken cancellationToken)
+    {
+        await Task.Delay(TunnelDelay, cancellationToken);
+        return await new DirectConnector().ConnectAsync(Real(member), cancellationToken);
+    }
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) => new("127.0.0.1");
 

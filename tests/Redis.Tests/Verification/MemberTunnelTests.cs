@@ -49,6 +49,21 @@ public sealed class MemberTunnelTests : IDisposable
         Assert.Equal(3, shards);
     }
 
+    /// <summary>By default, the client starts over with a connection that has taken about three seconds.</summary>
+    [Fact]
+    public async Task VerifyAsync_TunnelsOpenSlowlyButInTime_WritesAndReadsOnEveryShard()
+    {
+        await using var pods = await PodLikeServers.StartAsync(_deadline.Token);
+        var access = new ClusterAccess { ConnectTimeout = TimeSpan.FromSeconds(30) };
+        await using var connections = new ClusterConnections(pods, access);
+        await new ClusterFormer(connections, pods.Desired).FormAsync(_deadline.Token);
+        pods.TunnelDelay = TimeSpan.FromSeconds(8);
+
+        var report = await new ClusterVerifier(connections, pods.Desired).VerifyAsync(_deadline.Token);
+
+        Assert.Equal(3, report.ShardsWritten);
+    }
+
     [Fact]
     public async Task RunAsync_AMemberDoesNotAnswer_SaysWhichAtTheDeadlineAndLeavesNoClient()
     {

@@ -22,13 +22,13 @@ internal sealed class ClientCheck(
     /// </summary>
     private static readonly CommandMap s_withoutSubscribe = CommandMap.Create(["SUBSCRIBE"], available: false);
 
-    /// <summary>The timeout for a connection, and for the commands with one key.</summary>
+    /// <summary>The timeout for the commands with one key, and for the client's start.</summary>
     private static readonly TimeSpan s_useTimeout = TimeSpan.FromSeconds(5);
 
     public async Task<int> RunAsync(ObservedCluster observed, CancellationToken cancellationToken)
     {
-        var wait = new Wait("a client to use every shard", options.ClientTimeout, options.Poll, connections.Time);
         using var client = await ConnectAsync(observed, cancellationToken);
+        var wait = new Wait("a client to use every shard", options.ClientTimeout, options.Poll, connections.Time);
         try
         {
             var database = client.GetDatabase();
@@ -48,8 +48,12 @@ internal sealed class ClientCheck(
     private async Task<ConnectionMultiplexer> ConnectAsync(
         ObservedCluster observed, CancellationToken cancellationToken)
     {
+        // The client gives up a connection that is still opening when its retry policy allows the next attempt. With
+        // the default policy, a tunnel that takes three seconds would never open.
+        var timeToOpen = connections.Access.ConnectTimeout + TimeSpan.FromSeconds(1);
         var configuration = new ConfigurationOptions
         {
+            ReconnectRetryPolicy = new LinearRetry((int)timeToOpen.TotalMilliseconds),
             AbortOnConnectFail = false,
             ConnectTimeout = (int)s_useTimeout.TotalMilliseconds,
             SyncTimeout = (int)s_useTimeout.TotalMilliseconds,
