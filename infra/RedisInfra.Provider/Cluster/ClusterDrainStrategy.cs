@@ -76,9 +76,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         await AbsentMembers.RefuseResizeAsync(environment, change, cancellationToken);
         if (change.IsNew)
             await RefuseUndeclaredAsync(change, preview: false, cancellationToken);
+
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         if (RequestOf(change) is not { } request)
         {
-            await CloseSlotsAsync(change, cancellationToken);
+            await CloseSlotsAsync(change, linked.Token);
             return;
         }
 
@@ -86,7 +88,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var staying = old.Spec.Pods.Intersect(change.Inputs.Spec.Pods).ToHashSet();
         await new MoveGuard(environment, log, change, old).RunAsync(
             staying, stop => DrainAsync(change, old, request, stop),
-            "Slots that have moved stay at their new masters, and no pod was removed.", cancellationToken);
+            "Slots that have moved stay at their new masters, and no pod was removed.", linked.Token);
     }
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
@@ -121,18 +123,19 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var before = change.OldInputs with { Access = change.Inputs.Access };
         if (!await HasOpenSlotsAsync(before, cancellationToken))
             return;
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var session = await TopologySession.OpenAsync(environment, before, Timeouts.Update, linked.Token);
+        await using var session = await TopologySession.OpenAsync(
+            environment, before, Timeouts.Update, cancellationToken);
         try
         {
             var options = MoveLine.Options(log, change);
             var after = await StoppedMove.FinishAsync(
-                session.Connections, before.Spec.Desired, dead: [], options, linked.Token);
+                session.Connections, before.Spec.Desired, dead: [], options, cancellationToken);
             if (after is not null)
                 ExpectInTopology(change.Urn, before, after);
         }
         catch (Exception exception)
-            when (exception is MoveStoppedException or DiagnosticException && !linked.IsCancellationRequested)
+            when (exception is MoveStoppedException or DiagnosticException
+                && !cancellationToken.IsCancellationRequested)
         {
             await log.WarnAsync(change.Urn, exception.Message);
         }

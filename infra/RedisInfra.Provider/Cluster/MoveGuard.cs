@@ -29,15 +29,14 @@ internal sealed class MoveGuard(
         IReadOnlySet<string> needed, Func<CancellationToken, Task> step, string state,
         CancellationToken cancellationToken)
     {
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         try
         {
             await NodeCheck.For(environment, change.Inputs)
-                .GuardAsync(pod => needed.Contains(pod.Name), step, () => state, linked.Token);
+                .GuardAsync(pod => needed.Contains(pod.Name), step, () => state, cancellationToken);
         }
-        catch (Exception exception) when (MayLeaveOpenSlots(exception) && !linked.IsCancellationRequested)
+        catch (Exception exception) when (MayLeaveOpenSlots(exception) && !cancellationToken.IsCancellationRequested)
         {
-            await TryFinishOpenSlotsAsync(linked.Token);
+            await TryFinishOpenSlotsAsync(cancellationToken);
             throw;
         }
     }
