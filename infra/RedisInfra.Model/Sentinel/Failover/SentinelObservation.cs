@@ -42,8 +42,7 @@ public sealed record SentinelObservation(
     public Term LatestTerm => HasElectionAfterSwitchover() ? LatestSentinelTerm : HighestTerm;
 
     /// <summary>The master of the latest term; null unless it answers as a master.</summary>
-    public MemberReport? Master =>
-        RunningMembers.FirstOrDefault(member => member.IsMaster && member.Host == LatestTerm.Master);
+    public MemberReport? Master => FindRunning(LatestTerm.Master) is { IsMaster: true } master ? master : null;
 
     /// <summary>Whether the server of every declared member answers.</summary>
     public bool IsComplete => DeclaredMembers.All(host => RunningMembers.Any(member => member.Host == host));
@@ -134,6 +133,8 @@ public sealed record SentinelObservation(
     public Term NextTerm(string master, DateTimeOffset now) =>
         new(Math.Max(HighestTerm.Number + 1, now.ToUnixTimeSeconds()), master);
 
+    private MemberReport? FindRunning(string? host) => RunningMembers.FirstOrDefault(member => member.Host == host);
+
     /// <summary>
     /// Whether the new master of a switchover was cut off before any Sentinel knew its term, and the Sentinels have
     /// elected another member since. Sentinels only add 1 to the term that they know, so the election has the lower
@@ -142,7 +143,7 @@ public sealed record SentinelObservation(
     private bool HasElectionAfterSwitchover()
     {
         var election = LatestSentinelTerm;
-        var elected = RunningMembers.FirstOrDefault(member => member.Host == election.Master);
+        var elected = FindRunning(election.Master);
         if (elected is not { IsMaster: true, HasJoined: true, Contents: Contents.Keys })
             return false;
 
