@@ -38,7 +38,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         if (Read(request.NewInputs) is not { } inputs)
             yield break;
         await using var session = await TopologySession.OpenAsync(
-            environment, inputs, Timeouts.Preview, cancellationToken);
+            environment, inputs, Timeouts.Read, cancellationToken);
         var spreading = new MasterSpreading(environment, log, request.Urn, inputs);
         while (true)
         {

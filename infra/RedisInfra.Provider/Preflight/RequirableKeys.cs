@@ -30,7 +30,7 @@ internal static class RequirableKeys
 
         // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
         var keys = await environment.AskAsync(
-            Timeouts.Preview,
+            Timeouts.Read,
             async deadline =>
             {
                 await using var objects = await environment.OpenObjects(settings, deadline);

@@ -30,7 +30,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         SentinelInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var session = await SentinelSession.OpenAsync(
-            environment, inputs, [], Timeouts.Preview, cancellationToken);
+            environment, inputs, [], Timeouts.Read, cancellationToken);
         while (true)
         {
             var observed = await session.ObserveAsync(inputs.Spec, null, cancellationToken);

@@ -11,9 +11,10 @@ namespace RedisInfra.Provider.Shared;
 internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>
-    /// The time for the servers to agree. Right after a failover, some servers don't know the new master yet.
+    /// The time for the servers to agree. After a failover, a member of a cluster may need 7.5 s, which is half of
+    /// the default cluster-node-timeout, to learn of the new master.
     /// </summary>
-    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     public async Task<bool> RunAsync(

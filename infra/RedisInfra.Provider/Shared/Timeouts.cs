@@ -4,9 +4,9 @@ namespace RedisInfra.Provider.Shared;
 internal static class Timeouts
 {
     /// <summary>For one connection or command while something is created or changed.</summary>
-    public static readonly TimeSpan Update = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan Update = TimeSpan.FromSeconds(10);
 
-    /// <summary>For one connection or command of a refresh, which only reads.</summary>
+    /// <summary>For one connection or command that only reads, as in a refresh or a search for drift.</summary>
     public static readonly TimeSpan Read = TimeSpan.FromSeconds(10);
 
     /// <summary>For a whole preview, so that nobody waits for a cluster that doesn't exist.</summary>

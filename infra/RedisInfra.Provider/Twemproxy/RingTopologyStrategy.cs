@@ -24,7 +24,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
         RingInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await using var session = await RingSession.OpenAsync(
-            environment, inputs, inputs, inputs.Access, Timeouts.Preview, cancellationToken);
+            environment, inputs, inputs, inputs.Access, Timeouts.Read, cancellationToken);
         if (await RingWork.UncheckedShardsAsync(session, inputs, cancellationToken) is [_, ..] notChecked)
             yield return Drift.Unknown(notChecked);
         else

@@ -74,7 +74,7 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     {
         await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var resizer = new EnsembleResizer(
-            Access(pods, inputs.Access.Password, Timeouts.Preview), inputs.Where);
+            Access(pods, inputs.Access.Password, Timeouts.Read), inputs.Where);
         while (true)
         {
             var view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
