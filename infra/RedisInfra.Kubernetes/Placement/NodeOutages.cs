@@ -19,6 +19,9 @@ public sealed class NodeOutages
     /// <summary>A kubelet that refuses a tunnel does so sooner. A later failure has happened on the way.</summary>
     private static readonly TimeSpan s_stallDelay = TimeSpan.FromSeconds(2);
 
+    /// <summary>A caller that gives up sooner may only have a short deadline, or a slow link.</summary>
+    private static readonly TimeSpan s_hangDelay = TimeSpan.FromSeconds(8);
+
     /// <summary>After this time a failed tunnel is tried again, because the node may have returned.</summary>
     private static readonly TimeSpan s_failureLifetime = TimeSpan.FromSeconds(10);
 
@@ -71,7 +74,8 @@ public sealed class NodeOutages
         {
             await ended.CancelAsync();
             var absent = await checking;
-            var hasStalled = _client.Time.GetElapsedTime(start) >= s_stallDelay;
+            var suspiciousDelay = cancellationToken.IsCancellationRequested ? s_hangDelay : s_stallDelay;
+            var hasStalled = _client.Time.GetElapsedTime(start) >= suspiciousDelay;
             if (absent is null || (!absent.IsConfirmed && !hasStalled))
                 throw;
 

@@ -17,8 +17,8 @@ internal sealed class FakeServer(Func<HttpRequestMessage, int, (HttpStatusCode S
 
     public List<string> Asked { get; } = [];
 
-    public KubeClient Client() => new(
-        this, new KubeContext("test", "here", "https://server:6443"), TimeProvider.System);
+    public KubeClient Client(TimeProvider? time = null) => new(
+        this, new KubeContext("test", "here", "https://server:6443"), time ?? TimeProvider.System);
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)

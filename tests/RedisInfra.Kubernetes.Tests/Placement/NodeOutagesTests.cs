@@ -141,6 +141,30 @@ public sealed class NodeOutagesTests
     }
 
     [Fact]
+    public async Task OpenTunnel_ACallerHasGivenUpEarly_OpensForTheNextCaller()
+    {
+        _pod = Pod(ready: "True", containersReady: "True");
+        var time = new ManualTime();
+        await using var client = Server().Client(time);
+        using var deadline = new CancellationTokenSource();
+        async Task<Stream> OpenSlowlyAsync(CancellationToken cancellationToken)
+        {
+            // After a second, the pod's node is checked.
+            await Task.Delay(TimeSpan.FromSeconds(1.5), cancellationToken);
+            time.Seconds = 5;
+            await deadline.CancelAsync();
+            throw new OperationCanceledException(cancellationToken);
+        }
+
+        await Assert.ThrowsAsync<OperationCanceledException>(
+            () => client.Outages.OpenTunnelAsync("prod", "cache-0", OpenSlowlyAsync, deadline.Token));
+        var tunnel = await client.Outages.OpenTunnelAsync(
+            "prod", "cache-0", _ => Task.FromResult(Stream.Null), CancellationToken.None);
+
+        Assert.Same(Stream.Null, tunnel);
+    }
+
+    [Fact]
     public async Task OpenTunnel_UnreadyNodeStillAnswers_Opens()
     {
         await using var client = Server().Client();
@@ -204,5 +228,15 @@ public sealed class NodeOutagesTests
             _ => _pod,
         };
         return (HttpStatusCode.OK, body);
+    }
+
+    /// <summary>A clock whose timers are real, but whose timestamps only change when the test says so.</summary>
+    private sealed class ManualTime : TimeProvider
+    {
+        public long Seconds { get; set; }
+
+        public override long TimestampFrequency => 1;
+
+        public override long GetTimestamp() => Seconds;
     }
 }
