@@ -12,6 +12,12 @@ namespace RedisInfra.Admin.Placement;
 /// <param name="unfit">The names of the members that must not be promoted, for example on a cordoned node.</param>
 public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Place> places, IReadOnlySet<string> unfit)
 {
+    /// <summary>
+    /// Redis gives a switchover up after 5 s. A master that has voted for it only votes again after twice the
+    /// cluster-node-timeout, so by default the third attempt may be the first that can succeed.
+    /// </summary>
+    private const int MaxAttempts = 3;
+
     /// <summary>The switchovers that remove single points of failure. Nothing is changed.</summary>
     /// <exception cref="RedisConnectionException">An observed member doesn't answer any more.</exception>
     /// <exception cref="RedisErrorException">A member refuses a question.</exception>
@@ -31,8 +37,8 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
     }
 
     /// <summary>
-    /// Makes the switchovers one after another, and stops at the first failure, because later switchovers may need the
-    /// room that it should have made.
+    /// Makes the switchovers one after another. The rest is planned again if a switchover times out, because later
+    /// switchovers may need the room that it should have made. Any other failure ends the run.
     /// </summary>
     /// <param name="observed">The observation from which the switchovers were planned.</param>
     /// <param name="done">Receives each switchover that has succeeded.</param>
@@ -44,10 +50,28 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
         CancellationToken cancellationToken)
     {
         await using var switcher = new MasterSwitcher(nodes, where, observed);
-        foreach (var step in plan)
+        var members = observed.Live.Select(view => view.Member).ToList();
+        for (var attempt = 1; ; attempt++)
         {
-            await switcher.SwitchOverAsync(step.Master.Name, step.Replica.Name, cancellationToken);
-            done(step);
+            try
+            {
+                foreach (var step in plan)
+                {
+                    await switcher.SwitchOverAsync(step.Master.Name, step.Replica.Name, cancellationToken);
+                    done(step);
+                }
+
+                return;
+            }
+            catch (TimeoutException) when (attempt < MaxAttempts)
+            {
+                var now = await nodes.ObserveAsync(members, cancellationToken);
+                if (now.Unreachable.Any())
+                    throw;
+                plan = await PlanAsync(now, cancellationToken);
+                if (!plan.Any())
+                    throw; // The replica may be unfit now, and then the masters aren't spread.
+            }
         }
     }
 

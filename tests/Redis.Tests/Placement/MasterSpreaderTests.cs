@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Redis.Tests.Agents;
 using Redis.Tests.ClusterMembers;
+using Redis.Tests.Ring;
 using RedisInfra.Admin.Cluster.Verification;
 using RedisInfra.Admin.Placement;
 using RedisInfra.Admin.Servers;
@@ -38,6 +39,20 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Run_TheFirstSwitchoverTimesOut_TriesAgain()
+    {
+        var plan = await PlanAsync();
+        var nodes = new AlteredNodes(
+            _pods.Connections, command => command.Name == "CLUSTER FAILOVER", () => throw new TimeoutException());
+
+        await Spreader(nodes).RunAsync("cache", _observed, plan, _ => { }, _pods.Deadline);
+
+        Assert.True(nodes.IsDone);
+        Assert.Empty(await PlanAsync());
+        await _pods.HasAllAsync();
+    }
+
+    [Fact]
     public async Task Run_ReplicaIsFlushedAfterThePlan_DoesNotPromoteIt()
     {
         var plan = await PlanAsync();
@@ -67,8 +82,8 @@ public sealed class MasterSpreaderTests : IAsyncLifetime
         Assert.True(await _pods.IsMasterAsync(_pods.Of(1, 0)));
     }
 
-    private MasterSpreader Spreader() => new(
-        _pods.Connections,
+    private MasterSpreader Spreader(INodes? nodes = null) => new(
+        nodes ?? _pods.Connections,
         _pods.Desired.Members.Zip(s_nodes).ToDictionary(pair => pair.First.Name, pair => new Place(pair.Second, null)),
         unfit: new HashSet<string>());
 
