@@ -81,7 +81,6 @@ public sealed class NfsClusterTests : ProjectFixture
         spread: preferred
         storage: { nfs: { server: 10.250.0.2, path: /export/{{_folder}}, exportPerMember: true, size: 100Mi } }
         persistence: { appendOnly: everysec, snapshots: true }
-        nodeTimeout: 5s
         resources: { cpu: 20m, memory: 128Mi }
         """);
 

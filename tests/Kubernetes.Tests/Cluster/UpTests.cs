@@ -73,6 +73,7 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     public async Task Status_ShowsEveryMember()
     {
         await Cluster.IsWholeAsync(Poll.Healing);
+        await Project.WaitUntilHealthyAsync();
         (await Project.RunAsync("status")).Succeeded().Says([.. LiveCluster.Pods, "16384 of 16384 slots", "master"]);
         var json = JsonNode.Parse((await Project.RunAsync("status", "--json")).Succeeded().Output)!;
         Assert.True((bool)json["ok"]!);

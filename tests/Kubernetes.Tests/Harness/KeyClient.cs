@@ -39,11 +39,14 @@ internal sealed class KeyClient(LiveCluster cluster) : IAsyncDisposable
         }
     }
 
-    private async Task<RespValue> AskAsync(string address, string[] command)
+    private Task<RespValue> AskAsync(string address, string[] command) => LiveCluster.RetryAsync(async () =>
     {
-        if (!_open.TryGetValue(address, out var connection))
+        var connection = _open.GetValueOrDefault(address);
+        if (connection is { IsOpen: false })
+            await connection.DisposeAsync();
+        if (connection is not { IsOpen: true })
             _open[address] = connection = await cluster.ConnectAsync(address);
 
         return await connection.ExecuteAsync(RespCommand.Create(command));
-    }
+    });
 }

@@ -80,14 +80,18 @@ internal sealed class LiveCluster(CliProject project, string name = CliProject.D
         (await ReplyAsync(address, command)).Text;
 
     /// <summary>The same as it came.</summary>
-    public async Task<RespValue> ReplyAsync(string address, params string[] command)
+    public Task<RespValue> ReplyAsync(string address, params string[] command) =>
+        RetryAsync(() => AskOnceAsync(address, command));
+
+    /// <summary>Repeats a request for a while if its answer doesn't come in time.</summary>
+    public static async Task<RespValue> RetryAsync(Func<Task<RespValue>> request)
     {
         var start = Stopwatch.GetTimestamp();
         while (true)
         {
             try
             {
-                return await AskOnceAsync(address, command);
+                return await request();
             }
             catch (RedisConnectionException) when (Stopwatch.GetElapsedTime(start) < s_answerWithin)
             {
