@@ -18,7 +18,7 @@ internal sealed partial class CliProject : IAsyncDisposable
     public const string Resources = "34";
 
     /// <summary>Ends a command that hangs. A large stack on a busy machine may also wait for new images.</summary>
-    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
     private readonly string _folder = Directory.CreateTempSubdirectory("redisinfra-e2e-").FullName;
     private readonly LabNamespace _namespace = new();
     private KubeClient _api = null!;

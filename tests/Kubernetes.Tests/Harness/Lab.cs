@@ -16,8 +16,8 @@ public static class Lab
     /// <summary>The address of the first node, for node ports.</summary>
     public const string NodeAddress = "10.250.0.11";
 
-    /// <summary>Below the 17 min after which a run counts as hanging (TestRunner).</summary>
-    public const int TestTimeoutMs = 960_000;
+    /// <summary>Below the 25 min after which a run counts as hanging (DotNetTest.HangLimit).</summary>
+    public const int TestTimeoutMs = 1_440_000;
     private const int Tries = 5;
 
     /// <summary>What an API server or its etcd says when the machine keeps them waiting.</summary>

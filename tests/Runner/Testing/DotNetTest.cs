@@ -7,7 +7,7 @@ namespace RedisInfra.Runner.Testing;
 internal sealed partial class DotNetTest(string root, TestPlan plan)
 {
     /// <summary>If no test starts or ends for this long, a test hangs: the run is ended, and names it.</summary>
-    private const string HangLimit = "17m", SoakHangLimit = "90m";
+    private const string HangLimit = "25m", SoakHangLimit = "90m";
 
     /// <summary>The end of the output says why a run was aborted.</summary>
     private const int LastLines = 25;
