@@ -126,6 +126,7 @@ template:
       - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
       - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
       - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
       - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
@@ -624,6 +625,7 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
@@ -772,6 +774,7 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
@@ -920,6 +923,7 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
         - {name: POD_HOST, value: $(POD_NAME).cache-nodes.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: NODE_NAME, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}

@@ -98,6 +98,7 @@ template:
       - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
       - {name: OWNED_FOLDERS, value: /data}
       - {name: MEMBER, value: $(POD_NAME)}
       - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}
@@ -404,6 +405,7 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
         - {name: OWNED_FOLDERS, value: /data}
         - {name: MEMBER, value: $(POD_NAME)}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: metadata.namespace}}}

@@ -84,6 +84,7 @@ template:
       - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
       - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
       - {name: MALLOC_ARENA_MAX, value: "1"}
+      - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
       - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
       - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
       - {name: OWNED_FOLDERS, value: '/data:/log'}
@@ -407,6 +408,7 @@ spec:
         - {name: DOTNET_JitHostMaxSlabCache, value: "0"}
         - {name: DOTNET_PROCESSOR_COUNT, value: "1"}
         - {name: MALLOC_ARENA_MAX, value: "1"}
+        - {name: MALLOC_TRIM_THRESHOLD_, value: "32768"}
         - {name: POD_HOST, value: $(POD_NAME).zk-servers.default.svc.cluster.local}
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: OWNED_FOLDERS, value: '/data:/log'}
