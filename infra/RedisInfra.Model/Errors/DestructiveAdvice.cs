@@ -33,7 +33,7 @@ public static class DestructiveAdvice
         otherwise: $"It isn't known whether the last copy of some keys is on {member}. Check that with DBSIZE and "
             + $"INFO replication: see {Guide}#reset-a-member");
 
-    /// <summary>Advice for a member whose volume is in the way, for example because its node is gone.</summary>
+    /// <summary>Advice for a member whose volume is in the way.</summary>
     /// <param name="member">The member, or a phrase for several.</param>
     /// <param name="evidence">What shows that the data on its volume isn't needed.</param>
     public static string DeleteVolume(string member, Evidence evidence) => Choose(
@@ -41,6 +41,13 @@ public static class DestructiveAdvice
         step: $"Delete the PVC and the pod of {member}",
         otherwise: $"It isn't known whether the volume of {member} has the last copy of some data. Check its pod and "
             + $"its node with kubectl get pods -o wide: see {Guide}#replace-a-lost-volume");
+
+    /// <summary>Advice for an absent member that others wait for. Its node may only be off for a while.</summary>
+    /// <param name="member">The member, or a phrase for it.</param>
+    public static string GiveUpAbsentMember(string member) =>
+        $"If the node of {member} is down, bring it back, which loses nothing: kubectl get pods -o wide names the "
+        + "node. The member's volume may have the last copy of some data. Only if the node or its disk is gone for "
+        + $"good, see {Guide}#replace-a-lost-volume";
 
     /// <summary>Advice for members that share a node or zone which their volumes can't leave.</summary>
     public static string ReplacePinnedVolume() =>

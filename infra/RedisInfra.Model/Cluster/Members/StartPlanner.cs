@@ -192,7 +192,7 @@ public static class StartPlanner
             return new(NodeStep.Start, "no replica has more data");
 
         var reason = $"this master lacks data and waits for a replica to take over: {string.Join(' ', awaited)}";
-        var advice = DestructiveAdvice.DeleteVolume("that replica", Evidence.None);
+        var advice = DestructiveAdvice.GiveUpAbsentMember("that replica");
         return Wait(input.IsElectionOver ? $"{reason}. {advice}" : reason);
     }
 

@@ -22,11 +22,11 @@ internal static class MasterElection
     private const int FenceMarginSeconds = 5;
 
     private const string NoQuorum = "no master answers, and not all members do. Most Sentinels are "
-        + "unreachable too, so the master may still take writes. If their machines are off, run redisinfra failover "
-        + "NAME --lost";
+        + "unreachable too, so the master may still take writes. Bring the unreachable pods or their network back. "
+        + "Only if their machines are off, run redisinfra failover NAME --lost";
 
     private static readonly string s_missing = "no master answers, and not all members do. One that loads or is away "
-        + $"may have newer data. {DestructiveAdvice.DeleteVolume("that member", Evidence.None)}";
+        + $"may have newer data. {DestructiveAdvice.GiveUpAbsentMember("that member")}";
 
     /// <summary>The next step of a replica.</summary>
     public static MemberDecision Next(MemberInput input)

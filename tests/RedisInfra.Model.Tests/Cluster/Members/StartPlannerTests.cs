@@ -59,6 +59,11 @@ public sealed partial class StartPlannerTests
         Assert.Equal(step, Next(new SavedData.Snapshot(offset), null, seconds).Step);
 
     [Fact]
+    public void AbsentReplica_IsAwaited_AndItsVolumeIsOnlyGivenUpWithItsNode() => Assert.Matches(
+        "bring it back.*Only if the node or its disk is gone for good, see [^ ]*#replace-a-lost-volume$",
+        Next(new SavedData.None(), null, seconds: 3600).Reason);
+
+    [Fact]
     public void NameOfTheReplica_LeadsToAnotherMember_IsNoAnswer() =>
         Assert.Equal(NodeStep.Wait, Next(new SavedData.None(), Report("o", "")).Step);
 
