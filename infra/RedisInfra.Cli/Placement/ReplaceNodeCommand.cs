@@ -37,6 +37,19 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
         return command;
     }
 
+    /// <summary>The lines that the user reads before the questions.</summary>
+    public static IEnumerable<string> DescribePlan(string node, IReadOnlyList<ReplacedPod> steps)
+    {
+        foreach (var step in steps)
+            yield return Describe(step);
+        if (steps.Any(step => !step.Pvcs.IsEmpty))
+        {
+            yield return "The new volumes stay on the nodes that their pods get now. "
+                + $"Add a node in place of {node} first. Otherwise, the failure of one more node may stop the "
+                + "deployment.";
+        }
+    }
+
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var records = await StateReader.ReadAsync(
@@ -81,19 +94,9 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
             return true;
         }
 
-        foreach (var plan in shown)
-        {
-            foreach (var pod in plan.Pods)
-                console.WriteLine(Describe(pod));
-        }
-
         var steps = shown.SelectMany(plan => plan.Pods).ToList();
-        if (steps.Any(step => !step.Pvcs.IsEmpty))
-        {
-            console.WriteLine(
-                $"The new volumes stay on the nodes that their pods get now. Add a node in place of {node} first. "
-                + "Otherwise, the failure of one more node may stop the deployment.");
-        }
+        foreach (var line in DescribePlan(node, steps))
+            console.WriteLine(line);
 
         var unaccepted = steps.Where(step => step.MayBeLastCopy).Select(step => step.Pod.Name).Except(givenUp).ToList();
         if (unaccepted.Count > 0)

@@ -30,6 +30,24 @@ public class NodeCommandTests
     public void Completion_BeginningOfAWord_OffersTheWord(string line, string word) => Assert.Contains(
         Root.Create(Terminal.Plain(TextWriter.Null)).Parse(line).GetCompletions(), item => item.Label == word);
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void DescribePlan_Always_AsksForANewNodeOnlyIfAVolumeIsReplaced(bool replacesVolume)
+    {
+        var labels = new Dictionary<string, string>();
+        ReplacedPod[] steps =
+        [
+            new(new("proxy-0", "1", labels), []),
+            new(new("cache-0", "2", labels), replacesVolume ? ["data-cache-0"] : []),
+        ];
+
+        var lines = ReplaceNodeCommand.DescribePlan("node-b", steps).ToList();
+
+        Assert.Equal(replacesVolume ? 3 : 2, lines.Count);
+        Assert.Equal(replacesVolume, lines[^1].Contains("Add a node in place of node-b first"));
+    }
+
     [Fact]
     public async Task RequireOff_YesAlone_ConfirmsNoMachine()
     {

@@ -33,6 +33,18 @@ public sealed class ClusterRecoveryTests
         Assert.Equal("0-5000", $"{plan.Unserved}");
     }
 
+    [Theory]
+    [InlineData(40, "for at least 40.0 s")]
+    [InlineData(-1, "or stepped down as a master, so it may lack any number of writes")]
+    public void Plan_ReplicaIsPromoted_SaysHowOldItsDataIsOrWarns(int linkDownSeconds, string ending)
+    {
+        var link = $"master_link_down_since_seconds:{linkDownSeconds}";
+
+        var plan = Plan(new Scene { Down = [.. s_lost], Changes = { ["c-0-1"] = link, ["c-0-2"] = link } });
+
+        Assert.EndsWith(ending, $"{plan.Promotions[0].Facts}");
+    }
+
     [Fact]
     public void Plan_ShardWasEmpty_PromotesAReplicaAndSaysThatItIsEmpty()
     {
