@@ -41,6 +41,17 @@ internal sealed class SentinelSupervisor : RedisSupervisor
         return Task.FromResult(new HttpReply(code, $"{address}"));
     }
 
+    protected override async Task<HealthReport> CheckHealthAsync()
+    {
+        var report = await base.CheckHealthAsync();
+        // The file doesn't exist until the first start of the Sentinel, and the pod isn't ready until then.
+        if (Pod.Files.Read(Pod.PathOf(PodLayout.SentinelConfig)) is not { } current)
+            return report;
+
+        var renamed = SentinelConfiguration.RenamedCommands(Files.Config, current);
+        return renamed.Count == 0 ? report : report with { RenamedCommands = string.Join(", ", renamed) };
+    }
+
     protected override async Task<TimeSpan> StepAsync()
     {
         switch (await Server.ObserveAsync())

@@ -258,6 +258,13 @@ public static class HealthErrors
         Cause: "A failover, or a restart of the master's pod, would replace the master's keys by the replica's.",
         Remedy: "Find out which of the two is right before the master restarts: see docs/how-to/delete-data.md.");
 
+    public static readonly DiagnosticDescriptor CommandsRenamed = new(
+        "RI4954",
+        Text: "The option rename-command of a Sentinel was changed by hand.",
+        Cause: "That Sentinel may be unable to promote a replica, and up doesn't revert the option.",
+        Remedy: "Restart the pods of these Sentinels one at a time, and wait until each is ready again. A Sentinel "
+            + "stores no data, and starts with its declared options.");
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

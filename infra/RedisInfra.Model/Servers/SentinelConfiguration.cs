@@ -41,4 +41,26 @@ public static class SentinelConfiguration
         ];
         return string.Join('\n', lines);
     }
+
+    /// <summary>
+    /// The commands that a Sentinel sends under other names than the declared ones. No reply of a Sentinel lists them,
+    /// but SENTINEL SET writes them into its file at once.
+    /// </summary>
+    /// <param name="declared">The pod's sentinel.conf.</param>
+    /// <param name="current">The content of <see cref="PodLayout.SentinelConfig"/>.</param>
+    public static IReadOnlyList<string> RenamedCommands(string declared, string current)
+    {
+        var differences = Renames(declared);
+        differences.SymmetricExceptWith(Renames(current));
+        return [.. differences.Select(rename => rename.Command).Distinct().Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>Redis writes these names without quoting them, so its parser's rules don't apply.</summary>
+    private static HashSet<(string Command, string Name)> Renames(string config) =>
+    [
+        .. from line in config.ToUpperInvariant().Split('\n')
+           let words = line.Split(' ', 5, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+           where words is ["SENTINEL", "RENAME-COMMAND", _, _, _]
+           select (words[3], words[4]),
+    ];
 }

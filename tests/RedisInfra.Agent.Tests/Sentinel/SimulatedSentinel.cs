@@ -113,6 +113,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
 
     protected override RespValue? ExecuteOwn(string[] words) => words switch
     {
+        ["PING"] => Replies.Ok,
         ["SENTINEL", "MYID"] => RespValue.Bulk(Host),
         ["SENTINEL", "CONFIG", "GET", "announce-ip"] => Replies.Texts("announce-ip", Host),
         ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", _] => Replies.Texts(Term.Master, $"{PodLayout.ServerPort}"),

@@ -44,6 +44,10 @@ public sealed class CauseTests
         new HealthReport { RecentKills = 1, LastKill = "was killed for lack of memory" }, "RI4950 AtRisk", "memory");
 
     [Fact]
+    public void Evaluate_SentinelHasRenamedCommands_IsAtRisk() =>
+        AssertReport(new HealthReport { RenamedCommands = "SLAVEOF" }, "RI4954 AtRisk", "SLAVEOF");
+
+    [Fact]
     public void Evaluate_DiskIsFull_IsTheOnlyFinding() => AssertReport(
         new HealthReport { Info = "aof_last_write_status:err", WriteError = "MISCONF", Disk = new(1 << 30, 0) },
         "RI4942 Failing", "MISCONF");

@@ -83,6 +83,9 @@ internal static class ServerRules
                 + $"{health.LastKill}.");
         }
 
+        if (health.RenamedCommands is { } commands)
+            yield return Risk(HealthErrors.CommandsRenamed, $"The Sentinel's rename-command differs for {commands}.");
+
         if (info is null)
             yield break;
         foreach (var finding in FindRisksInInfo(pod.Name, health, info))
