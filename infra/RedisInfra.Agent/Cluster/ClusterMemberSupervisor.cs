@@ -80,6 +80,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
     {
         MinReplicas = MinReplicas,
+        StalePromotionAt = _elections.StalePromotionAt,
         IsStopped = _state.StoppedAt is not null,
         IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
     };

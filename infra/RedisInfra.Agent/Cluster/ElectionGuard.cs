@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
@@ -13,6 +14,11 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
 
     /// <summary>The delay as the server's settings have it; null if they haven't been checked.</summary>
     private ElectionDelay? _delay;
+
+    private StalePromotion _promotion = StalePromotion.None;
+
+    /// <inheritdoc cref="HealthReport.StalePromotionAt"/>
+    public DateTimeOffset? StalePromotionAt => _promotion.Recent(_pod.Time.GetUtcNow());
 
     private long NowMs => _pod.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -33,8 +39,9 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         }
 
         _delay ??= await ReadDelayAsync();
-        var isCurrent =
-            replication.Text("role") == "master" || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
+        var isMaster = replication.Text("role") == "master";
+        var isCurrent = isMaster || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
+        WatchPromotion(isMaster, isCurrent);
         if (isCurrent && !_delay.IsOn)
         {
             _delay = ElectionDelay.None;
@@ -44,6 +51,16 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
             var next = _delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs);
             await ApplyAsync(next, isCurrent);
         }
+    }
+
+    private void WatchPromotion(bool isMaster, bool isCurrent)
+    {
+        var last = _promotion.At;
+        _promotion = isMaster
+            ? _promotion.AsMaster(_pod.Time.GetUtcNow())
+            : _promotion.AsReplica(isCurrent, delaysElection: _delay!.IsOn);
+        if (_promotion.At != last)
+            _pod.Log.Write("stale-promotion", "it has become the master, and may lack the writes since it was cut off");
     }
 
     private async Task<ElectionDelay> ReadDelayAsync()

@@ -265,6 +265,14 @@ public static class HealthErrors
         Remedy: "Restart the pods of these Sentinels one at a time, and wait until each is ready again. A Sentinel "
             + "stores no data, and starts with its declared options.");
 
+    public static readonly DiagnosticDescriptor StaleReplicaPromoted = new(
+        "RI4955",
+        Text: "A replica of a Redis Cluster was cut off, and became the master before it had caught up.",
+        Cause: "If its former master took writes after the cut, they are lost.",
+        Remedy: "Check your application's data from the time between the cut and the promotion. The cut began some "
+            + "seconds before the line delay-election in the log of the pod's container agent.",
+        Severity.Warning);
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

@@ -87,6 +87,25 @@ public sealed class StaleCopySimulationTests
     });
 
     [Theory]
+    [InlineData(0, false)]
+    [InlineData(30_000, true)]
+    public void Master_Dies_ItsSuccessorSaysWhetherItWasCutOff(int cutFor, bool isStale) =>
+        Seeds.AllPass(0, Count, seed =>
+        {
+            List<string> log = [];
+            var world = new ShardWorld(seed) { Trace = log.Add };
+            var master = CutReplicasOff(world, cutFor);
+            world.Pass(UnreadyAfter);
+            log.Clear();
+
+            master.Replace(downFor: 1_000_000);
+            world.Pass(cutFor + world.NodeTimeout + 15_000);
+
+            var report = $"agent of {world.Master!.Host}: stale-promotion";
+            Assert.Equal(isStale, log.Any(line => line.Contains(report)));
+        });
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void Master_ReturnsAfterAnElection_BecomesAReplica(bool missesScaleOut) => Seeds.AllPass(0, Count, seed =>

@@ -48,6 +48,10 @@ public sealed class CauseTests
         AssertReport(new HealthReport { RenamedCommands = "SLAVEOF" }, "RI4954 AtRisk", "SLAVEOF");
 
     [Fact]
+    public void Evaluate_StaleReplicaWasPromoted_IsANoteWithTheTime() => AssertReport(
+        new HealthReport { StalePromotionAt = DateTimeOffset.UnixEpoch }, "RI4955 Ok", "1970-01-01 00:00 UTC");
+
+    [Fact]
     public void Evaluate_DiskIsFull_IsTheOnlyFinding() => AssertReport(
         new HealthReport { Info = "aof_last_write_status:err", WriteError = "MISCONF", Disk = new(1 << 30, 0) },
         "RI4942 Failing", "MISCONF");

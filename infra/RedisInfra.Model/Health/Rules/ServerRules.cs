@@ -86,6 +86,14 @@ internal static class ServerRules
         if (health.RenamedCommands is { } commands)
             yield return Risk(HealthErrors.CommandsRenamed, $"The Sentinel's rename-command differs for {commands}.");
 
+        // This is only a note: the loss is over, and nothing that the user does would end the finding.
+        if (health.StalePromotionAt is { } promotedAt)
+        {
+            var text = $"The replica was cut off, and became the master on {PodRules.Format(promotedAt)} before it "
+                + "had caught up.";
+            yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.StaleReplicaPromoted, text);
+        }
+
         if (info is null)
             yield break;
         foreach (var finding in FindRisksInInfo(pod.Name, health, info))
