@@ -102,11 +102,11 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     /// </summary>
     private Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken) =>
         environment.AskAsync(
-            Timeouts.Preview,
+            Timeouts.Plan,
             async cancellationToken =>
             {
                 await using var session = await TopologySession.OpenAsync(
-                    environment, inputs, Timeouts.Preview, cancellationToken);
+                    environment, inputs, Timeouts.Read, cancellationToken);
                 var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
                 return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
             },
