@@ -37,6 +37,7 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
         {
             await PauseAsync(oldMaster, cancellationToken);
             await CatchUpAsync(oldMaster, candidates, cancellationToken);
+            await PauseAsync(oldMaster, cancellationToken);
 
             // Set in advance, because a request whose reply is lost may still start a failover.
             mayFailOver = true;
@@ -93,6 +94,7 @@ internal sealed class SentinelSwitchover(SentinelNodes nodes, SwitchoverOptions?
         var goal = (await SentinelReader.ReadServerAsync(nodes, oldMaster.Endpoint, cancellationToken)).Offset;
         var isCaughtUp = await TryUntilAsync(_options.CatchUp, async () =>
         {
+            await PauseAsync(oldMaster, cancellationToken);
             var now = await ReadAsync(candidates, cancellationToken);
             return now.All(HasCaughtUp);
         }, cancellationToken);

@@ -16,7 +16,7 @@ public sealed record SwitchoverOptions
 
     /// <summary>
     /// The longest pause of writes at the old master, in case this process is killed and doesn't end it; it is renewed
-    /// while waiting for a promotion. 30 s by default.
+    /// between all steps until the promotion. 30 s by default.
     /// </summary>
     public TimeSpan Pause { get; init; } = TimeSpan.FromSeconds(30);
 }
