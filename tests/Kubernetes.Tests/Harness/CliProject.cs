@@ -162,11 +162,13 @@ internal sealed partial class CliProject : IAsyncDisposable
     /// <summary>
     /// Waits until <c>status</c> finds nothing wrong. Each try is a process, so wait for the pods first.
     /// </summary>
-    public Task WaitUntilHealthyAsync()
+    /// <returns>The result of the last try.</returns>
+    public async Task<CliResult> WaitUntilHealthyAsync(params string[] options)
     {
         var status = new CliResult(1, "");
-        return Poll.UntilAsync(
-            async () => (status = await RunAsync("status")).HasHealed, Poll.Healing, () => status.Output);
+        await Poll.UntilAsync(
+            async () => (status = await RunAsync("status", options)).HasHealed, Poll.Healing, () => status.Output);
+        return status;
     }
 
     /// <summary>A value of one of the stack's outputs; null if there is none.</summary>
