@@ -50,7 +50,6 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
         CancellationToken cancellationToken)
     {
         await using var switcher = new MasterSwitcher(nodes, where, observed);
-        var members = observed.Live.Select(view => view.Member).ToList();
         for (var attempt = 1; ; attempt++)
         {
             try
@@ -65,14 +64,20 @@ public sealed class MasterSpreader(INodes nodes, IReadOnlyDictionary<string, Pla
             }
             catch (TimeoutException) when (attempt < MaxAttempts)
             {
-                var now = await nodes.ObserveAsync(members, cancellationToken);
-                if (now.Unreachable.Any())
-                    throw;
-                plan = await PlanAsync(now, cancellationToken);
+                plan = await PlanAgainAsync(observed, cancellationToken);
                 if (!plan.Any())
                     throw; // The replica may be unfit now, and then the masters aren't spread.
             }
         }
+    }
+
+    /// <returns>No switchovers if a member has become unreachable.</returns>
+    private async Task<ImmutableArray<PlannedSwitchover>> PlanAgainAsync(
+        ObservedCluster before, CancellationToken cancellationToken)
+    {
+        var members = before.Live.Select(view => view.Member).ToList();
+        var now = await nodes.ObserveAsync(members, cancellationToken);
+        return now.Unreachable.Any() ? [] : await PlanAsync(now, cancellationToken);
     }
 
     private async Task<RoleReport> ReadAsync(NodeView.Live view, CancellationToken cancellationToken)
