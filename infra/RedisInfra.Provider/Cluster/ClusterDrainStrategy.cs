@@ -28,10 +28,6 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 {
     private const string MovingData = "the slots and keys that move";
 
-    /// <summary>
-    /// A member may need half of the usual cluster-node-timeout to learn the new role of another member.
-    /// </summary>
-    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     protected override bool IsIdentifiedByName => true;
@@ -225,7 +221,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         TopologySession session, RemovalRequest request, CancellationToken cancellationToken)
     {
         var drainer = new ClusterDrainer(session.Connections, request);
-        var wait = new Wait("the members to agree", s_settleTimeout, s_pollInterval, environment.Time);
+        var wait = new Wait("the members to agree", Timeouts.Settle, s_pollInterval, environment.Time);
         while (true)
         {
             var plan = await drainer.PlanAsync(cancellationToken);

@@ -10,11 +10,6 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
 {
-    /// <summary>
-    /// The time for the servers to agree. After a failover, a member of a cluster may need 7.5 s, which is half of
-    /// the default cluster-node-timeout, to learn of the new master.
-    /// </summary>
-    private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
 
     public async Task<bool> RunAsync(
@@ -26,7 +21,7 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
     private async Task<bool> ObserveAsync(
         Urn urn, IAsyncEnumerable<Drift> observations, CancellationToken cancellationToken)
     {
-        var wait = new Wait("the servers to agree", s_settleTimeout, s_pollInterval, environment.Time);
+        var wait = new Wait("the servers to agree", Timeouts.Settle, s_pollInterval, environment.Time);
         await foreach (var drift in observations)
         {
             if (drift.HasWork is null && await wait.TryPauseAsync(cancellationToken))

@@ -15,6 +15,12 @@ internal static class Timeouts
     /// <summary>For a preview of an existing deployment, which may count keys slot by slot.</summary>
     public static readonly TimeSpan Plan = TimeSpan.FromSeconds(30);
 
+    /// <summary>
+    /// For the servers to agree. After a failover, a member of a cluster may need 7.5 s, which is half of the default
+    /// cluster-node-timeout, to learn of the new master.
+    /// </summary>
+    public static readonly TimeSpan Settle = TimeSpan.FromSeconds(10);
+
     /// <summary>For removing what a failed or interrupted creation has made.</summary>
     public static readonly TimeSpan Leftovers = TimeSpan.FromMinutes(2);
 }
