@@ -96,17 +96,13 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
     /// <summary>
     /// Whether a slot is open. Also false if a member is unreachable, which the Topology resource reports.
     /// </summary>
-    private Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken) =>
-        environment.AskAsync(
-            Timeouts.Plan,
-            async cancellationToken =>
-            {
-                await using var session = await TopologySession.OpenAsync(
-                    environment, inputs, Timeouts.Read, cancellationToken);
-                var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
-                return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
-            },
-            _ => Task.CompletedTask, cancellationToken);
+    private async Task<bool> HasOpenSlotsAsync(ClusterInputs inputs, CancellationToken cancellationToken)
+    {
+        await using var session = await TopologySession.OpenAsync(
+            environment, inputs, Timeouts.Read, cancellationToken);
+        var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
+        return !observed.Unreachable.Any() && OpenSlotPlan.IsOpen(observed);
+    }
 
     /// <summary>
     /// Finishes the open slots of an interrupted move before pods restart, because replicas don't know which slots are
@@ -117,7 +113,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         if (change.OldInputs is null)
             return;
         var before = change.OldInputs with { Access = change.Inputs.Access };
-        if (!await HasOpenSlotsAsync(before, cancellationToken))
+        var hasOpenSlots = await environment.AskAsync(
+            Timeouts.Plan, deadline => HasOpenSlotsAsync(before, deadline), _ => Task.CompletedTask, cancellationToken);
+        if (!hasOpenSlots)
             return;
         await using var session = await TopologySession.OpenAsync(
             environment, before, Timeouts.Update, cancellationToken);
