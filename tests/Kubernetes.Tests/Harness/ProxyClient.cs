@@ -10,6 +10,9 @@ internal sealed class ProxyClient(string address, int port, string password, str
     private const int Batch = 100;
     private RespConnection? _connection;
 
+    /// <summary>The CA and the host name that the certificate must have; null for plain text.</summary>
+    public (TlsSettings Settings, string Host)? Tls { get; init; }
+
     /// <summary>Writes KEY:0 to KEY:count-1 until every write is acknowledged.</summary>
     public async Task WriteAsync(string key, int count, TimeSpan limit)
     {
@@ -103,6 +106,8 @@ internal sealed class ProxyClient(string address, int port, string password, str
                     await socket.ConnectAsync(address, port, token);
                     return new NetworkStream(socket, ownsSocket: true);
                 },
+                Tls = Tls?.Settings,
+                Host = Tls?.Host ?? "",
                 User = user,
                 Password = password,
                 ConnectTimeout = TimeSpan.FromSeconds(2),

@@ -1,17 +1,33 @@
+using RedisInfra.Redis.Resp;
+
 namespace Kubernetes.Tests.Twemproxy;
 
-/// <summary>A pool whose shards have replicas: a master goes, the ring grows, clients of the Service go on.</summary>
+/// <summary>A pool with replicas and TLS on NFS loses a master, grows and shrinks, while its clients write.</summary>
 public sealed class ReplicatedPoolTests : ProjectFixture
 {
     private const string Name = "pool";
     private const int Port = 22121;
 
+    private string Export => Path.Combine(Lab.NfsExport, Project.Namespace);
+
+    protected override Task SetUpAsync()
+    {
+        Directory.CreateDirectory(Export).UnixFileMode = (UnixFileMode)0b111_111_111;
+        return Task.CompletedTask;
+    }
+
+    protected override Task CleanUpAsync()
+    {
+        Directory.Delete(Export, recursive: true);
+        return Task.CompletedTask;
+    }
+
     [LabFact]
-    public async Task MasterGoes_AndAShardComes_ClientsGoOnThroughTheSameProxies()
+    public async Task MasterGoes_AndAShardComesAndLeaves_NoAcknowledgedWriteIsLost()
     {
         Write(shards: 2);
         (await Project.RunAsync("up", "--yes")).Succeeded();
-        await using var workload = ProxyWorkload.Start(ConnectAsync);
+        await using var workload = ProxyWorkload.StartNumbered(ConnectAsync);
         await workload.GoesOnAsync(Poll.Healing);
         var proxies = await ProxiesAsync();
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
@@ -30,7 +46,14 @@ public sealed class ReplicatedPoolTests : ProjectFixture
         (await Project.RunAsync("preview")).Succeeded().Says("pool-alpha-2 joins the ring");
         (await Project.UpAsync()).Succeeded().Says("moved in", "writers waited");
         await workload.GoesOnAsync(Poll.Healing);
+
+        Write(shards: 2);
+        (await Project.UpAsync()).Succeeded().Says("moved in", "writers waited");
+        await workload.GoesOnAsync(Poll.Healing);
         Assert.Empty(await workload.FindWrongAsync());
+        Console.WriteLine(
+            $"resized: a write waited {workload.TakeLongest().TotalMilliseconds:0} ms at most; "
+            + $"none of {workload.Acknowledged} lost");
 
         (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
         Assert.Empty(await Project.ObjectsAsync());
@@ -38,14 +61,15 @@ public sealed class ReplicatedPoolTests : ProjectFixture
 
     private void Write(int shards) => Project.WriteDeployment(Name, $$"""
         topology: twemproxy
-        proxy: { replicas: 2, resources: { cpu: 20m, memory: 64Mi } }
+        tls: {}
+        proxy: { replicas: 2, resources: { cpu: 20m, memory: 128Mi } }
         pools:
           alpha:
             shards: {{shards}}
             replicasPerShard: 1
             hash: murmur
             timeout: 1s
-            storage: { ephemeral: { sizeLimit: 100Mi } }
+            storage: { nfs: { server: 10.250.0.2, path: /export/{{Project.Namespace}}, size: 100Mi } }
             resources: { cpu: 20m, memory: 64Mi }
         """);
 
@@ -70,5 +94,13 @@ public sealed class ReplicatedPoolTests : ProjectFixture
         "get", "pods", "-l", "app.kubernetes.io/component=proxy", "-o",
         "jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].restartCount};{end}");
 
-    private Task<ProxyClient> ConnectAsync() => Project.ConnectAsync(Name, Port);
+    private async Task<IWorkloadClient> ConnectAsync()
+    {
+        var tls = new TlsSettings { CaCertificate = await Project.SecretAsync($"{Name}-access", "proxy-ca.crt") };
+        var password = await Project.SecretAsync($"{Name}-auth", "password");
+        return new ProxyClient(await Project.AddressAsync(Name), Port, password)
+        {
+            Tls = (tls, $"{Name}.{Project.Namespace}.svc"),
+        };
+    }
 }
