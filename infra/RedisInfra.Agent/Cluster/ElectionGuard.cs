@@ -11,14 +11,13 @@ namespace RedisInfra.Agent;
 internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
 {
     private readonly Pod _pod = files.Pod;
+    private readonly PromotionWatch _promotions = new(files.Pod);
 
     /// <summary>The delay as the server's settings have it; null if they haven't been checked.</summary>
     private ElectionDelay? _delay;
 
-    private StalePromotion _promotion = StalePromotion.None;
-
     /// <inheritdoc cref="HealthReport.StalePromotionAt"/>
-    public DateTimeOffset? StalePromotionAt => _promotion.Recent(_pod.Time.GetUtcNow());
+    public DateTimeOffset? StalePromotionAt => _promotions.StalePromotionAt;
 
     private long NowMs => _pod.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -41,7 +40,10 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         _delay ??= await ReadDelayAsync();
         var isMaster = replication.Text("role") == "master";
         var isCurrent = isMaster || ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
-        WatchPromotion(isMaster, isCurrent);
+        if (isMaster)
+            _promotions.NoteMaster();
+        else
+            _promotions.NoteReplica(isCurrent, isCutOff: _delay.IsOn);
         if (isCurrent && !_delay.IsOn)
         {
             _delay = ElectionDelay.None;
@@ -51,16 +53,6 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
             var next = _delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs);
             await ApplyAsync(next, isCurrent);
         }
-    }
-
-    private void WatchPromotion(bool isMaster, bool isCurrent)
-    {
-        var last = _promotion.At;
-        _promotion = isMaster
-            ? _promotion.AsMaster(_pod.Time.GetUtcNow())
-            : _promotion.AsReplica(isCurrent, delaysElection: _delay!.IsOn);
-        if (_promotion.At != last)
-            _pod.Log.Write("stale-promotion", "it has become the master, and may lack the writes since it was cut off");
     }
 
     private async Task<ElectionDelay> ReadDelayAsync()

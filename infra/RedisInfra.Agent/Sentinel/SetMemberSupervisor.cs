@@ -28,6 +28,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
     private readonly ProxyResponder _proxies;
     private readonly SetPeers _peers;
     private readonly MemberFence _fence;
+    private readonly PromotionWatch _promotions;
     private State _state;
 
     public SetMemberSupervisor(Pod pod, ServerPlanner planner) : base(pod, ServerKind.Member, planner)
@@ -43,6 +44,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _reporter = new MemberReporter(Files, Server, _terms);
         _proxies = new ProxyResponder(pod.Time, _reporter.LastRunning, () => _state.HasClientsOfMaster);
         _fence = new MemberFence(Files, Server);
+        _promotions = new PromotionWatch(pod);
         _peers = new SetPeers(Files, async () => new(pod.Host) { Member = await ReportAsync() }, Wake);
     }
 
@@ -86,6 +88,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         Fence = _fence.Reason,
         MissingQuorum = _state.MissingQuorum,
         MinReplicas = MinReplicas,
+        StalePromotionAt = _promotions.StalePromotionAt,
     };
 
     protected override async Task<TimeSpan> StepAsync()
@@ -129,6 +132,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             OtherCopy = MemberPlanner.CopyOf(self, set),
             MissingQuorum = MemberPlanner.CannotElect(self, set) ? set.DescribeUnreachable() : null,
         };
+        WatchPromotion(self, set);
         await _fence.UpdateAsync(self, set, startedAt, MinReplicas);
         if (MemberPlanner.IsAwaited(self, set))
             await Server.AcknowledgeAsync();
@@ -203,6 +207,16 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         _proxies.Publish(self);
         if (isDown && self.IsLeaving)
             _mayStop.TrySetResult();
+    }
+
+    private void WatchPromotion(MemberReport self, SentinelObservation set)
+    {
+        if (self.Phase != MemberPhase.Running)
+            return;
+        if (self.IsMaster)
+            _promotions.NoteMaster();
+        else
+            _promotions.NoteReplica(self.IsLinkUp, MemberPlanner.IsCutOff(self, set));
     }
 
     private TimeSpan QueryIntervalFor(MemberReport self)

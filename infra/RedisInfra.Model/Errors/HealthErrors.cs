@@ -267,10 +267,10 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor StaleReplicaPromoted = new(
         "RI4955",
-        Text: "A replica of a Redis Cluster was cut off, and became the master before it had caught up.",
+        Text: "A replica was cut off, and became the master before it had caught up.",
         Cause: "If its former master took writes after the cut, they are lost.",
-        Remedy: "Check your application's data from the time between the cut and the promotion. The cut began some "
-            + "seconds before the line delay-election in the log of the pod's container agent.",
+        Remedy: "Check your application's data from the time between the cut and the promotion. The log of the "
+            + "pod's container agent shows when the replica lost its master.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor MajorityLost = new(

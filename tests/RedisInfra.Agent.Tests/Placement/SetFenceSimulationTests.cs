@@ -170,9 +170,30 @@ public sealed class SetFenceSimulationTests
             Assert.Empty(world.FindLostWrites());
         });
 
-    private static SetWorld Start(int seed)
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(20_000, true)]
+    public void Master_Dies_ItsSuccessorSaysWhetherItWasCutOff(int cutFor, bool isStale) => Seeds.AllPass(0, 10, seed =>
     {
-        var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false };
+        List<string> log = [];
+        var world = Start(seed, log.Add);
+        world.MayFence = true;
+        world.MayLoseWrites = true;
+        var master = world.Master!;
+        foreach (var replica in world.Members.Except([master]))
+            world.CutOff(replica, cutFor);
+        world.Pass(cutFor * 3 / 4);
+
+        master.Replace(downFor: 1_000_000);
+        world.Pass(60_000);
+
+        var report = $"agent of {world.Master!.Host}: stale-promotion";
+        Assert.Equal(isStale, log.Any(line => line.Contains(report)));
+    });
+
+    private static SetWorld Start(int seed, Action<string>? trace = null)
+    {
+        var world = new SetWorld(seed) { DownAfter = 5_000, MayFence = false, Trace = trace };
         world.Recover();
         world.Pass(3_000);
         return world;

@@ -48,6 +48,14 @@ public static class MemberPlanner
         self.Phase == MemberPhase.Running && !set.HasQuorum && !set.RunningMembers.Any(member => member.IsMaster)
         && set.LatestTerm != Term.None;
 
+    /// <summary>
+    /// Whether a master may be taking writes that this replica doesn't get. After a start, a member has no link either,
+    /// but the election then waits for the member with the newest data.
+    /// </summary>
+    public static bool IsCutOff(MemberReport self, SentinelObservation set) =>
+        self is { HasJoined: true, IsLinkUp: false, IsSwitchingOver: false }
+        && (!set.HasQuorum || set.Master is not null);
+
     /// <summary>The next step of a member whose server is running.</summary>
     public static MemberDecision Next(MemberInput input)
     {

@@ -1,6 +1,6 @@
 using RedisInfra.Model.Pods;
 
-namespace RedisInfra.Model.Cluster.Members;
+namespace RedisInfra.Model.Servers;
 
 /// <summary>Notices that a replica which was cut off has become a master before it has caught up. Pure.</summary>
 internal sealed record StalePromotion
@@ -14,9 +14,9 @@ internal sealed record StalePromotion
     private bool IsStale { get; init; }
 
     /// <param name="hasCurrentLink">Whether the replica gets its master's writes.</param>
-    /// <param name="delaysElection">Whether its <see cref="ElectionDelay"/> is on.</param>
-    public StalePromotion AsReplica(bool hasCurrentLink, bool delaysElection) =>
-        this with { IsStale = !hasCurrentLink && (IsStale || delaysElection) };
+    /// <param name="isCutOff">Whether its master may be taking writes that don't reach it.</param>
+    public StalePromotion AsReplica(bool hasCurrentLink, bool isCutOff) =>
+        this with { IsStale = !hasCurrentLink && (IsStale || isCutOff) };
 
     public StalePromotion AsMaster(DateTimeOffset now) => IsStale ? new() { At = now } : this;
 

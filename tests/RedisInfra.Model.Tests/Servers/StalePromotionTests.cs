@@ -1,28 +1,28 @@
-using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Servers;
 
-namespace RedisInfra.Model.Tests.Cluster.Members;
+namespace RedisInfra.Model.Tests.Servers;
 
 public sealed class StalePromotionTests
 {
     private static readonly DateTimeOffset s_now = DateTimeOffset.UnixEpoch;
 
-    private static StalePromotion CutOff => StalePromotion.None.AsReplica(hasCurrentLink: false, delaysElection: true);
+    private static StalePromotion CutOff => StalePromotion.None.AsReplica(hasCurrentLink: false, isCutOff: true);
 
     [Fact]
     public void AsMaster_OnlyItsMasterHasDied_ReportsNothing() =>
-        Assert.Null(StalePromotion.None.AsReplica(hasCurrentLink: false, delaysElection: false).AsMaster(s_now).At);
+        Assert.Null(StalePromotion.None.AsReplica(hasCurrentLink: false, isCutOff: false).AsMaster(s_now).At);
 
     [Fact]
     public void AsMaster_HasCaughtUpAfterTheCut_ReportsNothing() =>
-        Assert.Null(CutOff.AsReplica(hasCurrentLink: true, delaysElection: true).AsMaster(s_now).At);
+        Assert.Null(CutOff.AsReplica(hasCurrentLink: true, isCutOff: true).AsMaster(s_now).At);
 
     [Fact]
     public void AsMaster_TheDelayHasEndedWithoutALink_ReportsThePromotionForAWhile()
     {
         var end = s_now + HealthReport.PromotionWindow;
 
-        var promotion = CutOff.AsReplica(hasCurrentLink: false, delaysElection: false).AsMaster(s_now).AsMaster(end);
+        var promotion = CutOff.AsReplica(hasCurrentLink: false, isCutOff: false).AsMaster(s_now).AsMaster(end);
 
         Assert.Equal(s_now, promotion.Recent(end));
         Assert.Null(promotion.Recent(end.AddSeconds(1)));
