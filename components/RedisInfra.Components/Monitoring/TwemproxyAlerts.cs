@@ -53,11 +53,13 @@ internal static class TwemproxyAlerts
         new(
             "TwemproxyShardFailing",
             $"increase(nutcracker_server_err_total{series}[5m]) > 0 "
+                + $"or increase(nutcracker_server_eof_total{series}[5m]) > 0 "
                 + $"or increase(nutcracker_server_timedout_total{series}[5m]) > 0",
             "5m", AlertSeverity.Warning,
             $"The proxy {Pod} repeatedly fails to reach the shard {Server} of {Pool}",
-            "The shard refuses connections, or takes longer than the pool's timeout. Look at its pod (kubectl "
-                + $"-n {ns} get pods): it may be down, loading data, or busy with a long command (SLOWLOG GET)."),
+            "The shard refuses or closes connections, or takes longer than the pool's timeout. Look at its pod "
+                + $"(kubectl -n {ns} get pods): it may be down, loading data, or busy with a long command (SLOWLOG "
+                + "GET). Its log shows whether replies have exceeded its output buffer limits."),
         new(
             "TwemproxyRequestsFail", $"rate(nutcracker_forward_error_total{series}[5m]) > 0", "2m",
             AlertSeverity.Critical,

@@ -103,4 +103,6 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     internal EnclosingPool? Pool { get; set; }
 
     internal override int GraceSeconds => SentinelDefaults.GraceSeconds;
+
+    private protected override bool IsShardOfPool => Pool is not null;
 }

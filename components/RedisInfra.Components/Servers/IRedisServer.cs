@@ -15,4 +15,7 @@ internal interface IRedisServer
     InputMap<string> Config { get; }
     IReadOnlyList<RedisModule> Modules { get; }
     RedisRestoreArgs? Restore { get; }
+
+    /// <inheritdoc cref="ServerConfigValues.IsBehindTwemproxy"/>
+    bool IsBehindTwemproxy { get; }
 }

@@ -72,4 +72,8 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }
+
+    bool IRedisServer.IsBehindTwemproxy => IsShardOfPool;
+
+    private protected virtual bool IsShardOfPool => false;
 }

@@ -9,7 +9,17 @@ internal sealed record ServerConfigValues(
     Quantity Memory, int? MaxMemoryPercent, ImmutableDictionary<string, string> RestartDirectives,
     IReadOnlyList<RedisModule> Modules)
 {
-    public MemoryBudget Budget => MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
+    /// <summary>Whether the server belongs to a shard of a twemproxy pool.</summary>
+    public bool IsBehindTwemproxy { get; init; }
+
+    public MemoryBudget Budget
+    {
+        get
+        {
+            var budget = MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
+            return IsBehindTwemproxy ? budget.BehindTwemproxy() : budget;
+        }
+    }
 
     /// <summary>The number that the user has declared for a directive; null if there is none.</summary>
     public long? AmountOf(string directive)
@@ -75,7 +85,10 @@ internal static class ServerConfig
             {
                 var (memory, maxMemoryPercent, config) = values;
                 return new ServerConfigValues(
-                    memory, maxMemoryPercent, LiveSettings.RestartDirectives(config), server.Modules);
+                    memory, maxMemoryPercent, LiveSettings.RestartDirectives(config), server.Modules)
+                {
+                    IsBehindTwemproxy = server.IsBehindTwemproxy,
+                };
             });
     }
 }

@@ -154,4 +154,6 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }
+
+    bool IRedisServer.IsBehindTwemproxy => true;
 }

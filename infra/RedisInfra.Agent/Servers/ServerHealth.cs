@@ -14,6 +14,8 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
     /// <summary>Redis 7.0 doesn't have this counter.</summary>
     private const string BufferDisconnections = "client_output_buffer_limit_disconnections";
 
+    private const string ClientEvictions = "evicted_clients";
+
     private const string NoAnswer = "it doesn't answer in time";
 
     private static readonly TimeSpan s_sampleInterval = TimeSpan.FromSeconds(10);
@@ -32,6 +34,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
     private readonly VolumeMeter _volume = new(files.Pod, [files.Pod.PathOf(PodLayout.DataFolder)]);
     private RecentCount _fullSyncs = new(HealthReport.SyncWindow);
     private RecentCount _bufferDisconnections = new(HealthReport.SyncWindow);
+    private RecentCount _clientEvictions = new(HealthReport.SyncWindow);
     private long? _sampledAt;
 
     /// <summary>Whether the supervisor's next INFO should be passed to <see cref="AddSample"/>.</summary>
@@ -50,6 +53,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         var now = _pod.Time.GetUtcNow();
         _fullSyncs = _fullSyncs.Add(info.Number(FullSyncs), now);
         _bufferDisconnections = _bufferDisconnections.Add(info.Number(BufferDisconnections), now);
+        _clientEvictions = _clientEvictions.Add(info.Number(ClientEvictions), now);
         _sampledAt = _pod.Time.GetTimestamp();
     }
 
@@ -70,6 +74,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
             DiskError = volume.DiskError,
             RecentFullSyncs = _fullSyncs.Count(info.Number(FullSyncs), now),
             RecentBufferDisconnections = _bufferDisconnections.Count(info.Number(BufferDisconnections), now),
+            RecentClientEvictions = _clientEvictions.Count(info.Number(ClientEvictions), now),
         };
     }
 

@@ -273,6 +273,13 @@ public static class HealthErrors
             + "pod's container agent shows when the replica lost its master.",
         Severity.Warning);
 
+    public static readonly DiagnosticDescriptor ProxyDisconnected = new(
+        "RI4959",
+        Text: "A shard of twemproxy has closed a connection whose buffers were too large.",
+        Cause: "If that was the connection of a proxy, the waiting requests of all its clients have failed.",
+        Remedy: "Request less data in one pipeline, or declare more memory for the pool: see "
+            + "docs/reference/twemproxy.md.");
+
     public static readonly DiagnosticDescriptor MajorityLost = new(
         "RI4960",
         Text: "The servers that elect a master or a leader have no majority.",

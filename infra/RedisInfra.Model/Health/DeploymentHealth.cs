@@ -92,6 +92,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
             .. new ExclusivityRules(declaration, observation, roster).Check(),
             .. disagreements,
             .. workingPods.SelectMany(ServerRules.FindRisks),
+            .. ServerRules.FindDisconnectedProxies(observation, workingPods),
             .. new ReplicaRules(observation, workingPods).Check(),
             .. observation.Topologies.SelectMany(new FailoverRules(workingPods).Check),
             .. new RiskRules(declaration, observation, roster).Check(),

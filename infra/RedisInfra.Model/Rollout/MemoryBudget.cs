@@ -21,6 +21,9 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
 
     private const long LargestBacklog = 16 << 20;
 
+    /// <summary>The most that <see cref="BehindTwemproxy"/> adds to the buffers of clients.</summary>
+    private const long LargestExtraForProxies = 64 << 20;
+
     /// <summary>
     /// The peak memory that data can take, in percent of its size. Each page that changes during a fork is copied. Even
     /// without a fork, the allocator can keep as much memory when values of one size replace values of another size.
@@ -39,6 +42,18 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
             : (long)((Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
         // A key that moves passes through the buffer of a client.
         return new(data, Math.Max(buffers, data / 4), buffers);
+    }
+
+    /// <summary>
+    /// The budget for a shard of twemproxy. One connection carries the replies for all clients of a proxy, and closing
+    /// it fails all their requests. So clients also get the share of replicas. A shard without replicas doesn't use
+    /// that share, and a shard with replicas takes it from the margins for fragmentation and for the process. Those
+    /// margins don't grow as fast as the limit, so the addition has a maximum.
+    /// </summary>
+    public MemoryBudget BehindTwemproxy()
+    {
+        var extra = Math.Min(Replication, LargestExtraForProxies);
+        return this with { Clients = Math.Max(Clients, Replication + extra) };
     }
 
     /// <summary>repl-backlog-size for this maxmemory.</summary>

@@ -43,6 +43,24 @@ public sealed class CauseTests
     public void Evaluate_ProxyWasKilled_IsAtRisk() => AssertReport(
         new HealthReport { RecentKills = 1, LastKill = "was killed for lack of memory" }, "RI4950 AtRisk", "memory");
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0, 1)]
+    public void Evaluate_BuffersWereTooLarge_IsOnlyARiskBehindTwemproxy(int disconnections, int evictions)
+    {
+        var report = new HealthReport
+        {
+            RecentBufferDisconnections = disconnections,
+            RecentClientEvictions = evictions,
+        };
+        _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(report) });
+        _cache.AssertFindings();
+
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Fence = s_fence });
+
+        AssertReport(report, "RI4959 AtRisk", "closed 1 connection");
+    }
+
     [Fact]
     public void Evaluate_SentinelHasRenamedCommands_IsAtRisk() =>
         AssertReport(new HealthReport { RenamedCommands = "SLAVEOF" }, "RI4954 AtRisk", "SLAVEOF");

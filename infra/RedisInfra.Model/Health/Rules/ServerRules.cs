@@ -103,6 +103,27 @@ internal static class ServerRules
             Finding.About(pod.Name, HealthLevel.AtRisk, error, text);
     }
 
+    /// <summary>
+    /// The shards of twemproxy that have closed connections because of their buffers. In other topologies, that only
+    /// affects the client that has caused it.
+    /// </summary>
+    public static IEnumerable<Finding> FindDisconnectedProxies(Observation observation, IEnumerable<ObservedPod> pods)
+    {
+        if (!observation.Topologies.OfType<ObservedTopology.Pool>().Any())
+            yield break;
+
+        foreach (var pod in pods)
+        {
+            var health = pod.Agent?.Health ?? new();
+            var closed = health.RecentBufferDisconnections + health.RecentClientEvictions;
+            if (closed == 0)
+                continue;
+            var text = $"The shard has closed {Amounts.Count(closed, "connection")} within "
+                + $"{Amounts.About(HealthReport.SyncWindow)} at its client-output-buffer-limit or maxmemory-clients.";
+            yield return Finding.About(pod.Name, HealthLevel.AtRisk, HealthErrors.ProxyDisconnected, text);
+        }
+    }
+
     private static IEnumerable<Finding> FindRisksInInfo(string pod, HealthReport health, InfoText info)
     {
         var connections = info.Number("connected_clients") + info.Number("cluster_connections");
