@@ -26,7 +26,7 @@ internal static class NutcrackerConfig
         void Line(string key, string value) => text.Append("  ").Append(key).Append(": ").Append(value).Append('\n');
 
         text.Append(text.Length == 0 ? "" : "\n").Append(spec.Name).Append(":\n");
-        Line("listen", $"0.0.0.0:{Number(spec.Port)}");
+        Line("listen", $"0.0.0.0:{Number(spec.PodPort)}");
         Line("hash", NutcrackerNames.NameOf(spec.Hash));
         if (spec.HashTag is { } tag)
             Line("hash_tag", RingFenceText.Quoted(tag));

@@ -30,7 +30,7 @@ internal static class ProxyServices
         ServiceBuilder.Client(
             scope.Args.Service, scope.Meta(scope.Layout.ServiceName, Labels.ForTwemproxy(scope.Name)),
             Labels.ProxySelector(scope.Name),
-            scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port))),
+            scope.Spec.Rings.Select(ring => ServiceBuilder.Port(ring.Name, ring.Port, ring.PodPort))),
         scope.ForClients(dependsOn));
 
     /// <summary>
@@ -61,7 +61,7 @@ internal static class ProxyServices
         int[] agentMetricsPorts = scope.Args.Monitoring is null ? [] : [PodLayout.ProbePort];
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.ForTwemproxy(name), proxies,
-            network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.Port)),
+            network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.PodPort)),
             network.Metrics([scope.Spec.StatsPort, .. agentMetricsPorts]));
     }
 }

@@ -65,7 +65,7 @@ internal static class ProxyWorkload
             },
         };
         foreach (var ring in scope.Spec.Rings)
-            container.Ports.Add(ContainerBuilder.Port(ring.Name, ring.Port));
+            container.Ports.Add(ContainerBuilder.Port(ring.Name, ring.PodPort));
         container.Ports.Add(ContainerBuilder.Port(ProxyServices.StatsPortName, scope.Spec.StatsPort));
         return container;
     }

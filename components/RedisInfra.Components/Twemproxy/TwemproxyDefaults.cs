@@ -20,8 +20,11 @@ internal static class TwemproxyDefaults
     public const int MaxReplicas = 4;
     public const int MaxShards = 1000;
     public const int MaxWeight = 1000;
-    public const int MinPort = 1024;
+    public const int MinPort = 1;
     public const int MaxPort = 65535;
+
+    /// <summary>The lowest port in a proxy's pod. Only root can use lower ports.</summary>
+    public const int MinPodPort = 1024;
 
     /// <summary>The maximum length, because the name is also the name of a Service's port (RFC 6335).</summary>
     public const int MaxPoolNameLength = 15;

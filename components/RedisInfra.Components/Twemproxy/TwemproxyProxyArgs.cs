@@ -33,7 +33,7 @@ public sealed class TwemproxyProxyArgs : ResourceArgs
     public int MbufBytes { get; set; } = TwemproxyDefaults.MbufBytes;
 
     /// <summary>The port for nutcracker's metrics (-s) on each proxy.</summary>
-    /// <value>1024 to 65535, different from the ports of the pools; 22222 unless set.</value>
+    /// <value>1024 to 65535, except 6377 and 6378; 22222 unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public int StatsPort { get; set; } = TwemproxyDefaults.StatsPort;
 }

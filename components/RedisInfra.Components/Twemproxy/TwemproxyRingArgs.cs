@@ -17,8 +17,8 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public string Name { get; set; } = "main";
 
-    /// <summary>The port for clients, on the proxies and on the Service.</summary>
-    /// <value>1024 to 65535, different for each pool; 22121 unless set.</value>
+    /// <summary>The port for clients on the Service.</summary>
+    /// <value>1 to 65535, different for each pool; 22121 unless set.</value>
     [OnChange(ChangeKind.Restart)]
     public int Port { get; set; } = TwemproxyDefaults.Port;
 

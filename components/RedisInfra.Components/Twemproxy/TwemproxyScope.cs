@@ -44,7 +44,7 @@ internal sealed class TwemproxyScope(
         get
         {
             var pool = Args.Pools[0];
-            var ports = Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.Port}"));
+            var ports = Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.PodPort}"));
             return new TakeoverDestination(BackupTopology.Twemproxy, pool, pool.Shards, pool.ReplicasPerShard)
             {
                 WriteRoute = new AliasRoute(Layout.ServiceName, Labels.ProxySelector(Name), [.. ports], ""),

@@ -18,6 +18,9 @@ internal sealed record RingSpec(
     RedisStorage Storage,
     RedisPersistence Persistence)
 {
+    /// <summary>The port in the proxies' pods, to which the Service forwards <see cref="Port"/>.</summary>
+    public int PodPort { get; init; } = Port;
+
     public int Shards => Weights.Length;
 
     /// <summary>Whether a shard still has its keys after a restart.</summary>
@@ -35,6 +38,6 @@ internal sealed record TwemproxySpec(
     string Name, ImmutableArray<RingSpec> Rings, int Proxies, int StatsPort, int MbufBytes, RedisSpread Spread)
 {
     public static TwemproxySpec From(string name, TwemproxyPoolArgs args) => new(
-        name, [.. args.Pools.Select(RingSpec.From)], args.Proxy.Replicas, args.Proxy.StatsPort, args.Proxy.MbufBytes,
-        args.Spread);
+        name, ProxyPorts.Assign([.. args.Pools.Select(RingSpec.From)], args.Proxy.StatsPort), args.Proxy.Replicas,
+        args.Proxy.StatsPort, args.Proxy.MbufBytes, args.Spread);
 }

@@ -81,26 +81,25 @@ internal static class TwemproxyValidation
 
     private static void CheckPorts(TwemproxyPoolArgs args, Violations violations)
     {
-        var owners = new Dictionary<int, string>
-        {
-            [PodLayout.ProbePort] = "the kubelet's probes",
-            [PodLayout.CallPort] = "the agent",
-        };
+        var owners = new Dictionary<int, string>();
         foreach (var pool in args.Pools)
-            CheckPort($"{RingValidation.Prefix(pool.Name)}Port", pool.Port);
-        CheckPort("Proxy.StatsPort", args.Proxy.StatsPort);
-
-        void CheckPort(string argument, int port)
         {
-            violations.RequireRange(
-                argument, port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort,
-                $"Only root can use ports below {TwemproxyDefaults.MinPort}, and the proxies don't run as root.");
-            if (owners.TryAdd(port, $"`{argument}`"))
-                return;
-            violations.Add(
-                ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owners[port]}.",
-                remedy: "Choose another port.");
+            var argument = $"{RingValidation.Prefix(pool.Name)}Port";
+            violations.RequireRange(argument, pool.Port, TwemproxyDefaults.MinPort, TwemproxyDefaults.MaxPort);
+            if (!owners.TryAdd(pool.Port, argument))
+                ReportDuplicate(argument, pool.Port, $"`{owners[pool.Port]}`");
         }
+
+        var statsPort = args.Proxy.StatsPort;
+        violations.RequireRange(
+            "Proxy.StatsPort", statsPort, TwemproxyDefaults.MinPodPort, TwemproxyDefaults.MaxPort,
+            $"Only root can use ports below {TwemproxyDefaults.MinPodPort}, and the proxies don't run as root.");
+        if (statsPort is PodLayout.ProbePort or PodLayout.CallPort)
+            ReportDuplicate("Proxy.StatsPort", statsPort, "the agent");
+
+        void ReportDuplicate(string argument, int port, string owner) => violations.Add(
+            ArgumentErrors.Duplicate, argument, $"The port {port} is already used by {owner}.",
+            remedy: "Choose another port.");
     }
 
     private static void CheckProxy(TwemproxyProxyArgs proxy, Violations violations)

@@ -6,7 +6,9 @@ namespace Kubernetes.Tests.Twemproxy;
 public sealed class ReplicatedPoolTests : ProjectFixture
 {
     private const string Name = "pool";
-    private const int Port = 22121;
+
+    /// <summary>The port of the agent's probes, so the pods must serve the pool at another port.</summary>
+    private const int Port = 6378;
 
     private string Export => Path.Combine(Lab.NfsExport, Project.Namespace);
 
@@ -65,6 +67,7 @@ public sealed class ReplicatedPoolTests : ProjectFixture
         proxy: { replicas: 2, resources: { cpu: 20m, memory: 128Mi } }
         pools:
           alpha:
+            port: {{Port}}
             shards: {{shards}}
             replicasPerShard: 1
             hash: murmur

@@ -115,7 +115,7 @@ public sealed class ValidationTests
             new TwemproxyRingArgs
             {
                 Name = "Al-pha",
-                Port = 80,
+                Port = 0,
                 Shards = 0,
                 Weights = new Dictionary<int, int> { [3] = 0 },
                 HashTag = "{",
@@ -127,7 +127,7 @@ public sealed class ValidationTests
             new TwemproxyRingArgs { Name = "beta" },
             new TwemproxyRingArgs { Name = "proxy", Port = 22222 },
         ],
-        Proxy = new TwemproxyProxyArgs { Replicas = 1, MbufBytes = 1 },
+        Proxy = new TwemproxyProxyArgs { Replicas = 1, MbufBytes = 1, StatsPort = 6378 },
         Service = new RedisServiceArgs { NodePort = 30000 },
     };
 }
