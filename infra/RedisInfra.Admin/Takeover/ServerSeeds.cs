@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -45,6 +46,22 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
         return new(hasSeveralPools ? [] : [.. pods.Select(pod => (pod.Shard, pod.Location))]) { IsOwn = true };
     }
 
+    /// <summary>The ports of all pools in the source's nutcracker.yml; null if the source has no such file.</summary>
+    /// <exception cref="DiagnosticException">The file doesn't exist, or is invalid.</exception>
+    public static IReadOnlyList<int>? PoolPortsOf(TakeoverRequest request)
+    {
+        if (request.NutcrackerFile is not { } file)
+            return null;
+        return [.. ReadPools(request, file).Select(pool => pool.ListenPort()).OfType<int>()];
+    }
+
+    private static ImmutableArray<RingPool> ReadPools(TakeoverRequest request, string file)
+    {
+        if (!File.Exists(file))
+            throw Refusal(request, "the file doesn't exist");
+        return NutcrackerFile.Read(File.ReadAllText(file), file);
+    }
+
     private static ServerSeeds FromSourceDeployment(TakeoverRequest request, PodDirectory directory, string name)
     {
         var seeds = OfDeployment(directory, name, request.Pool);
@@ -56,9 +73,7 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
 
     private static ServerSeeds FromNutcrackerFile(TakeoverRequest request, PodDirectory directory, string file)
     {
-        if (!File.Exists(file))
-            throw Refusal(request, "the file doesn't exist");
-        var pools = NutcrackerFile.Read(File.ReadAllText(file), file);
+        var pools = ReadPools(request, file);
         var ring = NutcrackerFile.Choose(pools, request.Pool, file);
 
         var isSupported = ring is { IsRedis: true, IsCertain: true, Database: 0 }

@@ -176,6 +176,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         {
             Advice = observation.Clients.Advice,
             Proxies = observation.Clients.Proxies,
+            PoolPorts = observation.Clients.PoolPorts,
             StatefulSets = observation.Clients.StatefulSets,
             TargetWrites = earlierWrites,
         };

@@ -12,6 +12,10 @@ public sealed class AliasPlan
     private readonly AliasRoutes _routes;
     private readonly ServiceInfo? _service;
     private readonly bool _isFar;
+
+    /// <summary>Whether all ports of clients are known to serve data, whatever their names and numbers are.</summary>
+    private readonly bool _hasOnlyData;
+
     private readonly List<(ServicePort Old, AliasRoute Route, ServicePort New)> _ports = [];
     private readonly List<string> _changes = [];
 
@@ -21,26 +25,35 @@ public sealed class AliasPlan
     /// <param name="isTls">
     /// Whether the Service's clients use TLS; null if the Service already leads to this deployment.
     /// </param>
-    public AliasPlan(AliasRoutes routes, (string Namespace, string Name) serviceName, ServiceInfo? service, bool? isTls)
+    /// <param name="poolPorts">The ports of the pools in the source's nutcracker.yml; null without such a file.</param>
+    public AliasPlan(
+        AliasRoutes routes, (string Namespace, string Name) serviceName, ServiceInfo? service, bool? isTls,
+        IReadOnlyList<int>? poolPorts = null)
     {
         _routes = routes;
         _service = service;
         _isFar = serviceName.Namespace != routes.Namespace;
         var name = $"{serviceName.Namespace}/{serviceName.Name}";
-        var ports = ServicePort.Read(service);
+        var dataPorts = FindDataPorts(isOurs: isTls is null, poolPorts);
+        var ports = dataPorts ?? ServicePort.Read(service);
+        _hasOnlyData = ports.Count == 0 ? routes.Data is not null : dataPorts is not null;
         if (ports.Count == 0)
             ports = (routes.Data ?? routes.Sentinels)!.Ports;
 
         var namesShowTls = ports.Any(port => port.IsTls);
-        foreach (var port in ports.OrderByDescending(port => port.Kind))
+        foreach (var port in ports.OrderByDescending(KindOf))
             Add(name, port, namesShowTls ? port.IsTls : isTls);
         if (_isFar)
             _changes.Add($"{name} becomes a DNS alias, which clients may only see after 30 s");
         Refusal = FindRefusal(ports);
+        HasSentinelClients = ports.Any(port => KindOf(port) == PortKind.Sentinel);
     }
 
     /// <summary>Why a takeover can't switch the Service; null if it can.</summary>
     public string? Refusal { get; }
+
+    /// <summary>Whether clients use the Service to reach Sentinels.</summary>
+    public bool HasSentinelClients { get; }
 
     /// <summary>What the Service's clients must change, each as a clause.</summary>
     public IReadOnlyList<string> Changes => _changes;
@@ -65,7 +78,7 @@ public sealed class AliasPlan
     /// </summary>
     private bool IsMixed => _ports.DistinctBy(port => port.Route).Count() > 1;
 
-    private string ExternalName => $"{_ports[0].Route.Service}.{_routes.Namespace}.svc.{_routes.Domain}";
+    private string ExternalName => HostOf(_ports[0].Route);
 
     /// <summary>The spec of a new Service, or a merge patch for the spec of the existing Service.</summary>
     public JsonObject Spec()
@@ -107,6 +120,29 @@ public sealed class AliasPlan
         return spec;
     }
 
+    private string HostOf(AliasRoute route) => $"{route.Service}.{_routes.Namespace}.svc.{_routes.Domain}";
+
+    private PortKind KindOf(ServicePort port) => _hasOnlyData ? PortKind.Data : port.Kind;
+
+    /// <summary>The ports of clients, if the Service is known to lead to no Sentinel; otherwise null.</summary>
+    private IReadOnlyList<ServicePort>? FindDataPorts(bool isOurs, IReadOnlyList<int>? poolPorts)
+    {
+        if (_service is null)
+            return null;
+        if (_routes.Data is { } data)
+        {
+            // A switched Service keeps its old numbers, so only its destination shows what its clients expect.
+            var selectsData = !_isFar && _service.Selector.ToHashSet().SetEquals(data.Selector);
+            var leadsToData = selectsData || _service.ExternalName == HostOf(data);
+            if (leadsToData || (isOurs && _routes.Sentinels is null))
+                return ServicePort.OfProxies(_service, [.. data.Ports.Select(port => port.Target)]);
+        }
+
+        if (_service.IsOfOurTwemproxy)
+            return _service.Ports;
+        return poolPorts is null ? null : ServicePort.OfProxies(_service, [.. poolPorts.Select(port => $"{port}")]);
+    }
+
     private string? FindRefusal(IReadOnlyList<ServicePort> ports)
     {
         if (_service?.Owner is { } owner)
@@ -116,7 +152,7 @@ public sealed class AliasPlan
         if (_isFar && _service is { IsExposed: true })
             return "it would lose its address outside of the Kubernetes cluster in another namespace";
 
-        var similarPorts = ports.GroupBy(port => (port.Kind, port.IsTls));
+        var similarPorts = ports.GroupBy(port => (KindOf(port), port.IsTls));
         if (similarPorts.Any(group => group.DistinctBy(port => port.Target).Count() > 1))
             return "its ports lead to several pools or servers";
         return _ports.Count == 0 ? "this deployment has nothing for its ports" : null;
@@ -124,7 +160,7 @@ public sealed class AliasPlan
 
     private void Add(string service, ServicePort old, bool? isTls)
     {
-        var route = old.Kind == PortKind.Sentinel ? _routes.Sentinels : _routes.Data;
+        var route = KindOf(old) == PortKind.Sentinel ? _routes.Sentinels : _routes.Data;
         var port = route is null ? null : ChoosePort(route, old, isTls);
         if (route is null || port is null || !CanAdd(route, port))
         {
@@ -139,10 +175,15 @@ public sealed class AliasPlan
             _changes.Add($"they must use the port {port.Number} of {service} instead of {old.Number}");
     }
 
-    /// <summary>The port of the route that suits the clients; otherwise its first port.</summary>
+    /// <summary>
+    /// The port of the route that suits the clients. Otherwise the port with the same name, because the port of a pool
+    /// may have changed, or else the first port.
+    /// </summary>
     private static ServicePort ChoosePort(AliasRoute route, ServicePort old, bool? isTls)
     {
-        return route.Ports.FirstOrDefault(Suits) ?? route.Ports[0];
+        return route.Ports.FirstOrDefault(Suits)
+            ?? route.Ports.FirstOrDefault(port => port.Name == old.Name)
+            ?? route.Ports[0];
 
         bool Suits(ServicePort port)
         {

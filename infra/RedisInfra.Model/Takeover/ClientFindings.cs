@@ -18,6 +18,9 @@ public sealed record ClientFindings(
     /// <inheritdoc cref="TakeoverRecord.Proxies"/>
     public IReadOnlyList<string> Proxies { get; init; } = [];
 
+    /// <inheritdoc cref="TakeoverRecord.PoolPorts"/>
+    public IReadOnlyList<int>? PoolPorts { get; init; }
+
     /// <inheritdoc cref="TakeoverRecord.StatefulSets"/>
     public IReadOnlyList<string> StatefulSets { get; init; } = [];
 }

@@ -29,17 +29,12 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
     /// <summary>The servers and Sentinels behind a Service, or only those behind one of its ports.</summary>
     public IEnumerable<ServerLocation> Behind(ServiceInfo service, int? port = null)
     {
-        foreach (var servicePort in ServicePort.Read(service))
-        {
-            if (port is not null && port != servicePort.Number)
-                continue;
-            foreach (var pod in PodsOf(service))
-            {
-                var podPort = PortOf(pod, servicePort.Target);
-                if (podPort > 0)
-                    yield return new ServerLocation(pod.Name, podPort, IsPod: true);
-            }
-        }
+        if (port is not null)
+            return Behind(service, service.Ports.Where(servicePort => servicePort.Number == port));
+
+        // A server may listen at a port that usually has metrics or the cluster bus.
+        var clientPorts = ServicePort.Read(service);
+        return Behind(service, clientPorts.Count > 0 ? clientPorts : service.Ports);
     }
 
     /// <summary>The pods at an IP or a DNS name; none if the address is outside of this namespace.</summary>
@@ -103,7 +98,7 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
 
     /// <summary>The Services for clients that lead to an installation, or to the port of its twemproxy pool.</summary>
     public IEnumerable<string> ServicesOf(Installation source) => Services
-        .Where(service => !service.IsHeadless && Behind(service).Any(location => IsEntryOf(source, location)))
+        .Where(service => !service.IsHeadless && LeadsTo(service, source))
         .Select(service => service.Name);
 
     /// <summary>The Secrets that the pods of these servers have in variables or volumes.</summary>
@@ -171,6 +166,18 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
 
     private IEnumerable<PodInfo> PodsAt(IEnumerable<ServerLocation> locations) =>
         locations.Select(Pod).OfType<PodInfo>();
+
+    private IEnumerable<ServerLocation> Behind(ServiceInfo service, IEnumerable<ServicePort> ports) => ports
+        .SelectMany(port => PodsOf(service).Select(
+            pod => new ServerLocation(pod.Name, PortOf(pod, port.Target), IsPod: true)))
+        .Where(location => location.Port > 0);
+
+    private bool LeadsTo(ServiceInfo service, Installation source)
+    {
+        // The port of a pool is known, so it needn't look like a port for clients.
+        var ports = source.Ring is null ? ServicePort.Read(service) : service.Ports;
+        return Behind(service, ports).Any(location => IsEntryOf(source, location));
+    }
 
     /// <summary>Whether clients that connect to this location reach the installation.</summary>
     private bool IsEntryOf(Installation source, ServerLocation location)

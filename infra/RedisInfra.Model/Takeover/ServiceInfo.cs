@@ -30,4 +30,8 @@ public sealed record ServiceInfo(
 
     /// <summary>Its ports as the API server has sent them. A patch replaces the list, and must lose no field.</summary>
     public IReadOnlyList<JsonObject> PortManifests { get; init; } = [];
+
+    /// <summary>Whether RedisInfra manages it, and it leads to the proxies of twemproxy.</summary>
+    internal bool IsOfOurTwemproxy => Labels.GetValueOrDefault("app.kubernetes.io/managed-by") == "redisinfra"
+        && Selector.GetValueOrDefault("app.kubernetes.io/name") == "twemproxy";
 }

@@ -28,6 +28,12 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// </summary>
     public IReadOnlyList<string> Proxies { get; set; } = [];
 
+    /// <summary>
+    /// The ports of the pools in the source's nutcracker.yml; null without such a file. They are recorded so that an
+    /// interrupted switch can be finished without the file.
+    /// </summary>
+    public IReadOnlyList<int>? PoolPorts { get; set; }
+
     /// <summary>The old StatefulSets that start no pods after the switch. A new pod would have no fence.</summary>
     public IReadOnlyList<string> StatefulSets { get; set; } = [];
 

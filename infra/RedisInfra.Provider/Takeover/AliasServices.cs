@@ -21,14 +21,21 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     ];
 
     /// <param name="isTls">Whether the clients of foreign Services use TLS, if that is known.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
     public Task<Alias[]> ReadAsync(bool? isTls, CancellationToken cancellationToken) =>
+        ReadAsync(isTls, poolPorts: null, cancellationToken);
+
+    /// <param name="isTls">Whether the clients of foreign Services use TLS, if that is known.</param>
+    /// <param name="poolPorts">The ports of the pools in the source's nutcracker.yml; null without such a file.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
+    public Task<Alias[]> ReadAsync(bool? isTls, IReadOnlyList<int>? poolPorts, CancellationToken cancellationToken) =>
         Concurrently.SelectAsync(routes.ServiceNames, async serviceName =>
         {
             var service = await client.GetAsync(
                 "v1", "Service", serviceName.Namespace, serviceName.Name, cancellationToken);
             var isForeign = service is not null && !IsOurs(service);
             var existing = service is null ? null : SourceNamespace.ReadService(service);
-            var plan = new AliasPlan(routes, serviceName, existing, isForeign ? isTls : null);
+            var plan = new AliasPlan(routes, serviceName, existing, isForeign ? isTls : null, poolPorts);
             return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan)
             {
                 Version = (string?)service?["metadata"]?["resourceVersion"],

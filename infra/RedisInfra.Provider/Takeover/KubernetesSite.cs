@@ -99,7 +99,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
     public Task<ClientFindings> CheckClientsAsync(
         ServerAccess access, Installation source, CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
-        var aliases = await _aliases.ReadAsync(IsTls, cancellationToken);
+        var poolPorts = ServerSeeds.PoolPortsOf(Request);
+        var aliases = await _aliases.ReadAsync(IsTls, poolPorts, cancellationToken);
         var found = new ClientRules(Request, source, access.Directory, aliases).Check(
             await KnowsPasswordsAsync(access, source, cancellationToken),
             IsTls || aliases.Any(alias => ServicePort.Read(alias.Service).Any(port => port.IsTls)));
@@ -118,7 +119,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             }
         }
 
-        return found with { Refusals = refusals };
+        return found with { Refusals = refusals, PoolPorts = poolPorts };
     });
 
     public async Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken)
@@ -126,15 +127,14 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         var pods = client.ListAsync(
             "v1", "Pod", Own.Namespace, new KubeSelector($"app.kubernetes.io/instance={Own.Deployment}"),
             cancellationToken);
-        var aliases = await _aliases.ReadAsync(IsTls, cancellationToken);
+        var aliases = await _aliases.ReadAsync(IsTls, record.PoolPorts, cancellationToken);
         await Concurrently.ForEachAsync(aliases, async alias =>
         {
             await _aliases.ApplyAsync(alias, isDryRun: false, cancellationToken);
             await _aliases.AwaitAsync(
                 alias, (await pods).Items.Select(pod => pod.Name()).ToHashSet(), time, cancellationToken);
         });
-        var hasSentinels = aliases.Any(
-            alias => ServicePort.Read(alias.Service).Any(port => port.Kind == PortKind.Sentinel));
+        var hasSentinels = aliases.Any(alias => alias.Plan.HasSentinelClients);
         await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken);
         foreach (var selector in record.Proxies)
         {

@@ -58,16 +58,17 @@ internal sealed class Charts(CliProject project)
         }
     }
 
+    /// <summary>Its pool listens at the port that Sentinels usually have.</summary>
     /// <returns>The path of its nutcracker.yml.</returns>
     public async Task<string> TwemproxyAsync()
     {
-        var config = $"alpha:\n  listen: 0.0.0.0:22121\n  redis: true\n  redis_auth: {Password}\n  servers:\n"
+        var config = $"alpha:\n  listen: 0.0.0.0:26379\n  redis: true\n  redis_auth: {Password}\n  servers:\n"
             + $"   - r-shard-0.{Nodes}:6379:1 one\n   - r-shard-1.{Nodes}:6379:2 two\n";
         await ApplyAsync("r-shard", 2, "", Container("redis", 6379, Server));
         await project.KubectlAsync(
             "create", "deployment", "twemproxy", $"--image={Lab.TwemproxyImage}", "--", "sh", "-c",
             $"printf '{config}' > /tmp/n.yml; exec nutcracker -c /tmp/n.yml -o /tmp/log");
-        await project.KubectlAsync("expose", "deployment", "twemproxy", "--port=22121");
+        await project.KubectlAsync("expose", "deployment", "twemproxy", "--port=26379");
         await project.KubectlAsync("rollout", "status", "deployment/twemproxy");
         var file = Path.Combine(Path.GetDirectoryName(project.StackFile)!, "nutcracker.yml");
         await File.WriteAllTextAsync(file, config);

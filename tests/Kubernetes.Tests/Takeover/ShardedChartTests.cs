@@ -24,9 +24,9 @@ public sealed class ShardedChartTests(ITestOutputHelper output) : ChartLab(outpu
     public async Task Twemproxy_ByItsFile_IsTakenOver()
     {
         var file = await Old.TwemproxyAsync();
-        await Keys.FillAsync(await Project.AddressAsync("twemproxy"), 22121, 20_000, isProxy: true);
+        await Keys.FillAsync(await Project.AddressAsync("twemproxy"), 26379, 20_000, isProxy: true);
         var before = await Keys.DigestAsync(Charts.Selector);
-        await StartClientsAsync($"twemproxy:22121,proxy=Twemproxy,password={Charts.Password}");
+        await StartClientsAsync($"twemproxy:26379,proxy=Twemproxy,password={Charts.Password}");
 
         Project.WriteDeployment("orders", $$"""
             {{OpenPool(3)}}

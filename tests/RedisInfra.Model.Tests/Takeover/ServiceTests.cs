@@ -56,6 +56,78 @@ public class ServiceTests
         Assert.Contains(why, Plan(Service(ports) with { Owner = hasOwner ? new("Redis", "shop") : null }).Refusal);
 
     [Theory]
+    [InlineData(26379)]
+    [InlineData(16379)]
+    [InlineData(22222)]
+    [InlineData(9121)]
+    public void Spec_PoolAtAnyPort_LeadsToTheData_AndIsThenDone(int port)
+    {
+        var old = Service($$"""{ "name": "pool", "port": {{port}} }, { "name": "stats", "port": 9000 }""");
+        var switched = Service($$"""{ "name": "pool", "port": {{port}}, "targetPort": 6379 }""") with
+        {
+            Selector = s_routes.Data!.Selector,
+        };
+
+        var plan = new AliasPlan(s_routes, ("shop", "old"), old, isTls: false, poolPorts: [port]);
+
+        Assert.True(plan is { Refusal: null, Changes: [], HasSentinelClients: false });
+        Assert.Equal(6379, (int)Assert.Single(plan.Spec()["ports"]!.AsArray())!["targetPort"]!);
+        Assert.True(Plan(switched, isTls: null).IsDone);
+    }
+
+    [Theory]
+    [InlineData(26379)]
+    [InlineData(16379)]
+    public void Refusal_SecondPoolAtAnyPort_SaysSo(int port)
+    {
+        var service = Service($$"""{ "port": 22121 }, { "port": {{port}} }""");
+
+        var plan = new AliasPlan(s_routes, ("shop", "old"), service, isTls: false, poolPorts: [22121, port]);
+
+        Assert.Contains("several pools", plan.Refusal);
+    }
+
+    [Theory]
+    [InlineData("main", 26379)]
+    [InlineData("main", 16379)]
+    [InlineData("metrics", 22121)]
+    [InlineData("sentinel", 22121)]
+    public void Spec_NewAliasOfAnyPool_HasItsPort_AndFollowsAChangeOfThePort(string pool, int port)
+    {
+        var routes = s_routes with { Data = Route("new", "twemproxy", port, pool), Sentinels = null };
+        var changed = routes with { Data = Route("new", "twemproxy", 7000, pool) };
+
+        var ports = new AliasPlan(routes, ("shop", "old"), null, null).Spec()["ports"]![0]!;
+        var next = new AliasPlan(changed, ("shop", "old"), Service(ports.ToJsonString()), null).Spec()["ports"]![0]!;
+
+        Assert.Equal((port, port), ((int)ports["port"]!, (int)ports["targetPort"]!));
+        Assert.Equal((port, 7000), ((int)next["port"]!, (int)next["targetPort"]!));
+    }
+
+    [Fact]
+    public void Refusal_OurOwnPoolAtThePortOfSentinels_IsNone()
+    {
+        var service = Service("""{ "port": 26379 }""") with
+        {
+            Labels = new Dictionary<string, string> { ["app.kubernetes.io/managed-by"] = "redisinfra" },
+            Selector = new Dictionary<string, string> { ["app.kubernetes.io/name"] = "twemproxy" },
+        };
+
+        Assert.Null(new AliasPlan(s_routes with { Sentinels = null }, ("shop", "old"), service, false).Refusal);
+    }
+
+    [Fact]
+    public void ServicesOf_PoolAtThePortOfTheClusterBus_FindsItsServiceAndItsPod()
+    {
+        var directory = new PodDirectory(
+            "shop", [Pod("proxy-0", "old", "10.0.0.1")], [Service("""{ "port": 16379 }""")]);
+        var source = new Installation([], [], new("alpha", []) { Listen = "0.0.0.0:16379" });
+
+        Assert.Equal(["old"], directory.ServicesOf(source));
+        Assert.Single(directory.Locate(new("old", 16379)));
+    }
+
+    [Theory]
     [InlineData("10.0.0.1", 6379, "old-0:6379")]
     [InlineData("old-0.nodes.shop.svc.cluster.local.", 6379, "old-0:6379")]
     [InlineData("old.shop.svc", 7000, "old-0:6379")]
