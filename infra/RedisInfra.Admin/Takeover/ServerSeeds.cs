@@ -76,10 +76,8 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
         var pools = ReadPools(request, file);
         var ring = NutcrackerFile.Choose(pools, request.Pool, file);
 
-        var isSupported = ring is { IsRedis: true, IsCertain: true, Database: 0 }
-            && !ring.Servers.Any(server => server.IsSocket);
-        if (!isSupported)
-            throw Refusal(request, "the pool has memcached, a random distribution, redis_db or Unix sockets");
+        if (UnsupportedSettings(ring).ToList() is [_, ..] reasons)
+            throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, reasons));
 
         var endpoints = ring.Servers.Select(server => server.Endpoint).ToHashSet();
         var otherServers = pools.Where(pool => pool != ring).SelectMany(pool => pool.Servers);
@@ -94,6 +92,18 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
         }
 
         return new(seeds) { Ring = ring };
+    }
+
+    private static IEnumerable<string> UnsupportedSettings(RingPool pool)
+    {
+        if (!pool.IsRedis)
+            yield return "the pool lacks redis: true, so its servers are memcached";
+        if (!pool.IsCertain)
+            yield return "the pool has distribution: random, so no key has a known server";
+        if (pool.Database != 0)
+            yield return $"the pool has redis_db: {pool.Database}, and only database 0 can be copied from a pool";
+        if (pool.Servers.FirstOrDefault(server => server.IsSocket) is { } socket)
+            yield return $"the server {socket.Endpoint} is a Unix socket, which only the proxy's machine can reach";
     }
 
     private static IEnumerable<ServerLocation> LocateService(

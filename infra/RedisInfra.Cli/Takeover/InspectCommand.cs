@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Admin.Takeover;
+using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Cli.Cluster.Arguments;
 using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Common;
@@ -115,10 +116,20 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         return new(request, source, survey)
         {
             Services = [.. access.Directory.ServicesOf(source)],
+            Pool = await ProposePoolAsync(request, cancellationToken),
             Secret = secret,
             PasswordLength = needsNoPassword ? 0 : access.Login!.Password.Length,
             HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, cancellationToken),
         };
+    }
+
+    private static async Task<PoolProposal?> ProposePoolAsync(
+        TakeoverRequest request, CancellationToken cancellationToken)
+    {
+        if (request.NutcrackerFile is not { } file)
+            return null;
+        var text = await File.ReadAllTextAsync(file, cancellationToken);
+        return new(NutcrackerSettings.Read(text, file, request.Pool));
     }
 
     private (TakeoverRequest, ServerAccess) Read(ParseResult parsed)

@@ -1,5 +1,4 @@
 using System.Numerics;
-using System.Text.Json;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
@@ -26,6 +25,9 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     public int PasswordLength { get; init; }
 
     public bool HasOpenSentinels { get; init; }
+
+    /// <summary>What becomes of the installation's nutcracker.yml; null if it has none.</summary>
+    public PoolProposal? Pool { get; init; }
 
     private int Replicas =>
         (Source.Servers.Count(server => server.Watches is null) - Source.Masters.Count) / Source.Masters.Count;
@@ -64,6 +66,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return $"Declare the users that clients need, of: {string.Join(", ", users)}.";
         if (Survey.BlockedForSwitch.ToList() is [_, ..] blocked)
             yield return $"It blocks {string.Join(", ", blocked)}, so its writers must be stopped for the switch.";
+        foreach (var comment in Pool?.Comments ?? [])
+            yield return comment;
     }
 
     private IEnumerable<Setting> Settings()
@@ -74,7 +78,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             yield return new("Engine", "valkey", "RedisEngine.Valkey");
         if (Source.MasterName is { } master && Source.Ring is null)
             yield return Setting.Create("MasterName", master);
-        foreach (var setting in Source.Ring is null ? Servers() : [Pool()])
+        foreach (var setting in Pool is null ? Servers() : [Pools(Pool)])
             yield return setting;
         foreach (var setting in Passwords())
             yield return setting;
@@ -93,16 +97,10 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         yield return new("TakeOver", "", "new()") { Inner = [.. source.OfType<Setting>()] };
     }
 
-    private Setting Pool()
+    private Setting Pools(PoolProposal pool) => new("Pools", "", "")
     {
-        var ring = Source.Ring!;
-        List<Setting> settings = [];
-        if (ring.ListenPort() is int port and >= 1024)
-            settings.Add(Setting.Create("Port", port));
-        settings.Add(ring.HashTag == "" ? new("HashTag", "\"\"", "null") : Setting.Create("HashTag", ring.HashTag));
-        settings.AddRange(Servers());
-        return new("Pools", "", "") { Inner = [new("main", "", "new()") { Inner = settings }] };
-    }
+        Inner = [new(PoolProposal.Name, "", "new()") { Inner = [.. pool.Settings, .. Servers()] }],
+    };
 
     private IEnumerable<Setting> Servers()
     {
@@ -147,37 +145,5 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Secret is not { } secret)
             return new("Password", "the old one, as a secret", FromConfig) { Key = "# password" };
         return new("Password", $"{{ name: {secret.Name}, key: {secret.Key} }}", FromConfig) { Key = "passwordSecret" };
-    }
-
-    /// <summary>An argument, with its value in a stack file and in C#.</summary>
-    private sealed record Setting(string Name, string InYaml, string InCode)
-    {
-        public string Key { get; init; } = JsonNamingPolicy.CamelCase.ConvertName(Name);
-
-        public IReadOnlyList<Setting> Inner { get; init; } = [];
-
-        public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
-
-        public IEnumerable<string> Yaml() =>
-            [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(setting => setting.Yaml()).Select(line => $"  {line}")];
-
-        public IEnumerable<string> Code()
-        {
-            // An item of a list, such as a pool, has a key in YAML but no name in C#.
-            var head = Key == Name ? InCode : $"{Name} = {InCode}".TrimEnd();
-            if (Inner is [])
-                return [$"{head},"];
-
-            var body = Inner.SelectMany(setting => setting.Code()).Select(line => $"    {line}");
-            var isList = InCode == "";
-            return isList ? [head, "[", .. body, "],"] : [head, "{", .. body, "},"];
-        }
-
-        private static string Literal(object value) => value switch
-        {
-            string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
-            IEnumerable<string> texts => $"[{string.Join(", ", texts.Select(Literal))}]",
-            _ => $"{value}".ToLowerInvariant(),
-        };
     }
 }

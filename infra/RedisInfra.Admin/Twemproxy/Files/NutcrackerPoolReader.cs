@@ -20,6 +20,9 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
     private static readonly string[] s_otherKeys =
         ["listen", "hash", "hash_tag", "distribution", "redis_auth", "servers"];
 
+    /// <summary>All keys that a pool may have.</summary>
+    public static IReadOnlyList<string> Keys => [.. s_otherKeys, .. s_numberKeys, .. s_booleanKeys];
+
     /// <summary>Reads the pool as far as possible, and adds its errors to the findings.</summary>
     public RingPool Read()
     {
@@ -57,9 +60,9 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
     private void CheckEntry(NutcrackerEntry entry)
     {
         var key = entry.Key;
-        if (!s_numberKeys.Contains(key) && !s_booleanKeys.Contains(key) && !s_otherKeys.Contains(key))
+        if (!Keys.Contains(key))
         {
-            var keys = string.Join(", ", s_otherKeys.Concat(s_numberKeys).Concat(s_booleanKeys));
+            var keys = string.Join(", ", Keys);
             Report(entry.Line, $"The key \"{key}\" is unknown.", $"Correct or remove it. The known keys are {keys}.");
             return;
         }

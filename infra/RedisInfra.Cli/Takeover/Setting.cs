@@ -1,0 +1,35 @@
+using System.Text.Json;
+
+namespace RedisInfra.Cli.Takeover;
+
+/// <summary>An argument, with its value in a stack file and in C#.</summary>
+internal sealed record Setting(string Name, string InYaml, string InCode)
+{
+    public string Key { get; init; } = JsonNamingPolicy.CamelCase.ConvertName(Name);
+
+    public IReadOnlyList<Setting> Inner { get; init; } = [];
+
+    public static Setting Create(string name, object value) => new(name, Literal(value), Literal(value));
+
+    public IEnumerable<string> Yaml() =>
+        [$"{Key}: {InYaml}".TrimEnd(), .. Inner.SelectMany(setting => setting.Yaml()).Select(line => $"  {line}")];
+
+    public IEnumerable<string> Code()
+    {
+        // An item of a list, such as a pool, has a key in YAML but no name in C#.
+        var head = Key == Name ? InCode : $"{Name} = {InCode}".TrimEnd();
+        if (Inner is [])
+            return [$"{head},"];
+
+        var body = Inner.SelectMany(setting => setting.Code()).Select(line => $"    {line}");
+        var isList = InCode == "";
+        return isList ? [head, "[", .. body, "],"] : [head, "{", .. body, "},"];
+    }
+
+    private static string Literal(object value) => value switch
+    {
+        string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
+        IEnumerable<string> texts => $"[{string.Join(", ", texts.Select(Literal))}]",
+        _ => $"{value}".ToLowerInvariant(),
+    };
+}
