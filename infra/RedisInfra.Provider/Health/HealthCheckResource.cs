@@ -15,8 +15,8 @@ namespace RedisInfra.Provider.Health;
 
 /// <summary>
 /// redisinfra:index:HealthCheck: comes after all other resources of a deployment, and fails the update if an object
-/// still isn't as declared, or if something else serves the deployment's clients. It is deleted before all other
-/// resources, so a refusal of its deletion keeps all of them.
+/// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
+/// It is deleted before all other resources, so a refusal of its deletion keeps all of them.
 /// </summary>
 internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
@@ -110,6 +110,16 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     {
         var observer = new DeploymentObserver(environment, inputs.Kubernetes);
         var observation = await observer.ObserveObjectsAsync(inputs.Spec, cancellationToken);
-        return DeploymentHealth.Evaluate(inputs.Spec, observation);
+        var health = DeploymentHealth.Evaluate(inputs.Spec, observation);
+        var unready = health.Findings.Where(finding => finding.Message.Is(HealthErrors.PodNotReady))
+            .SelectMany(finding => finding.Subjects).ToHashSet();
+        if (!observation.Pods.Any(pod => pod is { IsDataServer: true, IsRunning: true } && unready.Contains(pod.Name)))
+            return health;
+
+        // Only its agent knows whether a server waits because of damaged files.
+        var withAgents = await observer.ObserveWithAgentsAsync(inputs.Spec, cancellationToken);
+        var failures = DeploymentHealth.Evaluate(inputs.Spec, withAgents).Findings
+            .Where(finding => finding.Action == UpAction.Fail);
+        return DeploymentHealth.Combine(health.Findings.Concat(failures));
     }
 }

@@ -35,14 +35,20 @@ internal static class ServerRules
         var info = pod.ReadInfo();
         var level = pod.IsReady ? HealthLevel.Failing : HealthLevel.AtRisk;
         var hasFailed = health.WriteError is not null || !pod.IsReady || (info is not null && HasFailedToSave(info));
+        var damage = reply.Status?.Damage;
+        var action = damage is null ? UpAction.Warn : UpAction.Fail;
         if (hasFailed && health.Disk is { FreeBytes: < MinFreeBytes })
         {
             var text = $"The volume is full.{Quote(health.WriteError)}";
-            return Finding.About(pod.Name, level, HealthErrors.DiskFull, text);
+            return Finding.About(pod.Name, level, HealthErrors.DiskFull, text) with { Action = action };
         }
 
-        if (reply.Status?.Damage is { } damage)
-            return Finding.About(pod.Name, level, CommandLineErrors.DamagedFiles, $"Its files are damaged: {damage}.");
+        if (damage is not null)
+        {
+            var text = $"Its files are damaged: {damage}.";
+            return Finding.About(pod.Name, level, CommandLineErrors.DamagedFiles, text) with { Action = action };
+        }
+
         if (reply.Status is { FailedToLoad: true })
             return Finding.About(pod.Name, level, CommandLineErrors.FilesNotLoaded);
         if (health.ClientError is { } clientError && info is not { IsLoading: true })
