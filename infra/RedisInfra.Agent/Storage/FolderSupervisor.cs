@@ -33,7 +33,8 @@ internal sealed class FolderSupervisor : Supervisor
             Accept();
     }
 
-    public override AgentStatus Status => _state.Server?.Status ?? new(false, _state.Obstacle);
+    public override AgentStatus Status =>
+        _state.Server?.Status ?? new(false, _state.Obstacle) { CheckObstacle = _state.Obstacle };
 
     public override Task MayStop => _state.Server?.MayStop ?? Task.CompletedTask;
 

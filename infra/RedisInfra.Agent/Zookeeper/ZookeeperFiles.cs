@@ -3,7 +3,9 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Model.Pods;
+using RedisInfra.Model.Zookeeper;
 using RedisInfra.Model.Zookeeper.Members;
+using RedisInfra.Model.Zookeeper.Storage;
 
 namespace RedisInfra.Agent;
 
@@ -11,6 +13,10 @@ namespace RedisInfra.Agent;
 internal sealed class ZookeeperFiles(Pod pod)
 {
     private const string ServerListSetting = "dynamicConfigFile=";
+    private const string DamagedLabel = "damaged";
+
+    /// <summary>The room that a server needs for the small files that it writes when it starts.</summary>
+    private const long MinFreeBytes = 1 << 20;
 
     private readonly IFiles _files = pod.Files;
     private readonly string _dataVolume = pod.PathOf(PodLayout.DataFolder);
@@ -27,6 +33,21 @@ internal sealed class ZookeeperFiles(Pod pod)
     /// <inheritdoc cref="JoinInput.FormedSize"/>
     public int FormedSize => int.Parse(
         _files.Read(pod.PathOf($"{PodLayout.FoundedFolder}/{PodLayout.Founded}")) ?? "0", CultureInfo.InvariantCulture);
+
+    /// <inheritdoc cref="JoinInput.DamagedCopies"/>
+    public int DamagedCopies => Volumes.Max(volume => FoldersIn(volume, $"version-2.{DamagedLabel}-").Count());
+
+    /// <summary>Whether there is room for the leader's snapshot, and for the next snapshot after it.</summary>
+    public bool HasRoomForCopy
+    {
+        get
+        {
+            var files = FileNames(_dataVolume).Count > 0 ? _files.List($"{_dataVolume}/version-2") : [];
+            var snapshotBytes = files.Select(file => file.Length).DefaultIfEmpty().Max();
+            return _files.MeasureVolume(_dataVolume).FreeBytes >= MinFreeBytes + (2 * snapshotBytes)
+                && _files.MeasureVolume(_logVolume).FreeBytes >= MinFreeBytes;
+        }
+    }
 
     private string ConfigFile => $"{_dataVolume}/conf/zoo.cfg";
 
@@ -65,21 +86,82 @@ internal sealed class ZookeeperFiles(Pod pod)
         // The version of a list is the extension of its file. A list that the agent has written has no version.
         var hasVersion = long.TryParse(
             listFile?.Split('.')[^1], NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var version);
-        // ZooKeeper reports a damaged epoch itself.
-        var hasEpoch = long.TryParse(
-            _files.Read($"{_dataVolume}/version-2/currentEpoch"), CultureInfo.InvariantCulture, out var epoch);
+        var servers = ReadServers(listFile);
         return new SavedState(id)
         {
-            HasData = HasFile(_dataVolume, "snapshot.") || HasFile(_logVolume, "log."),
-            Servers = listFile is null ? "" : _files.Read(listFile) ?? "",
+            HasData = HasFile(_dataVolume, StoredFiles.SnapshotPrefix) || HasFile(_logVolume, StoredFiles.LogPrefix),
+            Servers = DamageFinder.IsListOfServers(servers) ? servers : "",
             Version = hasVersion ? version : 0,
-            Epoch = hasEpoch ? epoch : 0,
+            Epoch = DamageFinder.ParseEpoch(_files.Read(PathOf(StoredFiles.CurrentEpochFile))) ?? 0,
+            AcceptedEpoch = DamageFinder.ParseEpoch(_files.Read(PathOf(StoredFiles.AcceptedEpochFile))) ?? 0,
         };
+    }
+
+    /// <summary>Reads all files that the server would load; returns null if no damage is found.</summary>
+    public FileDamage? FindDamage()
+    {
+        List<string> names = [.. FileNames(_dataVolume), .. FileNames(_logVolume)];
+        return DamageFinder.Find(new(names, name => _files.OpenRead(PathOf(name)), ReadServers(ServerListFile))
+        {
+            CurrentEpoch = _files.Read(PathOf(StoredFiles.CurrentEpochFile)),
+            PendingEpoch = _files.Read(PathOf(StoredFiles.PendingEpochFile)),
+            AcceptedEpoch = _files.Read(PathOf(StoredFiles.AcceptedEpochFile)),
+        });
+    }
+
+    /// <summary>The folders with files that were set aside or repaired, as a list; null if there are none.</summary>
+    public string? ListFoldersSetAside()
+    {
+        var folders = Volumes
+            .SelectMany(volume => FoldersIn(volume, "version-2.").Concat(FoldersIn(volume, $"{DamagedLabel}-")))
+            .Order(StringComparer.Ordinal).ToList();
+        return folders.Count == 0 ? null : string.Join(", ", folders);
+    }
+
+    /// <summary>
+    /// Leaves the server without data. The volumes stop being a pair first, so <see cref="KeepPair"/> finishes this
+    /// after an interruption, and the server never starts with the files of only one volume.
+    /// </summary>
+    public void SetDamagedFilesAside(string damage)
+    {
+        _files.Delete($"{_logVolume}/pair");
+        SetAside(DamagedLabel, damage);
+        KeepPair();
+    }
+
+    /// <summary>Removes what can't be read, and keeps the original files in a folder on their volume.</summary>
+    /// <param name="damage">The result of <see cref="FindDamage"/>.</param>
+    /// <param name="self">This server, which is the only server if the list of servers has to be written.</param>
+    public void Repair(FileDamage damage, ZookeeperServer self)
+    {
+        Dictionary<string, string> folders = [];
+        if (damage.Truncation is var (original, _))
+            _files.Copy(PathOf(original), PathAside(original));
+        foreach (var name in damage.Removals.Where(name => _files.Exists(PathOf(name))))
+            _files.Move(PathOf(name), PathAside(name));
+        if (damage.Truncation is var (log, length))
+            _files.Truncate(PathOf(log), length);
+        if (!damage.LacksServers)
+            return;
+
+        AsideFolder.Move(pod, _dataVolume, DamagedLabel, ConfigFile, $"{ConfigFile}.dynamic.begin");
+        _files.CreateFolder($"{_dataVolume}/conf");
+        _files.Write(ConfigFile, $"{ServerListSetting}{WriteServerList($"{self}\n")}\n");
+
+        string PathAside(string name)
+        {
+            var volume = VolumeOf(name);
+            if (!folders.TryGetValue(volume, out var folder))
+                folders[volume] = folder = AsideFolder.Create(pod, volume, DamagedLabel);
+            return $"{folder}/{name}";
+        }
     }
 
     public void Prepare(int id, JoinDecision decision)
     {
-        if (decision.SetsDataAside)
+        if (decision is { SetsDataAside: true, Damage: { } damage })
+            SetDamagedFilesAside(damage);
+        else if (decision.SetsDataAside)
             SetAside("left", "the running ensemble doesn't count this server as a member");
         _files.CreateFolder($"{_dataVolume}/conf");
         _files.Write($"{_dataVolume}/myid", $"{id}\n");
@@ -147,8 +229,29 @@ internal sealed class ZookeeperFiles(Pod pod)
     private string SuperDigest() =>
         Convert.ToBase64String(SHA1.HashData(Encoding.UTF8.GetBytes($"super:{pod.Access.AdminPassword}")));
 
-    /// <summary>Lists the volume first, because a volume that can't be read must not look empty.</summary>
+    /// <summary>A damaged zoo.cfg may name anything, even a path that the file system refuses.</summary>
+    private string ReadServers(string? listFile)
+    {
+        var isPath = listFile is [_, ..] && !listFile.Any(char.IsControl);
+        return isPath ? _files.Read(listFile!) ?? "" : "";
+    }
+
+    private string VolumeOf(string name) =>
+        name.StartsWith(StoredFiles.LogPrefix, StringComparison.Ordinal) ? _logVolume : _dataVolume;
+
+    /// <summary>The path of a snapshot, a transaction log, or a file with an epoch.</summary>
+    private string PathOf(string name) => $"{VolumeOf(name)}/version-2/{name}";
+
+    private IEnumerable<string> FoldersIn(string volume, string prefix) => _files.List(volume)
+        .Where(entry => entry.IsFolder && entry.Name.StartsWith(prefix, StringComparison.Ordinal))
+        .Select(entry => entry.Path);
+
     private bool HasFile(string volume, string prefix) =>
+        FileNames(volume).Any(name => name.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <summary>Lists the volume first, because a volume that can't be read must not look empty.</summary>
+    private IReadOnlyList<string> FileNames(string volume) =>
         _files.List(volume).Any(entry => entry is { IsFolder: true, Name: "version-2" })
-        && _files.ListFileNames($"{volume}/version-2").Any(name => name.StartsWith(prefix, StringComparison.Ordinal));
+            ? _files.ListFileNames($"{volume}/version-2")
+            : [];
 }

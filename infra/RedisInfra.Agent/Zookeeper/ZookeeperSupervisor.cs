@@ -5,6 +5,7 @@ using RedisInfra.Model.Pods;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Model.Zookeeper.Members;
+using RedisInfra.Model.Zookeeper.Storage;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
@@ -12,6 +13,9 @@ namespace RedisInfra.Agent;
 /// <summary>Starts a ZooKeeper server as <see cref="JoinPlanner"/> decides, and watches it.</summary>
 internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Supervisor(pod)
 {
+    private const string Starting = "the server starts";
+    private const string NotReadYet = "the agent hasn't read them yet";
+
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_gateTimeout = TimeSpan.FromSeconds(10);
 
@@ -23,9 +27,15 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private State _state = new(new AgentStatus(false, "the agent has just started"), pod.Time.GetTimestamp())
     {
         Certificates = StateFile.Read(pod, StateFile.Default.CertificateRotation),
+        CheckObstacle = NotReadYet,
     };
 
-    public override AgentStatus Status => _state.Status;
+    public override AgentStatus Status => _state.Status with
+    {
+        Damage = _state.Damage,
+        CheckObstacle = _state.CheckObstacle,
+        FailedToLoad = _state.FailedToLoad,
+    };
 
     /// <summary>Only read when a server starts: a test pod has no ordinal, and starts no server.</summary>
     private int Ordinal => int.Parse(Pod.Name.Split('-')[^1], CultureInfo.InvariantCulture);
@@ -33,7 +43,11 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     public override async Task RunAsync() =>
         await await Task.WhenAny(Pod.ServePeersAsync(AnswerPeerAsync), base.RunAsync());
 
-    protected override Task<HealthReport> CheckHealthAsync() => _volumes.ReportAsync();
+    public override Task<AgentReply> AnswerAsync(AgentCall call) =>
+        call is AgentCall.Repair repair ? ChangeAsync(() => RepairAsync(repair.Discard)) : base.AnswerAsync(call);
+
+    protected override Task<HealthReport> CheckHealthAsync() =>
+        _volumes.ReportAsync(report => report with { FoldersSetAside = _files.ListFoldersSetAside() });
 
     protected override Task<TimeSpan> StepAsync() => Pod.Processes.HasScriptAtGate() ? StartAsync() : WatchAsync();
 
@@ -43,7 +57,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private Task<PeerMessage> AnswerPeerAsync(PeerMessage question)
     {
         _directory.Learn(question);
-        return Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = _files.Read(Ordinal + 1) });
+        var saved = _files.Read(Ordinal + 1) with { Damage = _state.Damage };
+        return Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = saved });
     }
 
     /// <summary>
@@ -67,6 +82,9 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
             FilesBeforeStart = null,
             UnreachableSince = answer is null ? _state.UnreachableSince ?? Pod.Time.GetTimestamp() : null,
         };
+        var hasLoaded = answer is not (null or "" or Starting);
+        if (hasLoaded)
+            _state = _state with { CheckObstacle = null, IsLoading = false, FailedToLoad = false };
         var mode = answer?.Split('\n').FirstOrDefault(line => line.StartsWith("Mode: ", StringComparison.Ordinal));
         if (mode is not null)
             SetStatus("serve", isReady: true, mode);
@@ -97,34 +115,99 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
         {
             // The server opens its port when it has loaded its files. Until then it must not be killed.
-            return "the server starts";
+            return Starting;
         }
     }
 
     private async Task<TimeSpan> StartAsync()
     {
         _state = _state with { Status = _state.Status with { IsReady = false }, UnreachableSince = null };
-        if (_state.FilesBeforeStart is null)
-        {
-            _files.KeepPair();
-            _state = _state with { FilesBeforeStart = _files.Read(Ordinal + 1) };
-        }
-
-        var input = await ObserveAsync(_state.FilesBeforeStart);
+        var input = await ObserveAsync(_state.FilesBeforeStart ?? CheckFiles().Saved);
         var decision = JoinPlanner.Next(input);
-        _state = _state with { IsAhead = decision.IsAhead };
-        SetStatus(decision.Starts ? "start" : "wait", isReady: false, decision.Reason);
+        _state = _state with { IsAhead = decision.IsAhead, Damage = decision.Damage };
+        var reason = decision is { Starts: false, IsAhead: false, Damage: { } damage }
+            ? $"the server can't start: {damage}, and {decision.Reason}. Run: redisinfra repair data"
+            : decision.Reason;
+        SetStatus(decision.Starts ? "start" : "wait", isReady: false, reason);
         if (!decision.Starts)
             return ServingInterval;
 
         UpdateCertificates();
+        // If files were only set aside in part, the next step has to see that.
+        if (decision.SetsDataAside)
+            _state = _state with { FilesBeforeStart = null };
         _files.Prepare(input.OwnState.Id, decision);
-        _state = _state with { FilesBeforeStart = null, StartedAt = Pod.Time.GetTimestamp() };
+        _state = _state with { FilesBeforeStart = null, Damage = null, StartedAt = Pod.Time.GetTimestamp() };
         Pod.Processes.SendToGate("start");
+        _state = _state with { IsLoading = true };
         // The files belong to the server from now on, so no step may begin before the script has left the gate.
         var wait = new Wait("the script to leave the gate", s_gateTimeout, Pod.CheckInterval, Pod.Time);
         await wait.TryUntilAsync(() => !Pod.Processes.HasScriptAtGate(), CancellationToken.None);
         return ServingInterval;
+    }
+
+    /// <summary>
+    /// Reads the files before every start, because ZooKeeper starts with some kinds of damage, and then lacks writes.
+    /// </summary>
+    private (SavedState Saved, FileDamage? Damage) CheckFiles()
+    {
+        _state = _state with { FilesBeforeStart = null, CheckObstacle = _state.CheckObstacle ?? NotReadYet };
+        try
+        {
+            _files.KeepPair();
+            var damage = _files.FindDamage();
+            var saved = _files.Read(Ordinal + 1);
+            if (damage is not null)
+                saved = saved with { Damage = damage.Text, Epoch = damage.Epoch };
+            _state = _state with
+            {
+                FilesBeforeStart = saved,
+                Damage = damage?.Text ?? _state.Damage,
+                CheckObstacle = null,
+                FailedToLoad = _state.IsLoading && damage is null,
+            };
+            return (saved, damage);
+        }
+        catch (Exception exception) when (IsExpected(exception))
+        {
+            _state = _state with { CheckObstacle = exception.Message };
+            SetStatus("wait", isReady: false, $"its files can't be checked: {exception.Message}");
+            throw;
+        }
+    }
+
+    /// <summary>Repairs or discards the files for the user. No server runs while damage is known.</summary>
+    private async Task<AgentReply> RepairAsync(bool discard)
+    {
+        if (_state.Damage is not { } knownDamage)
+            return new(AgentOutcome.Refused, "no damage is known, so nothing was changed");
+
+        // Somebody may have replaced the files since they were checked.
+        var (saved, damage) = CheckFiles();
+        var input = await ObserveAsync(saved);
+        if (JoinPlanner.Next(input) is { Starts: true } or { Damage: null })
+            return new(AgentOutcome.Done, "the server needs no repair any more, so nothing was changed");
+        if (!discard && DamagePlanner.RefuseRepair(input, damage, Pod.Name) is { } refusal)
+            return new(AgentOutcome.Refused, $"nothing was changed: {refusal}");
+
+        _state = _state with { FilesBeforeStart = null };
+        if (!discard)
+        {
+            _files.Repair(damage!, new ZookeeperServer(saved.Id, HostOf(Ordinal)));
+            return FinishRepair($"repaired. The damaged files are in {_files.ListFoldersSetAside()}");
+        }
+
+        _files.SetDamagedFilesAside(knownDamage);
+        return FinishRepair(
+            $"discarded. The damaged files are in {_files.ListFoldersSetAside()}. The server copies the data when the "
+            + "others have a leader. If they can't elect one, see docs/how-to/repair-data.md#lost-volumes");
+    }
+
+    private AgentReply FinishRepair(string outcome)
+    {
+        _state = _state with { Damage = null, IsAhead = false, IsLoading = false };
+        Pod.Log.Write("repair", outcome);
+        return new(AgentOutcome.Done, outcome);
     }
 
     private async Task<JoinInput> ObserveAsync(SavedState own)
@@ -142,6 +225,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
             Peers = peers,
             FormedSize = _files.FormedSize,
             WasAhead = _state.IsAhead,
+            DamagedCopies = _files.DamagedCopies,
+            HasRoomForCopy = _files.HasRoomForCopy,
         };
     }
 
@@ -222,5 +307,17 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
         /// <inheritdoc cref="JoinDecision.IsAhead"/>
         public bool IsAhead { get; init; }
+
+        /// <summary>The damage because of which the server waits; null if there is none.</summary>
+        public string? Damage { get; init; }
+
+        /// <inheritdoc cref="AgentStatus.CheckObstacle"/>
+        public string? CheckObstacle { get; init; }
+
+        /// <summary>Whether the server that was started last hasn't answered yet.</summary>
+        public bool IsLoading { get; init; }
+
+        /// <inheritdoc cref="AgentStatus.FailedToLoad"/>
+        public bool FailedToLoad { get; init; }
     }
 }

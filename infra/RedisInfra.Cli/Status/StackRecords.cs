@@ -6,8 +6,8 @@ namespace RedisInfra.Cli.Status;
 /// <summary>All deployments in a stack's state.</summary>
 internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments)
 {
-    /// <summary>The pods of all deployments with Redis.</summary>
-    public ImmutableArray<DeployedPods> RedisPods { get; init; } = [];
+    /// <summary>The pods of all deployments with Redis or ZooKeeper.</summary>
+    public ImmutableArray<DeployedPods> ServerPods { get; init; } = [];
 
     public ImmutableArray<DeployedBackups> Backups { get; init; } = [];
 
@@ -25,7 +25,7 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
     {
         return new(DeployedComponent.AllIn(resources))
         {
-            RedisPods = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
+            ServerPods = [.. resources.Select(DeployedPods.From).OfType<DeployedPods>()],
             Locations = LocationsIn(resources).GroupBy(WithoutDetails).Select(PreferWithIdentity),
             Backups = [.. resources.Select(DeployedBackups.From).OfType<DeployedBackups>()],
         };

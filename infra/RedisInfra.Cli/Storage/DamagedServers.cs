@@ -13,26 +13,33 @@ namespace RedisInfra.Cli.Storage;
 /// <summary>Finds and repairs servers that can't read their files. Their pods run, but aren't ready.</summary>
 internal static class DamagedServers
 {
-    /// <summary>The damaged servers, and a finding for each other pod that waits or couldn't be checked.</summary>
+    /// <summary>
+    /// The damaged servers, an error for each other pod that waits or couldn't be checked, and a warning for each
+    /// ZooKeeper server that has set files aside.
+    /// </summary>
     public static async Task<(List<DamagedServer> Damaged, List<Diagnostic> Others)> FindAsync(
         StackRecords records, CancellationToken cancellationToken)
     {
         List<DamagedServer> damaged = [];
         List<Diagnostic> others = [];
-        foreach (var (location, selector) in records.RedisPods)
+        foreach (var (location, selector) in records.ServerPods)
         {
             await using var client = await location.ConnectAsync(cancellationToken);
             var pods = await client.ListAsync<V1Pod>(location.Namespace, selector, cancellationToken);
-            var agents = pods.Where(pod => !PodDiagnosis.IsServing(pod)).Select(PodAgent.From)
-                .Where(agent => agent.Container is ServerContainers.Redis or "").ToList();
+            var agents = pods.Where(HasToBeAsked).Select(PodAgent.From).ToList();
             var replies = await Concurrently.SelectAsync(
-                agents, agent => location.CallAsync(client, agent, new AgentCall.GetStatus(), cancellationToken));
+                agents, agent => location.CallAsync(client, agent, QuestionFor(agent), cancellationToken));
             foreach (var (agent, reply) in agents.Zip(replies))
             {
                 if (reply.Status?.Damage is { } damage)
                     damaged.Add(new DamagedServer(location, agent, damage));
                 else if (Finding(location, agent.Pod, reply) is { } finding)
                     others.Add(finding);
+                if (reply.Health?.FoldersSetAside is { } folders)
+                {
+                    var text = $"The server has set files aside in {folders}.";
+                    others.Add(ZookeeperErrors.FilesSetAside.At(agent.Pod, text));
+                }
             }
         }
 
@@ -47,12 +54,26 @@ internal static class DamagedServers
         return await server.Location.CallAsync(client, server.Agent, new AgentCall.Repair(discard), cancellationToken);
     }
 
-    private static Diagnostic? Finding(PodLocation location, string pod, AgentReply reply) => reply.Status switch
+    /// <summary>A ZooKeeper server that serves may have set damaged files aside.</summary>
+    private static bool HasToBeAsked(V1Pod pod) => PodAgent.From(pod).Container switch
     {
-        null => CommandLineErrors.ServerNotChecked.At(
-            $"{location.Namespace}/{pod}",
-            $"The pod isn't ready, and its files couldn't be checked: {reply.Message.TrimEnd('.')}."),
-        { FailedToLoad: true } => CommandLineErrors.FilesNotLoaded.At(pod),
-        _ => null,
+        ServerContainers.Zookeeper => true,
+        ServerContainers.Redis or "" => !PodDiagnosis.IsServing(pod),
+        _ => false,
     };
+
+    private static AgentCall QuestionFor(PodAgent agent) =>
+        agent.Container == ServerContainers.Zookeeper ? new AgentCall.CheckHealth() : new AgentCall.GetStatus();
+
+    private static Diagnostic? Finding(PodLocation location, string pod, AgentReply reply)
+    {
+        var obstacle = reply.Status is null ? reply.Message : reply.Status.CheckObstacle ?? reply.Health?.DiskError;
+        if (obstacle is not null)
+        {
+            return CommandLineErrors.ServerNotChecked.At(
+                $"{location.Namespace}/{pod}", $"Its files couldn't be checked: {obstacle.TrimEnd('.')}.");
+        }
+
+        return reply.Status is { FailedToLoad: true } ? CommandLineErrors.FilesNotLoaded.At(pod) : null;
+    }
 }

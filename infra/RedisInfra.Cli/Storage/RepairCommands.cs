@@ -2,6 +2,7 @@ using System.CommandLine;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Storage;
@@ -22,7 +23,7 @@ internal static class RepairCommands
             Description = "Start this pod empty, and repair no other. Its damaged files stay on the volume.",
             HelpName = "pod",
         };
-        var data = new Command("data", "Repair damaged AOF and RDB files, and keep a copy of them.") { discard, yes };
+        var data = new Command("data", "Repair damaged data files, and keep a copy of them.") { discard, yes };
         data.SetAction(async (parsed, cancellationToken) =>
         {
             var records = await StateReader.ReadAsync(
@@ -39,6 +40,7 @@ internal static class RepairCommands
         var (damaged, others) = await DamagedServers.FindAsync(records, cancellationToken);
         foreach (var finding in others)
             console.WriteLine($"{finding}");
+        var hasErrors = others.Exists(finding => finding.Severity == Severity.Error);
         damaged.RemoveAll(server => discard is not null && discard != server.Pod);
         if (discard is not null && damaged.Count != 1)
         {
@@ -48,7 +50,7 @@ internal static class RepairCommands
 
         if (damaged.Count == 0)
         {
-            if (others.Count > 0)
+            if (hasErrors)
                 return ExitCodes.Failed;
             console.WriteLine("No server has damaged files.");
             return ExitCodes.Done;
@@ -57,8 +59,8 @@ internal static class RepairCommands
         foreach (var server in damaged)
             console.WriteLine($"{server}");
         console.WriteLine(
-            $"{(discard is null ? "This" : "All its")} data will be lost, unless a replica has it. "
-            + "A copy of the damaged files stays on each volume.");
+            $"{(discard is null ? "Data that can't be read" : "All its data")} will be lost, unless another server "
+            + "has it. A copy of the damaged files stays on each volume.");
         const string Question = "Repair them?";
         var canAsk = console.Profile.Capabilities.Interactive;
         var isConfirmed = yes
@@ -69,7 +71,7 @@ internal static class RepairCommands
             return ExitCodes.Failed;
         }
 
-        var isDone = others.Count == 0;
+        var isDone = !hasErrors;
         foreach (var server in damaged)
         {
             var reply = await DamagedServers.RepairAsync(server, discard is not null, cancellationToken);

@@ -103,7 +103,8 @@ public static class CommandLineErrors
     public static readonly DiagnosticDescriptor FilesNotLoaded = new(
         "RI6067",
         Text: "The server has ended while it was loading its files.",
-        Cause: "No damage was found in the files. They may be from a newer version of Redis, or from Valkey.",
+        Cause: "No damage was found in the files. They may need more memory, or be from a newer version of the "
+            + "server, or from Valkey.",
         Remedy: "Read the server's log. If the image or a setting has changed, roll that change back, and run `up`.");
 
     public static readonly DiagnosticDescriptor NothingToConnectTo = new(

@@ -193,7 +193,7 @@ public static class DestructiveAdvice
     /// <summary>Offers to start a server without its damaged files, which stay on its volume.</summary>
     /// <param name="pod">The server's pod.</param>
     public static string DiscardDamagedFiles(string pod) =>
-        $"To accept the loss of all keys that only the damaged files of {pod} have, run: "
+        $"To accept the loss of all data that only the damaged files of {pod} have, run: "
         + $"redisinfra repair data --discard {pod}";
 
     /// <summary>Offers the two ways to start on a data folder that doesn't fit. Neither deletes a file.</summary>

@@ -23,4 +23,11 @@ public static class ZookeeperErrors
         Cause: "Unless all servers form one ensemble, clients see different data.",
         Remedy: "Stop the clients, because each part accepts writes that the other lacks. Then compare the parts: see "
             + "docs/reference/zookeeper.md#servers-with-old-files.");
+
+    public static readonly DiagnosticDescriptor FilesSetAside = new(
+        "RI3607",
+        Text: "A ZooKeeper server has set files aside, because they were damaged, incomplete or outdated.",
+        Cause: "The server doesn't read these files any more, and they use space on its volumes.",
+        Remedy: "If files were damaged, check the disk. See docs/how-to/repair-data.md#files-that-were-set-aside.",
+        Severity.Warning);
 }

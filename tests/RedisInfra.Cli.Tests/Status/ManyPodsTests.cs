@@ -57,7 +57,7 @@ public sealed class ManyPodsTests
     private static async Task<List<string>> FindingsOfRepairAsync(ApiServer api)
     {
         var location = new PodLocation("default", null, api.Kubeconfig);
-        var records = StackRecords.From([]) with { RedisPods = [new(location, "a=b")] };
+        var records = StackRecords.From([]) with { ServerPods = [new(location, "a=b")] };
         var (_, others) = await DamagedServers.FindAsync(records, default);
         return [.. others.Select(finding => finding.ToString())];
     }

@@ -27,6 +27,7 @@ public sealed class UncheckedTests
     [Theory]
     [InlineData("redis", "pods/portforward is forbidden")]
     [InlineData("renamed", "it has no container with one of the names")]
+    [InlineData("zookeeper", "Its files couldn't be checked")]
     [InlineData("haproxy", null)]
     public async Task Repair_PodWhoseFilesCantBeChecked_Fails(string container, string? why)
     {
@@ -39,7 +40,7 @@ public sealed class UncheckedTests
         var kubeconfig = Path.GetTempFileName();
         await File.WriteAllTextAsync(kubeconfig, api.Kubeconfig);
         var records =
-            StackRecords.From([]) with { RedisPods = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
+            StackRecords.From([]) with { ServerPods = [new(new PodLocation("default", null, kubeconfig), "a=b")] };
         var output = new StringWriter();
 
         var exit = await RepairCommands.RepairAsync(Terminal.Plain(output), records, null, yes: true, default);
@@ -47,6 +48,17 @@ public sealed class UncheckedTests
         File.Delete(kubeconfig);
         Assert.Equal(why is null ? ExitCodes.Done : ExitCodes.Failed, exit);
         Assert.Contains(why ?? "No server has damaged files", output.ToString());
+    }
+
+    [Fact]
+    public void Repair_EnsembleWhoseFirstUpdateHasFailed_KnowsItsPods()
+    {
+        var inputs = JsonNode.Parse("""{ "kubernetes": { "namespace": "shop" }, "spec": { "pods": "a=b" } }""")!;
+        var check = new StateResource(
+            "urn:pulumi:dev::shop::redisinfra:index:ZookeeperEnsemble$redisinfra:index:DataCheck::zk-data-check",
+            "redisinfra:index:DataCheck", Parent: "", inputs.AsObject());
+
+        Assert.Equal("a=b", Assert.Single(StackRecords.From([check]).ServerPods).Selector);
     }
 
     [Theory]

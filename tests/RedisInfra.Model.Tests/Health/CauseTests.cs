@@ -40,6 +40,19 @@ public sealed class CauseTests
         "RI4949 AtRisk", "behind this master");
 
     [Fact]
+    public void Evaluate_ServerWaitsWithDamagedFiles_FailsTheUpdate()
+    {
+        var reply = TestDeployment.Reply(new HealthReport()) with { Status = new(false, "") { Damage = "a log" } };
+        _cache.ChangePod(0, pod => pod with { IsReady = false, Agent = reply });
+
+        _cache.AssertFindings("RI6060 AtRisk Fail cache-0");
+    }
+
+    [Fact]
+    public void Evaluate_ZookeeperHasSetFilesAside_IsANote() => AssertReport(
+        new HealthReport { FoldersSetAside = "/data/version-2.damaged-1" }, "RI3607 Ok", "version-2.damaged-1");
+
+    [Fact]
     public void Evaluate_ProxyWasKilled_IsAtRisk() => AssertReport(
         new HealthReport { RecentKills = 1, LastKill = "was killed for lack of memory" }, "RI4950 AtRisk", "memory");
 

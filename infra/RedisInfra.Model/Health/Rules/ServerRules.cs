@@ -100,6 +100,12 @@ internal static class ServerRules
             yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.StaleReplicaPromoted, text);
         }
 
+        if (health.FoldersSetAside is { } folders)
+        {
+            var text = $"The server has set files aside in {folders}.";
+            yield return Finding.About(pod.Name, HealthLevel.Ok, ZookeeperErrors.FilesSetAside, text);
+        }
+
         if (info is null)
             yield break;
         foreach (var finding in FindRisksInInfo(pod.Name, health, info))

@@ -17,6 +17,11 @@ public sealed record JoinDecision(bool Starts, string Reason)
     /// <summary>Whether the server's files are renamed first, so that it copies all data from the leader.</summary>
     public bool SetsDataAside { get; init; }
 
+    /// <summary>
+    /// The damage because of which the server waits, or sets its data aside; null if that has another reason.
+    /// </summary>
+    public string? Damage { get; init; }
+
     /// <summary>Whether the server waits because its files are newer than the running ensemble's files.</summary>
     public bool IsAhead { get; init; }
 

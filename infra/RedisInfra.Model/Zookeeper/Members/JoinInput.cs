@@ -23,4 +23,10 @@ public sealed record JoinInput(SavedState OwnState, string Host, int DeclaredSer
 
     /// <summary>The <see cref="JoinDecision.IsAhead"/> of the previous decision.</summary>
     public bool WasAhead { get; init; }
+
+    /// <summary>How many sets of damaged files were set aside earlier, and are still on the server's volumes.</summary>
+    public int DamagedCopies { get; init; }
+
+    /// <summary>Whether the server's volumes have room for a new copy of the data beside the present files.</summary>
+    public bool HasRoomForCopy { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Model.Zookeeper.Storage;
 
 namespace RedisInfra.Model.Zookeeper.Members;
 
@@ -11,18 +12,18 @@ public static class JoinPlanner
     private const string Guide = "docs/reference/zookeeper.md#servers-with-old-files";
     private const string ServerPrefix = "server.";
 
-    /// <summary>The upper half of a zxid is the epoch of its leader.</summary>
-    private const int CounterBits = 32;
-
     public static JoinDecision Next(JoinInput input)
     {
-        // Only a server that has a leader lists the others.
-        var serving = input.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
+        var serving = Serving(input);
         var decision = serving is null ? PlanWithoutLeader(input) : Join(input, serving);
         var acceptsTls = input.Configurations.All(
             answer => Lines(answer, "secureClientPort=") is [not "secureClientPort=-1"]);
         return decision with { MayUseTls = acceptsTls };
     }
+
+    /// <summary>The newest answer to <c>conf</c> with a list of servers. Only a server with a leader has one.</summary>
+    internal static string? Serving(JoinInput input) =>
+        input.Configurations.Where(answer => Ids(answer).Count > 0).MaxBy(VersionOf);
 
     private static JoinDecision Join(JoinInput input, string serving)
     {
@@ -43,7 +44,20 @@ public static class JoinPlanner
             return Start("it joins the running ensemble, and copies its data") with
             {
                 Servers = list + LineOf(input, "observer"),
-                SetsDataAside = saved.HasData,
+                SetsDataAside = saved.HasData || saved.Damage is not null,
+                Damage = saved.Damage,
+            };
+        }
+
+        if ((saved.Damage ?? FindRefusalOfLeader(input)) is { } damage)
+        {
+            if (DamagePlanner.FindObstacle(input, serving) is { } obstacle)
+                return WaitWithDamage(damage, obstacle);
+            return Start($"{damage}, but the other servers have a leader, so it copies their data") with
+            {
+                Servers = list,
+                SetsDataAside = true,
+                Damage = damage,
             };
         }
 
@@ -52,12 +66,22 @@ public static class JoinPlanner
         return Start("it returns to the running ensemble, and copies its list of servers") with { Servers = list };
     }
 
+    /// <summary>A server never follows a leader whose epoch is lower than the epoch that it has accepted.</summary>
+    private static string? FindRefusalOfLeader(JoinInput input)
+    {
+        var accepted = input.OwnState.AcceptedEpoch;
+        var epoch = LeaderEpoch(input);
+        return accepted > epoch ? $"acceptedEpoch is {accepted}, which is more than the leader's epoch, {epoch}" : null;
+    }
+
     private static JoinDecision PlanWithoutLeader(JoinInput input)
     {
         var saved = input.OwnState;
         // A server with newer files would win the election that the other servers are holding.
         if (input.WasAhead)
             return Ahead();
+        if (saved.Damage is { } damage)
+            return WaitWithDamage(damage, "no other server has a leader, so its files may still be needed");
         if (!saved.HasData)
             return PlanEmptyServer(input);
 
@@ -117,26 +141,33 @@ public static class JoinPlanner
         newer.Version > older.Version && !Voters(older).Contains(newer.Id)
         && Voters(newer).Except(Voters(older)).Count() > 1;
 
-    private static List<int> Unreachable(JoinInput input) =>
+    internal static List<int> Unreachable(JoinInput input) =>
         [.. Enumerable.Range(1, input.DeclaredServerCount).Except(
             input.Peers.Append(input.OwnState).Select(server => server.Id))];
 
-    private static string NoAnswer(List<int> ids) => $"No answer from the agent of server {string.Join(", ", ids)}";
+    internal static string NoAnswer(List<int> ids) => $"No answer from the agent of server {string.Join(", ", ids)}";
 
     private static JoinDecision Ahead()
     {
         var reason = $"its files are newer than the running ensemble's files, and would replace them: see {Guide}";
-        return Wait(reason) with { IsAhead = true };
+        // An epoch that is too high looks the same as files that really are newer, so only a person can decide.
+        const string Damage = "their epoch or their list of servers is too new, unless they really have newer data";
+        return Wait(reason) with { IsAhead = true, Damage = Damage };
     }
+
+    private static JoinDecision WaitWithDamage(string damage, string obstacle) =>
+        Wait(obstacle) with { Damage = damage };
 
     private static JoinDecision Start(string reason) => new(Starts: true, reason);
 
     private static JoinDecision Wait(string reason) => new(Starts: false, reason);
 
-    private static bool Votes(SavedState server) => Voters(server).Contains(server.Id);
+    internal static bool Votes(SavedState server) => Voters(server).Contains(server.Id);
 
-    private static HashSet<int> Voters(SavedState server) =>
-        [.. Parse(server.Servers).Where(listed => listed.Votes).Select(listed => listed.Id)];
+    internal static HashSet<int> Voters(SavedState server) => Voters(server.Servers);
+
+    internal static HashSet<int> Voters(string list) =>
+        [.. Parse(list).Where(listed => listed.Votes).Select(listed => listed.Id)];
 
     private static HashSet<int> Ids(string list) => [.. Parse(list).Select(listed => listed.Id)];
 
@@ -151,16 +182,16 @@ public static class JoinPlanner
     /// The epoch of the leader; null if no leader has answered. Followers aren't used, because they show the previous
     /// epoch until the next write.
     /// </summary>
-    private static long? LeaderEpoch(JoinInput input) => input.Statuses
+    internal static long? LeaderEpoch(JoinInput input) => input.Statuses
         .Where(status => Lines(status, "Mode: leader").Length > 0)
-        .Max(status => HexNumber(status, "Zxid: 0x") >> CounterBits);
+        .Max(status => HexNumber(status, "Zxid: 0x") is { } zxid ? Zxid.EpochOf(zxid) : (long?)null);
 
-    private static long VersionOf(string answer) => HexNumber(answer, "version=") ?? 0;
+    internal static long VersionOf(string answer) => HexNumber(answer, "version=") ?? 0;
 
     private static long? HexNumber(string text, string start) => Lines(text, start) is [var line]
         ? long.Parse(line[start.Length..], NumberStyles.HexNumber, CultureInfo.InvariantCulture)
         : null;
 
-    private static string[] Lines(string text, string start) =>
+    internal static string[] Lines(string text, string start) =>
         Array.FindAll(text.Split('\n'), line => line.StartsWith(start, StringComparison.Ordinal));
 }

@@ -6,4 +6,11 @@ namespace RedisInfra.Model.Zookeeper.Members;
 /// <param name="Servers">The lines "server.N=…" of its last configuration; "" if there is none.</param>
 /// <param name="Version">The version of that configuration; 0 if no leader has confirmed it.</param>
 /// <param name="Epoch">The epoch of the last leader that it has synchronized with; 0 if there was none.</param>
-public sealed record SavedState(int Id, bool HasData = false, string Servers = "", long Version = 0, long Epoch = 0);
+public sealed record SavedState(int Id, bool HasData = false, string Servers = "", long Version = 0, long Epoch = 0)
+{
+    /// <summary>The highest epoch that a leader has proposed to the server; 0 if there was none.</summary>
+    public long AcceptedEpoch { get; init; }
+
+    /// <summary>What is damaged in the files; null if no damage is known.</summary>
+    public string? Damage { get; init; }
+}

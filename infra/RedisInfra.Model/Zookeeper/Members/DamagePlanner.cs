@@ -1,0 +1,78 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Zookeeper.Storage;
+
+namespace RedisInfra.Model.Zookeeper.Members;
+
+/// <summary>Decides when the damaged files of a ZooKeeper server may be set aside or repaired.</summary>
+public static class DamagePlanner
+{
+    /// <summary>
+    /// How many sets of damaged files a volume may hold before the agent stops setting files aside. A disk that keeps
+    /// damaging files would otherwise fill up with them.
+    /// </summary>
+    public const int MaxDamagedCopies = 3;
+
+    private const string Guide = "docs/how-to/repair-data.md#zookeeper";
+
+    /// <summary>Why a repair that the user has asked for changes nothing; null if it may be done.</summary>
+    /// <param name="input">A new observation, with which the server waits.</param>
+    /// <param name="damage">What is wrong with the files themselves; null if they only don't fit the ensemble.</param>
+    /// <param name="pod">The server's pod.</param>
+    public static string? RefuseRepair(JoinInput input, FileDamage? damage, string pod)
+    {
+        var decision = JoinPlanner.Next(input);
+        var discard = DestructiveAdvice.DiscardDamagedFiles(pod);
+        if (decision.IsAhead)
+            return decision.Reason;
+        if (damage is null || JoinPlanner.Serving(input) is not null)
+            return $"the server can copy the data of the others instead, but {decision.Reason}. {discard}";
+        if (JoinPlanner.Unreachable(input) is [_, ..] missing)
+        {
+            return "another server may have writes that the repaired files would lack, so bring all pods back first. "
+                + JoinPlanner.NoAnswer(missing);
+        }
+
+        // No more servers lose transactions than a majority needs, so every intact server takes part in the election.
+        var intact = input.Peers.Count(peer => peer is { HasData: true, Damage: null } && JoinPlanner.Votes(peer));
+        var voters = input.Peers.Append(input.OwnState).Max(server => JoinPlanner.Voters(server).Count);
+        var isOnlyServer = input is { DeclaredServerCount: 1, OwnState.Id: 1 };
+        var isRepairable = !damage.LacksSnapshot && (!damage.LacksServers || isOnlyServer);
+        if (intact > voters / 2 && (damage.LosesWrites || !isRepairable))
+            return "a majority of the servers has intact files. This server copies their data when they have a leader";
+        return isRepairable ? null : $"these files can't be repaired: see {Guide}. {discard}";
+    }
+
+    /// <summary>Why a member of the serving ensemble keeps its damaged files; null if it may set them aside.</summary>
+    internal static string? FindObstacle(JoinInput input, string serving)
+    {
+        if (!HasQuorumWithoutThisServer(input, serving))
+            return "it waits until a majority of the servers has confirmed that it follows one leader";
+        if (input.DamagedCopies >= MaxDamagedCopies)
+            return $"it has already set damaged files aside {input.DamagedCopies} times, so its disk may be faulty";
+        return input.HasRoomForCopy ? null : "its volumes have no room for another copy of the data";
+    }
+
+    /// <summary>
+    /// Whether a majority of the voters serves in the leader's epoch, and has accepted no newer epoch. This server had
+    /// stopped before they were asked, so no newer leader can have got a write from it: that leader would have needed
+    /// one of these voters. The leader therefore has every write that was acknowledged. The word of a leader alone
+    /// isn't enough, because a leader that was replaced only notices that after some seconds.
+    /// </summary>
+    private static bool HasQuorumWithoutThisServer(JoinInput input, string serving)
+    {
+        if (JoinPlanner.LeaderEpoch(input) is not { } epoch)
+            return false;
+
+        var voters = JoinPlanner.Voters(serving);
+        var servingIds = input.Configurations
+            .Where(answer => JoinPlanner.VersionOf(answer) == JoinPlanner.VersionOf(serving))
+            .Where(answer => JoinPlanner.Voters(answer).SetEquals(voters))
+            .SelectMany(answer => JoinPlanner.Lines(answer, "serverId=")).ToHashSet();
+        var supporters = input.Peers
+            .Where(peer => peer is { HasData: true, Damage: null })
+            .Where(peer => peer.Epoch == epoch && peer.AcceptedEpoch <= epoch)
+            .Select(peer => peer.Id)
+            .Where(id => id != input.OwnState.Id && servingIds.Contains($"serverId={id}"));
+        return supporters.Intersect(voters).Count() > voters.Count / 2;
+    }
+}
