@@ -5,6 +5,7 @@ namespace RedisInfra.Components;
 
 /// <summary>What a Sentinel set gets from the twemproxy pool that has it as a shard.</summary>
 /// <param name="Component">The component of the pool.</param>
+/// <param name="Ring">The value of <see cref="Labels.Ring"/> for the shard's servers.</param>
 /// <param name="Drain">The pool's drain, which all objects of the shard wait for.</param>
 /// <param name="Auth">The password of the pool's clients.</param>
 /// <param name="Credentials">The users of the pool's servers.</param>
@@ -12,5 +13,6 @@ namespace RedisInfra.Components;
 /// <param name="RequirableKeys">The node labels over which Sentinels must be spread.</param>
 /// <param name="SetsWithAbsentPods">The StatefulSets for which Pulumi must not wait.</param>
 internal sealed record EnclosingPool(
-    Resource Component, Resource Drain, RedisAuth Auth, PodCredentials Credentials, Dictionary<string, string> Proxies,
-    Output<ImmutableArray<string>>? RequirableKeys, Output<ImmutableArray<string>>? SetsWithAbsentPods);
+    Resource Component, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials,
+    Dictionary<string, string> Proxies, Output<ImmutableArray<string>>? RequirableKeys,
+    Output<ImmutableArray<string>>? SetsWithAbsentPods);

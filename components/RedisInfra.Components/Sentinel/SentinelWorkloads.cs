@@ -60,7 +60,10 @@ internal static class SentinelWorkloads
         var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain);
         var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin, SystemUser.Replica));
-        var template = PodBuilder.Template(args.Pod, labels, config.Annotations(), spec);
+        var podLabels = new Dictionary<string, string>(labels);
+        if (args.Pool is { } pool)
+            podLabels[Labels.Ring] = pool.Ring;
+        var template = PodBuilder.Template(args.Pod, podLabels, config.Annotations(), spec);
         return new ServerSet(
             scope, "member", layout.WorkloadName, labels, selector, layout.NodesName, layout.MemberPods, template)
         {

@@ -14,6 +14,9 @@ internal static class Labels
     /// <summary>The key of the label that holds the name of a proxy's pool.</summary>
     public const string Pool = "redisinfra.io/pool";
 
+    /// <summary>The key of the label that the servers of all shards with replicas in one pool share.</summary>
+    public const string Ring = "redisinfra.io/ring";
+
     /// <summary>The key of the label that holds the kind of workload of a single server.</summary>
     public const string Workload = "redisinfra.io/workload";
 

@@ -52,8 +52,8 @@ internal static class ReplicatedShards
     {
         var args = Shape(ring);
         args.Pool = new EnclosingPool(
-            scope.Parent, drain, auth, TwemproxyUsers.ForRing(scope, ring), Labels.ProxySelector(scope.Name),
-            scope.RequirableKeys, scope.SetsWithAbsentPods);
+            scope.Parent, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
+            Labels.ProxySelector(scope.Name), scope.RequirableKeys, scope.SetsWithAbsentPods);
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;
@@ -96,8 +96,9 @@ internal static class ReplicatedShards
     private static List<RedisClientArgs> ClientsOf(TwemproxyScope scope, RingLayout ring)
     {
         List<Dictionary<string, string>> selectors = [Labels.ProxySelector(scope.Name)];
-        // Shards copy keys to one another when the ring changes.
-        selectors.AddRange(ring.Shards.Select(shard => Labels.Selector(shard.Pod)));
+        // Shards copy keys to one another when the ring changes. A list of the shards would make the policies of a pool
+        // grow with the square of their number, and a new shard would change all of them.
+        selectors.Add(new(Labels.OwnSelector()) { [Labels.Ring] = ring.WorkloadName });
         // The first backup runs before any shard is changed, so the backup pod must be allowed even if no backups are
         // declared yet.
         selectors.Add(Labels.ForJobs(scope.Name, BackupLayout.Role));
