@@ -19,6 +19,6 @@ internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOpti
     public ImmutableArray<SemaphoreSlim> ServerLocks { get; } =
         [.. Change.Members.Select(_ => new SemaphoreSlim(1, 1))];
 
-    /// <summary>Limits the number of servers that send at once.</summary>
+    /// <summary>Limits the number of servers that send first copies or big batches at once.</summary>
     public SemaphoreSlim Sending { get; } = new(Math.Max(1, Options.MaxSources));
 }

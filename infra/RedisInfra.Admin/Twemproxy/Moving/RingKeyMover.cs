@@ -125,28 +125,21 @@ internal sealed class RingKeyMover
     private async Task CopyAsync(KeyPart part, bool isFirstCopy, CancellationToken cancellationToken)
     {
         var (owner, keys, bytes) = part;
-        await _context.Sending.WaitAsync(cancellationToken);
+        // The last changes are a few keys for each of many pairs of servers, and writers wait for them. Such small
+        // parts don't queue: even if all servers send one, they are together no bigger than one batch.
+        var mustQueue = isFirstCopy || bytes > _context.Options.MaxBatchBytes / _context.Members.Length;
+        if (mustQueue)
+            await _context.Sending.WaitAsync(cancellationToken);
         try
         {
-            var low = Math.Min(owner, _source);
-            var high = Math.Max(owner, _source);
-            await _context.ServerLocks[low].WaitAsync(cancellationToken);
-            await _context.ServerLocks[high].WaitAsync(cancellationToken);
-            try
-            {
-                var isCopied = CanMigrateTo(owner) && await TryMigrateAsync(owner, keys, bytes, cancellationToken);
-                if (!isCopied)
-                    await DumpAndRestoreAsync(owner, keys, cancellationToken);
-            }
-            finally
-            {
-                _context.ServerLocks[low].Release();
-                _context.ServerLocks[high].Release();
-            }
+            var isCopied = CanMigrateTo(owner) && await TryMigrateLockedAsync(owner, keys, bytes, cancellationToken);
+            if (!isCopied)
+                await DumpAndRestoreAsync(owner, keys, cancellationToken);
         }
         finally
         {
-            _context.Sending.Release();
+            if (mustQueue)
+                _context.Sending.Release();
         }
         if (isFirstCopy)
             _context.Tally.AddCopied(_source, owner, keys.Count, bytes);
@@ -157,6 +150,24 @@ internal sealed class RingKeyMover
         if (IsPaused || _context.Nodes.Access.Tls is not null)
             return false;
         return _failures.GetValueOrDefault(owner) < MaxFailures;
+    }
+
+    private async Task<bool> TryMigrateLockedAsync(
+        int owner, List<ReadOnlyMemory<byte>> keys, long bytes, CancellationToken cancellationToken)
+    {
+        var low = _context.ServerLocks[Math.Min(owner, _source)];
+        var high = _context.ServerLocks[Math.Max(owner, _source)];
+        await low.WaitAsync(cancellationToken);
+        await high.WaitAsync(cancellationToken);
+        try
+        {
+            return await TryMigrateAsync(owner, keys, bytes, cancellationToken);
+        }
+        finally
+        {
+            low.Release();
+            high.Release();
+        }
     }
 
     /// <summary>Copies keys directly between the servers; returns whether it succeeded.</summary>

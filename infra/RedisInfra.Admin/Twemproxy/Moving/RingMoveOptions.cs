@@ -13,7 +13,7 @@ public sealed record RingMoveOptions
     /// </summary>
     public TimeSpan Budget { get; init; } = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>Most servers that send at once. 2.</summary>
+    /// <summary>Most servers that send at once, apart from small batches of changed keys. 2.</summary>
     public int MaxSources { get; init; } = 2;
 
     /// <summary>Most bytes in one batch; a bigger value is sent alone. 8 MiB.</summary>

@@ -17,12 +17,12 @@ internal static class RingFences
     public static async Task<RingFence?> ReadAsync(
         string pool, INodes nodes, IEnumerable<Member> members, CancellationToken cancellationToken)
     {
-        var fences = await Task.WhenAll(members.Select(async member =>
+        var texts = await Task.WhenAll(members.Select(async member =>
         {
             var replies = await nodes.ExecuteAsync(member, [ServerMarker.Fence.Read], cancellationToken);
-            return RingFenceText.Read(pool, ServerMarker.TextOf(replies[0]));
+            return ServerMarker.TextOf(replies[0]);
         }));
-        return fences.OfType<RingFence>().OrderByDescending(fence => fence.Generation).FirstOrDefault();
+        return RingFenceText.ReadNewest(pool, texts);
     }
 
     /// <summary>

@@ -35,7 +35,7 @@ public sealed record ProxyPool(string Name, int Port, string Settings, string Ri
         var received = answers.OfType<string>().ToList();
         if (received.Count * 2 < answers.Count)
             return this with { Closed = $"only {received.Count} of {answers.Count} shards answer" };
-        var newest = received.Select(text => RingFenceText.Read(Name, text)).MaxBy(fence => fence?.Generation);
+        var newest = RingFenceText.ReadNewest(Name, received);
         if (newest is null)
             return this;
 

@@ -13,6 +13,9 @@ public sealed class RingChange
     private readonly ImmutableArray<int> _oldMembers;
     private readonly ImmutableArray<int> _newMembers;
 
+    /// <summary>Computed once: that walks all points of both rings, and a move asks while writers wait.</summary>
+    private readonly Lazy<ImmutableArray<RingShare>> _shares;
+
     private RingChange(KeyRing old, KeyRing desired, ImmutableArray<Member> members,
         ImmutableArray<int> oldMembers, ImmutableArray<int> newMembers)
     {
@@ -21,6 +24,7 @@ public sealed class RingChange
         Members = members;
         _oldMembers = oldMembers;
         _newMembers = newMembers;
+        _shares = new(ComputeShares);
     }
 
     /// <summary>The present ring.</summary>
@@ -73,7 +77,9 @@ public sealed class RingChange
     public int NewOwner(ReadOnlySpan<byte> key) => _newMembers[NewRing.IndexOf(key)];
 
     /// <summary>The shares of all hashes that move, by server: the least possible for this change.</summary>
-    public ImmutableArray<RingShare> Shares() =>
+    public ImmutableArray<RingShare> Shares() => _shares.Value;
+
+    private ImmutableArray<RingShare> ComputeShares() =>
     [
         .. RingShares.Compute(OldRing, NewRing)
             .GroupBy(share => (From: _oldMembers[share.Old], To: _newMembers[share.Desired]))

@@ -66,6 +66,13 @@ public static class RingFenceText
         return other is null ? null : new RingFence(generation, isClosed, ring, other);
     }
 
+    /// <summary>
+    /// Reads the fence with the highest generation; null if no text is a fence. Each shard stores the whole ring, so
+    /// equal texts are only parsed once.
+    /// </summary>
+    public static RingFence? ReadNewest(string pool, IEnumerable<string> texts) =>
+        texts.Distinct().Select(text => Read(pool, text)).MaxBy(fence => fence?.Generation);
+
     /// <summary>Reads <see cref="Lines"/>; null if they aren't a ring.</summary>
     public static RingPool? ReadLines(string name, IEnumerable<string> lines)
     {
