@@ -275,7 +275,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         var (access, installation) = await WaitUntilHealthyAsync(
             _recovery.ReadTargetAsync,
             problems => TakeoverErrors.CopyStopped.At(
-                request.Target.Name, $"Not all new servers are ready for keys: {string.Join("; ", problems)}."),
+                request.Target.Name, $"Not all new servers are ready for keys: {Amounts.Clauses(problems)}."),
             s_failoverTimeout, cancellationToken);
         var target = new TargetServers(installation, time);
         try

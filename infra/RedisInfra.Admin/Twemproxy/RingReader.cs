@@ -123,7 +123,7 @@ internal static class RingReader
             .Where(server => server.RunId is not null)
             .GroupBy(server => server.RunId, server => server.Endpoint);
         return processes.Where(endpoints => endpoints.Count() > 1).Select(endpoints => ServerErrors.SameServer.At(
-            $"servers {string.Join(", ", endpoints)}", "These addresses lead to the same server."));
+            $"servers {Amounts.List(endpoints)}", "These addresses lead to the same server."));
     }
 
     private static async Task<ServerCount> CountAsync(

@@ -55,7 +55,7 @@ internal static class BackupRun
                     return (await attempt.TakeAsync(plan.Shards, pause, folder), folder);
                 }
 
-                why = string.Join("; ", plan.Obstacles);
+                why = Amounts.Clauses(plan.Obstacles);
             }
             catch (Exception exception)
                 when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
@@ -118,7 +119,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         await using var attempt = new SnapshotAttempt(settings);
         var plan = await attempt.PlanAsync();
         if (plan.Obstacles is not [])
-            throw new IOException(string.Join("; ", plan.Obstacles));
+            throw new IOException(Amounts.Clauses(plan.Obstacles));
         return [.. plan.Shards.Select(shard => shard.Master)];
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -59,7 +60,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         var time = TimeProvider.System.GetUtcNow();
         var masters = await Task.WhenAll(first.Select(ReadAgainAsync));
         if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
-            throw new IOException(string.Join("; ", obstacles));
+            throw new IOException(Amounts.Clauses(obstacles));
         var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
         await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i])));
 

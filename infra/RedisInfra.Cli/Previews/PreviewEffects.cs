@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
@@ -8,7 +7,7 @@ using static RedisInfra.Cli.Previews.PlannedStep;
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>Finds the effects that a preview shows on data and pods.</summary>
-internal static partial class PreviewEffects
+internal static class PreviewEffects
 {
     private const string StatefulSet = "kubernetes:apps/v1:StatefulSet";
     private const string Deployment = "kubernetes:apps/v1:Deployment";
@@ -37,13 +36,10 @@ internal static partial class PreviewEffects
         return [.. merged.OrderBy(effect => effect.Kind).ThenBy(effect => effect.Deployment, StringComparer.Ordinal)];
     }
 
-    [GeneratedRegex(@"\d+")]
-    private static partial Regex Number();
-
     /// <summary>Shards often have effects that only differ in numbers. These are listed once.</summary>
     private static IEnumerable<PreviewEffect> MergeSimilar(IEnumerable<PreviewEffect> effects)
     {
-        foreach (var similar in effects.GroupBy(effect => effect with { Text = Number().Replace(effect.Text, "") }))
+        foreach (var similar in effects.GroupBy(effect => effect with { Text = Excerpt.WithoutNumbers(effect.Text) }))
         {
             var first = similar.First();
             var others = similar.Count() - 1;

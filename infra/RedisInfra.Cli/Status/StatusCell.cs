@@ -20,6 +20,9 @@ internal sealed record StatusCell(string Column, object? Value, string Text)
     /// <summary>Whether people don't see the column if no row has a value in it.</summary>
     public bool IsHiddenIfEmpty { get; init; }
 
+    /// <summary>Whether this is a state other than "ok".</summary>
+    public bool IsFault => Column == StateColumn && Text != "ok";
+
     public static StatusCell Word(string column, string? value) => new(column, value, value ?? "");
 
     public static StatusCell Number(string column, long? value) =>

@@ -7,4 +7,10 @@ namespace RedisInfra.Cli.Status;
 /// <param name="Name">The name of the deployment, or of its pool or shard.</param>
 /// <param name="Summary">The end of the title.</param>
 /// <param name="Rows">The rows, which all have the same columns.</param>
-internal sealed record StatusTable(string Kind, string Name, string Summary, IReadOnlyList<StatusCell[]> Rows);
+internal sealed record StatusTable(string Kind, string Name, string Summary, IReadOnlyList<StatusCell[]> Rows)
+{
+    public bool IsOfSentinelSet => Kind is "servers" or "sentinels";
+
+    /// <summary>The number of rows whose state isn't ok.</summary>
+    public int FaultyRows => Rows.Count(row => row.Any(cell => cell.IsFault));
+}

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Redis.Diagnostics;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Status;
@@ -19,24 +20,20 @@ internal static class StatusView
         if (stack.Deployments.Count == 0)
             console.WriteLine("The stack has no Redis.");
 
-        var findings = stack.Health.Findings;
-        foreach (var finding in findings.Where(finding => finding.Level != HealthLevel.Ok))
-            console.MarkupLine($"{Markup.Escape(finding.ToString())} ({Colored(finding.Level)})");
+        var findings = Finding.Summarize(stack.Health.Findings).ToList();
+        foreach (var (finding, message) in findings.Where(shown => shown.Finding.Level != HealthLevel.Ok))
+            console.MarkupLine($"{Markup.Escape(message.ToString())} ({Colored(finding.Level)})");
+        if (findings.Count < stack.Health.Findings.Length)
+            console.WriteLine($"redisinfra status --json lists all {stack.Health.Findings.Length} findings.");
 
         foreach (var deployment in stack.Deployments)
         {
-            foreach (var table in deployment.Tables.Where(table => table.Rows.Count > 0))
-            {
-                var level = Colored(deployment.Health.Level);
-                var title = $"{Markup.Escape(table.Name)}: {level}, {Markup.Escape(table.Summary)}";
-                console.Write(StatusCell.ToTable(title, table.Rows));
-            }
-
+            ShowTables(console, deployment);
             foreach (var line in PredictionView.Lines(deployment.Name, deployment.Health.Predictions))
                 console.WriteLine(line);
         }
 
-        foreach (var note in findings.Where(finding => finding.Level == HealthLevel.Ok))
+        foreach (var (_, note) in findings.Where(shown => shown.Finding.Level == HealthLevel.Ok))
             console.WriteLine($"note: {note}");
         console.MarkupLine($"Status: {Colored(stack.Health.Level)}");
     }
@@ -52,6 +49,7 @@ internal static class StatusView
                 finding.Message.Code,
                 Level = Levels.NameOf(finding.Level),
                 Message = finding.ToString(),
+                finding.Subjects,
             }),
             Deployments = stack.Deployments.Select(deployment => new
             {
@@ -62,6 +60,28 @@ internal static class StatusView
             }),
         };
         return JsonSerializer.Serialize(document, s_json);
+    }
+
+    /// <summary>Each shard with replicas has two tables, so only those with the most faults are shown.</summary>
+    private static void ShowTables(IAnsiConsole console, DeploymentStatus deployment)
+    {
+        var tables = deployment.Tables.Where(table => table.Rows.Count > 0).ToList();
+        var sets = tables.Where(table => table.IsOfSentinelSet).GroupBy(table => table.Name).ToList();
+        var (_, others) = Excerpt.Largest(sets, set => set.Sum(table => table.FaultyRows));
+        var hidden = others.SelectMany(set => set).ToList();
+        foreach (var table in tables.Except(hidden))
+        {
+            var level = Colored(deployment.Health.Level);
+            var title = $"{Markup.Escape(table.Name)}: {level}, {Markup.Escape(table.Summary)}";
+            console.Write(StatusCell.ToTable(title, table.Rows));
+        }
+
+        if (others.Count == 0)
+            return;
+        var pods = hidden.Sum(table => table.Rows.Count);
+        var healthy = pods - hidden.Sum(table => table.FaultyRows);
+        console.WriteLine($"In {Amounts.Count(others.Count, "other shard")}, {healthy} of {pods} pods are ok. "
+            + "redisinfra status --json has all tables.");
     }
 
     private static object ToDocument(StatusTable table) => new

@@ -300,8 +300,11 @@ public static class DataRules
         if (replicas.Count == 0)
             return null;
 
+        var shown = texts.Take(Amounts.MaxNamed).ToList();
+        if (texts.Count > shown.Count)
+            shown.Add($"The same was found for {Amounts.Count(texts.Count - shown.Count, "more replica")}.");
         var finding = HealthErrors.ReplicaDiffers.At(
-            subject, string.Join(' ', texts), remedy: $"{DestructiveAdvice.ResynchronizeReplica(Names(replicas))}.");
+            subject, string.Join(' ', shown), remedy: $"{DestructiveAdvice.ResynchronizeReplica(Names(replicas))}.");
         return new(RiskKind.Loss, finding) { Loss = $"the keys that are missing on {Names(replicas)}" };
     }
 

@@ -71,7 +71,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     /// <summary>The refusal of a source that has <see cref="Installation.Problems"/>.</summary>
     public static Diagnostic Unhealthy(TakeoverRequest request, IEnumerable<string> problems) =>
         TakeoverErrors.SourceUnusable.At(
-            request.Target.Name, $"Not all keys of {request.Source} can be found: {string.Join("; ", problems)}.",
+            request.Target.Name, $"Not all keys of {request.Source} can be found: {Amounts.Clauses(problems)}.",
             remedy: "Repair the source, or correct takeOver. Name the servers or their Sentinels, not a proxy.");
 
     /// <summary>The refusal of a pause that would be too long.</summary>

@@ -193,7 +193,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                 var plan = await PlanAsync(session, request, cancellationToken);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
-                var lines = DrainFormatter.Lines(plan, request);
+                var lines = DrainFormatter.Lines(plan, request, PlanFiles.Hint);
                 await new PlanFiles(environment.PlanFolder, log).WriteAsync(
                     change.Urn, before.Id, "drain", plan.Moves, lines[0]);
                 if (plan.Refusals.IsEmpty)
@@ -258,7 +258,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             .DistinctBy(record => record.Id).ToList();
         if (others.Count == 0)
             return null;
-        var names = string.Join(", ", others.Select(record => $"{record.Id.Short} at {record.Address}"));
+        var names = Amounts.List(others.Select(record => $"{record.Id.Short} at {record.Address}"));
         return ClusterErrors.UndeclaredMember.At(
             $"Redis Cluster \"{desired.Name}\"",
             $"These members of the cluster aren't declared: {names}.",
@@ -278,14 +278,14 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         var time = $"in {Amounts.Time(outcome.Elapsed)}: {moved}";
         if (request.Leaving.IsEmpty)
             return $"{DrainFormatter.Who(request)} {time}";
-        var names = string.Join(", ", request.Leaving.Select(member => member.Name));
+        var names = Amounts.List(request.Leaving.Select(member => member.Name));
         var changed = DrainFormatter.Changes(request) is { Length: > 0 } changes ? $"; {changes}" : "";
         return $"{names} left {time}; all others forgot them{changed}";
     }
 
     private static Diagnostic Unreached(RemovalRequest request, ImmutableArray<Member> unreached)
     {
-        var names = string.Join(", ", unreached.Select(member => member.Name));
+        var names = Amounts.List(unreached.Select(member => member.Name));
         return ClusterErrors.RemovedWhileUnreachable.At(
             $"Redis Cluster \"{request.Staying.Name}\"",
             $"These members were removed while they were unreachable: {names}.");

@@ -26,8 +26,6 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, EngineLog log)
     : TopologyStrategy<Components.Topology, ClusterSpec>
 {
-    private const int MaxReportedErrors = 10;
-
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
 
     protected override bool IsIdentifiedByName => true;
@@ -117,10 +115,11 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         }
 
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
-        foreach (var error in errors.Take(MaxReportedErrors))
-            await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
-        foreach (var difference in (plan as FormationResult.Adopt)?.Differences ?? [])
-            await log.InfoAsync(request.Urn, difference.ToString());
+        foreach (var error in Excerpt.Lines(errors.Select(error => $"{error}")))
+            await log.WarnAsync(request.Urn, EffectKind.Drift, error);
+        var differences = (plan as FormationResult.Adopt)?.Differences ?? [];
+        foreach (var difference in Excerpt.Lines(differences.Select(difference => $"{difference}")))
+            await log.InfoAsync(request.Urn, difference);
         var outputs = OutputsOf(bag, inputs);
         TopologyOutputs.AddObserved(
             outputs, observed, errors.Count == 0 ? "ok" : "degraded", WasAdopted(request.Outputs) ?? true);

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Cluster.Removal;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -45,7 +46,7 @@ internal sealed record MemberChanges(IReadOnlySet<string> Leaving, IReadOnlyDict
     {
         var names = desired.Select(member => member.Name)
             .Where(name => Changing.ContainsKey(name) || Leaving.Contains(name)).ToList();
-        return names.Count == 0 ? "" : $"{string.Join(", ", names)} continue";
+        return names.Count == 0 ? "" : $"{Amounts.List(names)} continue";
     }
 
     /// <summary>The request for the drain that carries out these changes.</summary>

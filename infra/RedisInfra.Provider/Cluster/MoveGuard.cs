@@ -94,7 +94,7 @@ internal sealed class MoveGuard(
 
         await StoppedMove.FinishAsync(
             session.Connections, Desired.Without(dead), dead, MoveLine.Options(log, change), cancellationToken);
-        var names = string.Join(", ", dead.Select(member => member.Name));
+        var names = Amounts.List(dead.Select(member => member.Name));
         await log.InfoAsync(change.Urn, $"The open slots were finished without the failed members {names}.");
     }
 }

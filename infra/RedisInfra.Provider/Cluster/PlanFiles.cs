@@ -11,6 +11,9 @@ namespace RedisInfra.Provider.Cluster;
 /// </summary>
 internal sealed class PlanFiles(string? folder, EngineLog log)
 {
+    /// <summary>Tells the reader of a shortened plan how to get these files.</summary>
+    public const string Hint = "with REDISINFRA_PLAN_FOLDER set, a preview writes all moves to that folder";
+
     /// <summary>Writes a plan. A preview doesn't fail when the folder can't be written.</summary>
     /// <param name="id">The cluster: its namespace and name.</param>
     /// <param name="kind">"drain" or "topology".</param>

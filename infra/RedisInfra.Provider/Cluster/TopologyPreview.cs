@@ -11,6 +11,7 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;
 
@@ -102,7 +103,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var plan = await ScaleForecast.PlanAsync(
             session.Connections, inputs.Spec.Desired, leaving, observed, cancellationToken);
         var joining = Joining(observed, inputs.Spec.Desired, before);
-        var lines = PlanText.Lines(plan);
+        var lines = PlanText.Lines(plan, details: PlanFiles.Hint);
         if (plan is RebalanceResult.Refused)
             lines = lines.SetItem(0, RefusedForNow);
         var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', lines);
@@ -126,12 +127,13 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var declaredBefore = joining.Where(member => Contains(before, member)).ToList();
         var emptied = declaredBefore.Where(member => observed.ViewOf(member) is { KeyCount: 0 }).ToList();
         var unreachable = declaredBefore.Where(member => observed.ViewOf(member) is null).ToList();
-        var others = string.Join(", ", joining.Except(emptied).Except(unreachable).Select(member => member.Name));
-        List<string> steps =
+        var others = Amounts.List(joining.Except(emptied).Except(unreachable).Select(member => member.Name));
+        string[] faults =
         [
             .. emptied.Select(member => $"{member.Name} is empty and joins {FormatDestination(observed, member)}"),
             .. unreachable.Select(member => $"{member.Name} doesn't answer"),
         ];
+        List<string> steps = faults.Length == 0 ? [] : [Amounts.Clauses(faults)];
         if (others.Length > 0)
             steps.Add($"{others} join");
         if (observed.Live.Any(view => observed.Live.Any(view.HasLost)))

@@ -93,8 +93,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
                 var observer = new DeploymentObserver(environment, inputs.Kubernetes);
                 var observation = await observer.ObserveWithAgentsAsync(inputs.Spec, deadline);
                 var health = DeploymentHealth.Evaluate(inputs.Spec, observation);
-                foreach (var finding in health.Findings.Where(IsSinglePoint))
-                    await log.WarnAsync(urn, $"{finding}");
+                foreach (var (_, message) in Finding.Summarize(health.Findings.Where(IsSinglePoint)))
+                    await log.WarnAsync(urn, $"{message}");
                 if (health.Predictions.IsEmpty)
                     await UncheckedAsync(new FailureReason("pods or roles aren't settled"));
             },

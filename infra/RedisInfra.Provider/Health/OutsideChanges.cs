@@ -38,8 +38,11 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         var health = DeploymentHealth.EvaluateBeforeUpdate(last, target, observation);
         var allowed = newInputs.Read<string>(nameof(Components.Preflight.Args.AllowDataLoss)) ?? "";
         var losses = health.Losses(target).ToList();
-        foreach (var finding in health.Findings.Where(finding => finding.Level != HealthLevel.Ok))
-            await log.WarnAsync(urn, Describe(finding, isLoss: losses.Contains(finding)));
+        var faults = health.Findings.Where(finding => finding.Level != HealthLevel.Ok);
+        var merged = Excerpt.Merge(
+            faults, finding => finding.ToDiagnostic(), finding => (finding.Level, losses.Contains(finding)));
+        foreach (var (finding, message) in merged)
+            await log.WarnAsync(urn, Describe(finding, message, isLoss: losses.Contains(finding)));
 
         List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
@@ -47,13 +50,13 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
     }
 
     /// <summary>The warning about a finding, marked with the effect for which <c>--fail-on</c> looks.</summary>
-    private static string Describe(Finding finding, bool isLoss)
+    private static string Describe(Finding finding, Diagnostic message, bool isLoss)
     {
         // Nothing has drifted if no placement can be safe, and a nightly check would fail for ever.
         if (finding.Message.Is(HealthErrors.NoSafePlacement))
-            return $"{finding}";
+            return $"{message}";
         var kind = isLoss ? EffectKind.DataLoss : EffectOf(finding);
-        return new Effect(kind, $"{finding}").ToString();
+        return new Effect(kind, $"{message}").ToString();
     }
 
     private static EffectKind EffectOf(Finding finding) =>

@@ -35,8 +35,8 @@ internal sealed class SupplyCheck(ProviderEnvironment environment, EngineLog log
             return;
 
         var findings = new SupplyRules(redundancy, nodes.SupplyOf(nodes.UsableBy(scheduling))).Check();
-        foreach (var finding in findings.Where(finding => finding.Level != HealthLevel.Ok))
-            await log.WarnAsync(urn, $"{finding}");
+        foreach (var (_, message) in Finding.Summarize(findings.Where(finding => finding.Level != HealthLevel.Ok)))
+            await log.WarnAsync(urn, $"{message}");
     }
 
     private async Task<NodeList?> ReadNodesAsync(KubernetesSettings settings, CancellationToken cancellationToken)

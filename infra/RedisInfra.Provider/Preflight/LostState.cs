@@ -71,7 +71,7 @@ internal static class LostState
             return StateErrors.NotInState.At(
                 needs.Subject,
                 "The deployment isn't in the state of this stack, but its objects exist in the cluster: "
-                + $"{string.Join(", ", found.Keys.Select(address => address.DisplayName))}.",
+                + $"{Amounts.List(found.Keys.Select(address => address.DisplayName))}.",
                 remedy: "Nothing was changed. Use the stack and the backend that deployed it, or choose another name. "
                     + "For another topology, follow docs/how-to/change-topology.md. If its state is lost, follow "
                     + $"docs/how-to/lost-state.md: run up once with what was deployed last, and with {Variable}={id} "
@@ -96,7 +96,8 @@ internal static class LostState
             .. OtherSizes(needs, sets, isComplete: found.ContainsKey(service)),
         ];
         return differences.Length == 0 ? null : StateErrors.CannotAdopt.At(
-            needs.Subject, $"The deployment can only be adopted as it is deployed: {string.Join("; ", differences)}.",
+            needs.Subject,
+            $"The deployment can only be adopted as it is deployed: {Amounts.Clauses(differences, Excerpt.MaxRows)}.",
             remedy: "Nothing was changed. Declare what is deployed, adopt it, and change it in a later up.");
     }
 

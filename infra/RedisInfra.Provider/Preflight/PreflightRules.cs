@@ -222,7 +222,6 @@ internal static class PreflightRules
     {
         if (names.Count == 0)
             return $"no {one}";
-        var text = string.Join(", ", names.Take(ListedNames));
-        return $"{names.Count} {(names.Count == 1 ? one : many)}: {text}{(names.Count > ListedNames ? ", …" : "")}";
+        return $"{names.Count} {(names.Count == 1 ? one : many)}: {Amounts.List(names, ListedNames)}";
     }
 }

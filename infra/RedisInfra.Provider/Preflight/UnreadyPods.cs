@@ -103,7 +103,7 @@ internal sealed class UnreadyPods(ProviderEnvironment environment, EngineLog log
         {
             var why = FailureReason.From(exception);
             var failure = KubernetesErrors.RequestFailed.At(
-                string.Join(", ", left), $"Pods that can't start couldn't be replaced: {why.Text}.",
+                Amounts.List(left), $"Pods that can't start couldn't be replaced: {why.Text}.",
                 remedy: "If the update waits for one of them, correct the cause and run up again.");
             await log.WarnAsync(urn, why.ToMessage(failure with { Severity = Severity.Warning }));
         }

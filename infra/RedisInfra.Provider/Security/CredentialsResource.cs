@@ -36,7 +36,7 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
         var drift = ServerDrift.From(answers);
-        foreach (var warning in drift.Warnings)
+        foreach (var warning in Excerpt.Merge(drift.Warnings))
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
         await log.UncheckedAsync(request.Urn, drift.Unchecked);
         // A pod that doesn't answer must not stop the refresh, which may find the missing object that broke it.

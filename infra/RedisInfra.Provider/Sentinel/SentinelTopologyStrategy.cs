@@ -111,7 +111,7 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
         }
 
         var errors = SentinelHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
-        foreach (var error in errors.Take(10))
+        foreach (var error in Excerpt.Merge(errors))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error.ToString());
         await log.UncheckedAsync(request.Urn, SentinelWork.UncheckedMembers(observed, inputs.Spec));
         var outputs = OutputsOf(bag, inputs);

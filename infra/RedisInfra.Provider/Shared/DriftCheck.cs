@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Shared;
@@ -26,7 +27,7 @@ internal sealed class DriftCheck(ProviderEnvironment environment, EngineLog log)
         {
             if (drift.HasWork is null && await wait.TryPauseAsync(cancellationToken))
                 continue;
-            foreach (var warning in drift.Warnings)
+            foreach (var warning in Excerpt.Merge(drift.Warnings))
                 await log.WarnAsync(urn, EffectKind.Drift, warning.ToString());
             await log.UncheckedAsync(urn, drift.Unchecked);
             return drift.HasWork ?? true;

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -34,7 +35,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         foreach (var pvc in pvcs)
             await pods.DeletePvcAsync(pvc, cancellationToken);
         await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
-            + $"removes them when their pods are gone: {string.Join(", ", pvcs)}");
+            + $"removes them when their pods are gone: {Amounts.List(pvcs)}");
     }
 
     private static string FoldersOf(string folder, IEnumerable<string> members) =>
@@ -78,14 +79,14 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             {
                 await log.InfoAsync(urn,
                     $"keeps {pvcs.Count} PVC(s) of {whose} with their data, because "
-                    + $"they are declared to outlive it: {string.Join(", ", pvcs)}. To list them: "
+                    + $"they are declared to outlive it: {Amounts.List(pvcs)}. To list them: "
                     + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
             }
             foreach (var pvc in pvcs)
                 await pods.DeletePvcAsync(pvc, cancellationToken);
             await log.InfoAsync(urn,
-                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {string.Join(", ", pvcs)}");
+                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {Amounts.List(pvcs)}");
         }
         catch (Exception exception)
             when (settings.KeepsPvcs && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))

@@ -104,5 +104,5 @@ internal sealed record ExpansionPlan(
 
     /// <summary>The names of PVCs, as a list for messages.</summary>
     public static string Names(IEnumerable<ObservedPvc> pvcs) =>
-        string.Join(", ", pvcs.Select(pvc => pvc.Name));
+        Amounts.List(pvcs.Select(pvc => pvc.Name));
 }

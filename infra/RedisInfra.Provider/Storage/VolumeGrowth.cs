@@ -124,7 +124,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
 
     private static string SetOf(Inputs<VolumesSpec> inputs) => $"{inputs.Kubernetes.Namespace}/{inputs.Spec.Workload}";
 
-    private static string Format(List<ObservedPvc> pvcs) => string.Join(", ", pvcs.Select(Format));
+    private static string Format(List<ObservedPvc> pvcs) => Amounts.List(pvcs.Select(Format));
 
     private static string Format(ObservedPvc pvc) =>
         pvc.Conditions == "" ? $"{pvc.Name} has {pvc.Capacity}" : $"{pvc.Name} has {pvc.Capacity} ({pvc.Conditions})";

@@ -25,6 +25,14 @@ public static class Amounts
         return names.Count > maxNamed ? $"{shown} and {Count(names.Count - maxNamed)} more" : shown;
     }
 
+    /// <summary>"a is down; b is full; and 3 more".</summary>
+    public static string Clauses(IEnumerable<string> items, int maxNamed = MaxNamed)
+    {
+        var clauses = items.ToList();
+        var shown = string.Join("; ", clauses.Take(maxNamed));
+        return clauses.Count > maxNamed ? $"{shown}; and {Count(clauses.Count - maxNamed)} more" : shown;
+    }
+
     /// <summary>"512 B", "1.5 MiB".</summary>
     public static string Bytes(long bytes) => bytes switch
     {

@@ -8,9 +8,9 @@ public class DiagnosticException : Exception
 {
     /// <summary>Creates an exception for <paramref name="diagnostics"/>.</summary>
     public DiagnosticException(params IReadOnlyList<Diagnostic> diagnostics)
-        : base(string.Join(Environment.NewLine, diagnostics)) => Diagnostics = diagnostics;
+        : base(string.Join(Environment.NewLine, Excerpt.Merge(diagnostics))) => Diagnostics = diagnostics;
 
-    /// <summary>The findings, in the order of their places.</summary>
+    /// <summary>All findings, in the order of their places. The message merges those that repeat.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; }
 
     /// <summary>An exception of the same kind, in which the findings of one descriptor have another remedy.</summary>

@@ -22,7 +22,8 @@ public sealed record FailureReason(string Text)
     }
 
     /// <summary>A message with one finding a line: the consequence, and then the findings of this reason.</summary>
-    public string ToMessage(Diagnostic consequence) => string.Join('\n', Findings.Prepend(consequence));
+    public string ToMessage(Diagnostic consequence) =>
+        string.Join('\n', Excerpt.Merge(Findings).Prepend(consequence));
 
     internal static IReadOnlyList<Diagnostic> FindingsIn(Exception? exception) => exception switch
     {

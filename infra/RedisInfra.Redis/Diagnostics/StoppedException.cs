@@ -13,7 +13,7 @@ public abstract class StoppedException : Exception
         : base(message: null, inner) => Diagnostics = [.. findings, .. FailureReason.FindingsIn(inner)];
 
     /// <inheritdoc/>
-    public override string Message => string.Join(Environment.NewLine, Diagnostics);
+    public override string Message => string.Join(Environment.NewLine, Excerpt.Merge(Diagnostics));
 
     /// <summary>All findings. The first one describes the state.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; }

@@ -18,7 +18,8 @@ internal static class DiscoveryProblems
         var parts = FindPartitions(live);
         if (parts.Count > 1)
         {
-            var names = string.Join(" and ", parts.Select(part => part[0].Member.Name));
+            var members = parts.ConvertAll(part => part[0].Member.Name);
+            var names = members.Count == 2 ? string.Join(" and ", members) : Amounts.List(members);
             findings.Add(CommandLineErrors.DifferentClusters.At(Where(cluster), $"{names} don't know each other."));
             return [.. findings];
         }
@@ -53,13 +54,14 @@ internal static class DiscoveryProblems
     /// </summary>
     private static IEnumerable<Diagnostic> FindDisagreements(string cluster, List<NodeView.Live> live)
     {
-        var viewsByUnknown = live.GroupBy(UnknownMembers, view => view.Member.Name).Where(group => group.Key != "");
+        var viewsByUnknown = live.GroupBy(view => string.Join(' ', UnknownTo(view))).Where(group => group.Key != "");
         return viewsByUnknown.Select(group => CommandLineErrors.MembersDisagree.At(
             Where(cluster),
-            $"{string.Join(", ", group)} {(group.Count() == 1 ? "doesn't" : "don't")} know {group.Key}."));
+            $"{Amounts.List(group.Select(view => view.Member.Name))} {(group.Count() == 1 ? "doesn't" : "don't")} know "
+                + $"{Amounts.List(UnknownTo(group.First()))}."));
 
-        string UnknownMembers(NodeView.Live view) =>
-            string.Join(", ", live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name));
+        IEnumerable<string> UnknownTo(NodeView.Live view) =>
+            live.Where(other => !view.Knows(other.Self.Id)).Select(other => other.Member.Name);
     }
 
     /// <summary>Groups connected views: one knows the other, or both know a third.</summary>

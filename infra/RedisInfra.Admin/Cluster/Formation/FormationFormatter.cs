@@ -1,5 +1,6 @@
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Formation;
@@ -21,7 +22,7 @@ public static class FormationFormatter
         var layout = SlotLayout.Even(desired.Shards.Length);
         var replicas = desired.Members.Count() - desired.Shards.Length;
         var shards = desired.Shards.Select(shard => $"slots {layout[shard.Index]} on {shard.Members[0].Name}");
-        return $"will form {desired.Shards.Length} masters and {replicas} replicas: {string.Join(", ", shards)}";
+        return $"will form {desired.Shards.Length} masters and {replicas} replicas: {Amounts.List(shards)}";
     }
 
     /// <summary>Describes a plan.</summary>
@@ -34,7 +35,7 @@ public static class FormationFormatter
                 return $"will adopt the existing cluster, with {adopt.Differences.Length} difference(s)";
             case FormationResult.NotReady wait: return $"unknown until deployed: {wait.Reason}";
             case FormationResult.Refused refused:
-                return $"refused: {string.Join(" ", refused.Diagnostics.Select(diagnostic => diagnostic.ToString()))}";
+                return $"refused: {string.Join(" ", Excerpt.Merge(refused.Diagnostics))}";
             case FormationResult.Steps { IsResumed: false }: return Plan(desired);
             case FormationResult.Steps steps:
                 var slots = steps.Items.OfType<FormationStep.AddSlots>()
@@ -46,7 +47,7 @@ public static class FormationFormatter
                 var parts = slots.Concat(leads).Concat(joins).DefaultIfEmpty(Summary(steps.Items));
                 var onlyJoins = !steps.Items.OfType<FormationStep.AddSlots>().Any();
                 return $"{(onlyJoins ? "will complete the cluster" : "will finish the half-formed cluster")}: "
-                    + string.Join(", ", parts);
+                    + Amounts.List(parts, Excerpt.MaxRows);
             default: throw new InvalidOperationException($"bug in RedisInfra: {plan.GetType().Name}");
         }
     }

@@ -235,7 +235,7 @@ internal sealed class MigrationLock : INodes
 
     private DiagnosticException Refusal(ImmutableArray<OtherRun> others) => new(ServerErrors.AnotherRun.At(
         Where,
-        $"Another run is changing this cluster: {string.Join("; ", others.Take(3))}.",
+        $"Another run is changing this cluster: {Amounts.Clauses(others.Select(other => $"{other}"), maxNamed: 3)}.",
         remedy: "Wait until the other run has finished, or stop it, and run the command again. If its process or "
             + "network died, the server keeps the connection until tcp-keepalive ends it: "
             + $"{others.MaxBy(other => other.Idle)!.Kill} closes it at once."));

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
 using RedisInfra.Model.Cluster.Removal;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Cluster.Removal;
 
@@ -15,14 +16,14 @@ public static class DrainFormatter
     /// <summary>The members that leave and those that change their shard.</summary>
     public static string Who(RemovalRequest request)
     {
-        var names = string.Join(", ", request.Leaving.Select(member => member.Name));
+        var names = Amounts.List(request.Leaving.Select(member => member.Name));
         var leave = names.Length == 0 ? "" : $"{names} leave";
         var change = Changes(request);
         return leave.Length > 0 && change.Length > 0 ? $"{leave}, {change}" : leave + change;
     }
 
     /// <summary>The members that change their shard: "a-2 moves from shard 0 to 2"; "" if there are none.</summary>
-    public static string Changes(RemovalRequest request) => string.Join(", ", request.Staying.Members
+    public static string Changes(RemovalRequest request) => Amounts.List(request.Staying.Members
         .Where(member => request.OldShardsByMember.ContainsKey(member.Name))
         .Select(
             member => $"{member.Name} moves from shard {request.OldShardsByMember[member.Name]} to {member.Shard}"));
@@ -35,7 +36,7 @@ public static class DrainFormatter
         RemovalStep.Switchover switchover => $"{switchover.From.Name} switches shard {switchover.From.Shard} over to "
             + string.Join(" or ", switchover.Candidates.Select(member => member.Name)),
         RemovalStep.MoveSlots { Owners.IsEmpty: true } => "open slots are finished",
-        RemovalStep.MoveSlots move => $"slots move off {string.Join(", ", move.Owners.Select(owner => owner.Name))}",
+        RemovalStep.MoveSlots move => $"slots move off {Amounts.List(move.Owners.Select(owner => owner.Name))}",
         RemovalStep.Follow follow => $"{follow.Member.Name} follows {follow.Master.Name}",
         RemovalStep.Forget forget => $"{forget.At.Name} forgets {forget.Ids.Length} node(s)",
         RemovalStep.Reset reset => $"{reset.Member.Name} is reset and emptied",
@@ -44,16 +45,17 @@ public static class DrainFormatter
     };
 
     /// <summary>The lines of a plan: the steps and moves, or why there are none.</summary>
-    public static ImmutableArray<string> Lines(DrainPlan plan, RemovalRequest request)
+    /// <param name="details">A clause that says where all moves can be seen, for a plan with many moves.</param>
+    public static ImmutableArray<string> Lines(DrainPlan plan, RemovalRequest request, string details = "")
     {
-        var leaving = string.Join(", ", request.Leaving.Select(member => member.Name));
+        var leaving = Amounts.List(request.Leaving.Select(member => member.Name));
         var who = Who(request);
         if (!plan.Refusals.IsEmpty)
         {
             return
             [
                 $"refused, nothing is changed: {(request.OldShardsByMember.IsEmpty ? $"{leaving} can't leave" : who)}",
-                .. plan.Refusals.Select(finding => $"  {finding}"),
+                .. Excerpt.Merge(plan.Refusals).Select(finding => $"  {finding}"),
             ];
         }
         switch (plan.Removal)
@@ -63,15 +65,15 @@ public static class DrainFormatter
             case RemovalResult.Gone { Unreached.IsEmpty: true }:
                 return [$"{leaving} have left already"];
             case RemovalResult.Gone gone:
-                var unreachable = string.Join(", ", gone.Unreached.Select(member => member.Name));
+                var unreachable = Amounts.List(gone.Unreached.Select(member => member.Name));
                 return [$"{leaving} have left; {unreachable} can't be reached, so the data on their disks stays"];
             case RemovalResult.NotReady wait:
                 return [$"{who}; unknown until deployed: {wait.Reason}"];
             case RemovalResult.Steps steps:
-                var first = steps.Items
-                    .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step);
+                var first = Excerpt.Lines(steps.Items
+                    .Where(step => step is RemovalStep.Switchover or RemovalStep.Follow).Select(Step));
                 string[] moves = plan.Moves is RebalanceResult.Balanced ? ["no slot moves"]
-                    : [.. PlanText.Lines(plan.Moves)];
+                    : [.. PlanText.Lines(plan.Moves, details: details)];
                 // A preview's list of effects only shows the first line.
                 return
                     [$"{who}: {Summary(steps.Items)}; {moves[0]}", .. first.Select(line => $"  {line}"), .. moves[1..]];

@@ -49,7 +49,7 @@ public sealed class ClusterVerifier(
                 throw new VerificationFailedException([ClusterErrors.VerificationFailed.At(
                     $"Redis Cluster \"{desired.Name}\"",
                     $"The cluster isn't healthy after {_options.HealthTimeout.TotalSeconds:0} s: "
-                        + $"{string.Join("; ", errors.Take(6))}.",
+                        + $"{Amounts.Clauses(errors.Select(error => $"{error}"))}.",
                     remedy: "Remove the cause, and run up again.")]);
             }
         }

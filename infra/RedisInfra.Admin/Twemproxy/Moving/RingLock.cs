@@ -77,8 +77,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     public async Task LeaveAsync()
     {
         using var deadline = new CancellationTokenSource(s_leaveTimeout, Time);
-        foreach (var member in members)
-            await nodes.TryClearConnectionNameAsync(member, Name, deadline.Token);
+        await Task.WhenAll(members.Select(member => nodes.TryClearConnectionNameAsync(member, Name, deadline.Token)));
     }
 
     private async Task<List<(Member Member, NamedClient Client)>> FindOtherRunsAsync(
@@ -98,7 +97,7 @@ internal sealed class RingLock(INodes nodes, ImmutableArray<Member> members, Rin
     {
         var (member, client) = others[0];
         return new(ServerErrors.AnotherRun.At(
-            "servers " + string.Join(", ", others.Select(other => other.Member.Name).Distinct()),
+            "servers " + Amounts.List(others.Select(other => other.Member.Name).Distinct()),
             $"Another run is moving keys on these servers (client {client.Address}, {client.Name}).",
             remedy: "Wait until the other run has finished, or stop it, and run up again. If its process or network "
                 + $"died, CLIENT KILL ID {client.Id} at {member.Name} closes its connection."));

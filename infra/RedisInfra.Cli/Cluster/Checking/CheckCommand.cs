@@ -86,8 +86,10 @@ internal static class CheckCommand
         var health = StatusCell.Colored(cluster.Ok ? "ok" : "not ok");
         var title = $"{Markup.Escape(cluster.Name)}: {health}, {cluster.SlotsAssigned} of 16384 slots";
         console.Write(StatusCell.ToTable(title, [.. members.Select(Row)]));
-        foreach (var finding in cluster.Findings)
+        foreach (var finding in Excerpt.Lines(cluster.Findings))
             console.WriteLine($"  {finding}");
+        if (cluster.Findings.Length > Excerpt.MaxRows)
+            console.WriteLine("  redisinfra cluster check --json lists all findings");
     }
 
     private static StatusCell[] Row(MemberStatus member) =>

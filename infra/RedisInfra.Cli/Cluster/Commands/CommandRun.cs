@@ -46,10 +46,11 @@ internal static class CommandRun
     private static object Document(Exception exception, string message)
     {
         var progress = (exception as MoveStoppedException)?.Progress;
+        var findings = (exception as DiagnosticException)?.Diagnostics ?? (exception as StoppedException)?.Diagnostics;
         return new
         {
             Error = message,
-            Diagnostics = JsonText.ToDocuments((exception as DiagnosticException)?.Diagnostics ?? []),
+            Diagnostics = JsonText.ToDocuments(findings ?? []),
             Done = progress is null ? null : new { Slots = progress.SlotsDone, Keys = progress.KeysDone },
             Left = progress is null ? null : new
             {

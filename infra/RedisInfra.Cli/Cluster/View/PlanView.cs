@@ -13,7 +13,7 @@ internal static class PlanView
         if (output.IsJson)
             return;
 
-        foreach (var line in PlanText.Lines(result, isGentle))
+        foreach (var line in PlanText.Lines(result, isGentle, "redisinfra cluster plan --json lists all moves"))
             output.Console.WriteLine(line);
     }
 

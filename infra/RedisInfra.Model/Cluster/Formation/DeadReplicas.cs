@@ -73,7 +73,7 @@ public static class DeadReplicas
     /// <summary>The warning that an update continues without them.</summary>
     public static Diagnostic Warning(string cluster, IEnumerable<Member> dead) => ServerErrors.LittleRedundancy.At(
         $"Redis Cluster \"{cluster}\"",
-        $"These replicas have failed: {string.Join(", ", dead.Select(member => member.Name))}.",
+        $"These replicas have failed: {Amounts.List(dead.Select(member => member.Name))}.",
         cause: "Their shards have a master, so up doesn't wait for them.",
         remedy: "Check their pods. They join by themselves when they run again.");
 }

@@ -30,7 +30,7 @@ public static class FormationPlan
         {
             var reasons = unreachable.Select(
                 view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})");
-            return new FormationResult.NotReady(string.Join("; ", reasons));
+            return new FormationResult.NotReady(Amounts.Clauses(reasons));
         }
         var input = FormationInput.Create(observed, desired);
         if (FormationLeftovers.Returns(input).ToImmutableArray() is { IsEmpty: false } returns)
@@ -57,17 +57,11 @@ public static class FormationPlan
         var findings = ClusterHealth.Check(observed, allowsEmptyShards: true);
         var errors = findings.Where(finding => finding.Severity == Severity.Error).ToList();
         if (errors.Count > 0)
-            return new FormationResult.NotReady(Summary(errors));
+            return new FormationResult.NotReady(Amounts.Clauses(errors.Select(error => $"{error}")));
         var differences = FormationChecks.Differences(input, findings);
         return differences.Length == 0 ? new FormationResult.Formed() : new FormationResult.Adopt(differences);
     }
 
     private static ImmutableArray<Member> NewMasters(FormationInput input) =>
         [.. input.NewShards.Order().Select(shard => input.Masters[shard].Member)];
-
-    private static string Summary(List<HealthFinding> errors)
-    {
-        var named = string.Join("; ", errors.Take(Amounts.MaxNamed));
-        return errors.Count > Amounts.MaxNamed ? $"{named}; and {errors.Count - Amounts.MaxNamed} more" : named;
-    }
 }

@@ -53,7 +53,7 @@ internal static class FormationPredecessors
         {
             var stuck = takeovers.Where(step => NeverGetsElection(input, step)).ToImmutableArray<FormationStep>();
             return stuck.IsEmpty
-                ? new FormationResult.NotReady(string.Join("; ", takeovers.Select(Describe)))
+                ? new FormationResult.NotReady(Amounts.Clauses(takeovers.Select(Describe)))
                 : new FormationResult.Steps(stuck, true);
         }
         return new FormationResult.Refused([.. lost.Select(step => ClusterErrors.SlotsWithoutOwner.At(

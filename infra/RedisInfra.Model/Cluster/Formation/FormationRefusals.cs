@@ -40,8 +40,7 @@ internal static class FormationRefusals
             var foreign = view.Peers.Where(record => IsForeign(input, record)).ToList();
             if (foreign.Count == 0)
                 continue;
-            var peers = string.Join(", ",
-                foreign.Take(3).Select(record => $"{record.Id.Short} at {record.Address}"));
+            var peers = Amounts.List(foreign.Select(record => $"{record.Id.Short} at {record.Address}"), maxNamed: 3);
             var advice = ResetChoice.Advise(input.Observed, [view]);
             yield return ClusterErrors.UndeclaredMember.At(
                 $"{Where(input)}, member {view.Member.Name}",
@@ -179,7 +178,8 @@ internal static class FormationRefusals
         return ClusterErrors.WrongShardCount.At(
             Where(input),
             text,
-            cause: $"All members of shard {string.Join(", ", stuck)} replicate others, so none can be its master.",
+            cause: $"All members of shard {Amounts.List(stuck.Select(shard => $"{shard}"))} replicate others, "
+                + "so none can be its master.",
             remedy: $"Declare {owners.Count} shards, or let a member of that shard start over. "
                 + $"{ResetChoice.Advise(input.Observed, candidates)}.");
     }
@@ -226,5 +226,5 @@ internal static class FormationRefusals
     private static string Where(FormationInput input) => $"Redis Cluster \"{input.Desired.Name}\"";
 
     private static string Names(IEnumerable<NodeView.Live> views) =>
-        string.Join(", ", views.Select(view => view.Member.Name));
+        Amounts.List(views.Select(view => view.Member.Name));
 }

@@ -157,7 +157,7 @@ public static class ClusterHealth
             .Where(group => group.Count() > 1);
         foreach (var group in collisions)
         {
-            var names = string.Join(", ", group.Select(view => view.Member.Name));
+            var names = Amounts.List(group.Select(view => view.Member.Name));
             findings.Add(new(HealthCode.EpochCollision, "", $"{names} have the same config epoch {group.Key}"));
         }
         var versions = observed.Live.Select(view => view.Version).Distinct(StringComparer.Ordinal).Order().ToList();

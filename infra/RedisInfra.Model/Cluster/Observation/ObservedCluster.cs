@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
@@ -55,8 +56,8 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
         var reports = Live.SelectMany(view => view.Peers.Where(record => record.Slots.Overlaps(slots))
                 .Select(record => (Owner: NameOf(record.Id), By: view.Member.Name)))
             .GroupBy(pair => pair.Owner, pair => pair.By)
-            .Select(group => $"{group.Key}'s according to {string.Join(", ", group)}").ToList();
-        return reports.Count == 0 ? "" : $" (they are {string.Join("; ", reports)})";
+            .Select(group => $"{group.Key}'s according to {Amounts.List(group)}").ToList();
+        return reports.Count == 0 ? "" : $" (they are {Amounts.Clauses(reports)})";
     }
 
     /// <summary>The name of a node in messages: its member's name, else the first digits of its id.</summary>

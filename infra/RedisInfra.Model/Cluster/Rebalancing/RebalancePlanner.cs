@@ -2,6 +2,7 @@ using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Migration;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
@@ -79,6 +80,6 @@ public static class RebalancePlanner
     {
         var unreachable = input.Observed.Unreachable.Where(view => !input.AssumedNewMembers.Contains(view.Member.Name))
             .Select(view => $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})").ToList();
-        return unreachable.Count == 0 ? null : string.Join("; ", unreachable);
+        return unreachable.Count == 0 ? null : Amounts.Clauses(unreachable);
     }
 }

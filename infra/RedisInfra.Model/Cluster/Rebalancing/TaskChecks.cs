@@ -1,6 +1,7 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
@@ -24,7 +25,7 @@ internal static class TaskChecks
             .ToDictionary(pair => pair.master.Name, pair => draft.Spare(pair.i), StringComparer.Ordinal);
         var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Input, task, spare)).ToList();
         if (foreign.Count == 0)
-            return new RebalanceResult.NotReady(string.Join("; ", tasks.Select(task => Text(draft.Input, task))));
+            return new RebalanceResult.NotReady(Amounts.Clauses(tasks.Select(task => Text(draft.Input, task))));
         return new RebalanceResult.Refused([.. foreign.Select(task => ClusterErrors.ForeignMove.At(
             draft.Input.Where, $"{Text(draft.Input, task)}, which isn't part of the plan."))]);
     }

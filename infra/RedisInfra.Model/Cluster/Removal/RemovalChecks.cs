@@ -58,7 +58,7 @@ internal static class RemovalChecks
         input.Observed.Live.GroupBy(view => view.Self.Id).Where(group => group.Count() > 1)
             .Select(group => ServerErrors.SameServer.At(
                 input.Where,
-                $"{string.Join(", ", group.Select(view => view.Member.Name))} are the same server {group.Key.Short}."));
+                $"{Amounts.List(group.Select(view => view.Member.Name))} are the same server {group.Key.Short}."));
 
     /// <summary>Reports slots whose owner is unreachable and has no replica that can be promoted.</summary>
     private static IEnumerable<Diagnostic> Uncovered(RemovalInput input)
@@ -76,7 +76,7 @@ internal static class RemovalChecks
                 remedy: "Bring back the member that had them, or repair the cluster first.");
             yield break;
         }
-        var name = string.Join(", ", input.Unreachable.Select(view =>
+        var name = Amounts.List(input.Unreachable.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
         yield return ClusterErrors.LeavingOwnerUnreachable.At(
             input.Where,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Health;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Removal;
 
@@ -73,7 +74,7 @@ public static class RemovalPlan
         var leaving = input.Request.Leaving.Select(member => member.Name).ToHashSet(StringComparer.Ordinal);
         var unreachable = input.Observed.Unreachable.Where(view =>
             !leaving.Contains(view.Member.Name) || view.Reason != UnreachableReason.Unreachable).ToList();
-        return unreachable.Count == 0 ? null : string.Join("; ", unreachable.Select(view =>
+        return unreachable.Count == 0 ? null : Amounts.Clauses(unreachable.Select(view =>
             $"{view.Member.Name} {ClusterHealth.Describe(view.Reason)} ({view.Detail})"));
     }
 }

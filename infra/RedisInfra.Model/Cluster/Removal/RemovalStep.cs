@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Removal;
 
@@ -25,7 +26,7 @@ public abstract record RemovalStep(RemovalPhase Phase, string Reason)
     public sealed record MoveSlots(ImmutableArray<Member> Owners)
         : RemovalStep(RemovalPhase.MoveSlots, Owners.IsEmpty
             ? "slots are open or being moved"
-            : $"{string.Join(", ", Owners.Select(owner => owner.Name))} leaves with its shard");
+            : $"{Amounts.List(Owners.Select(owner => owner.Name))} leaves with its shard");
 
     /// <summary><c>CLUSTER REPLICATE</c>.</summary>
     /// <param name="Member">The staying replica.</param>

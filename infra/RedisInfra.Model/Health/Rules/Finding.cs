@@ -43,6 +43,12 @@ public sealed record Finding(HealthLevel Level, Diagnostic Message)
         }
     }
 
+    /// <summary>
+    /// The findings as they are shown to people: a finding that only differs in numbers for many shards appears once.
+    /// </summary>
+    public static IEnumerable<(Finding Finding, Diagnostic Message)> Summarize(IEnumerable<Finding> findings) =>
+        Excerpt.Merge(findings, finding => finding.ToDiagnostic(), finding => (finding.Level, finding.Action));
+
     /// <summary>A finding about one pod or object, which can be merged with the same finding about others.</summary>
     internal static Finding About(
         string subject, HealthLevel level, DiagnosticDescriptor error, string? text = null, string? remedy = null) =>

@@ -86,7 +86,7 @@ internal static class DeclaredRules
         {
             yield return SentinelErrors.InvalidMembers.At(
                 set.Where,
-                $"{string.Join(", ", duplicates.Select(member => member.Name))} have the same address "
+                $"{Amounts.List(duplicates.Select(member => member.Name))} have the same address "
                     + $"{duplicates.Key}.",
                 remedy: "Give each its own host or port.");
         }

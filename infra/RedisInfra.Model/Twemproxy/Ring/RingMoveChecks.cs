@@ -85,9 +85,10 @@ public static class RingMoveChecks
         if (load.MisplacedKeys.Sum() == 0)
             yield break;
         var where = load.MisplacedKeys.Select((count, i) => (Count: count, change.Members[i].Name))
-            .Where(server => server.Count > 0).Select(server => $"{server.Name} ({Amounts.Count(server.Count)})");
+            .Where(server => server.Count > 0).OrderByDescending(server => server.Count)
+            .Select(server => $"{server.Name} ({Amounts.Count(server.Count)})");
         yield return TwemproxyErrors.MisplacedKeys.At(
-            $"servers {string.Join(", ", where)}",
+            $"servers {Amounts.List(where)}",
             $"These servers have {Amounts.Count(load.MisplacedKeys.Sum(), "key")} that the old ring places elsewhere.",
             remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}.");
     }

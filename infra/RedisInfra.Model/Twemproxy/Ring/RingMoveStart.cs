@@ -26,7 +26,7 @@ public static class RingMoveStart
         {
             var refusals = others.GroupBy(other => other.Mark!.Fingerprint).Select(same =>
                 TwemproxyErrors.ConflictingRecords.At(
-                    "servers " + string.Join(", ", same.Select(other => other.Server.Name)),
+                    "servers " + Amounts.List(same.Select(other => other.Server.Name)),
                     $"Another move is in progress on these servers ({same.Key}, "
                         + $"{Word(same.Max(other => other.Mark!.Phase))}).",
                     cause: "Each of two moves would treat the keys of the other as misplaced."));
@@ -37,7 +37,7 @@ public static class RingMoveStart
         {
             var switched = marks.Where(entry => entry.Mark is { Phase: RingMovePhase.Switched });
             throw new DiagnosticException(TwemproxyErrors.AlreadySwitched.At(
-                "servers " + string.Join(", ", switched.Select(entry => entry.Server.Name))));
+                "servers " + Amounts.List(switched.Select(entry => entry.Server.Name))));
         }
         var ids = marks.Select(entry => entry.Mark?.Id).Distinct().ToList();
         // Each receiver records "stopping" before any server records "switched". A marker is saved and replicated in
@@ -53,7 +53,8 @@ public static class RingMoveStart
     public static Diagnostic Doubt(ImmutableArray<(Member Server, RingMoveMarker? Mark)> marks)
     {
         var servers = marks.Where(entry => entry.Mark is not null)
-            .Select(entry => $"{entry.Server.Name} ({Word(entry.Mark!.Phase)})");
+            .GroupBy(entry => entry.Mark!.Phase, entry => entry.Server.Name)
+            .Select(names => $"{Amounts.List(names)} ({Word(names.Key)})");
         return TwemproxyErrors.MoveRecordsDiffer.At(
             $"servers {string.Join(", ", servers)}", remedy: $"{DestructiveAdvice.DeleteKeysOfRing()}.");
     }

@@ -29,8 +29,13 @@ internal static class RingWarnings
         return warnings.ToImmutable();
     }
 
-    /// <summary>Formats a fraction as a percentage: "33.3%".</summary>
-    public static string Percent(double part) => (part * 100).ToString("0.0", CultureInfo.InvariantCulture) + "%";
+    /// <summary>Formats a fraction as a percentage: "33.3%". A small share keeps two digits: "0.0086%".</summary>
+    public static string Percent(double part)
+    {
+        var percent = part * 100;
+        var decimals = percent is > 0 and < 0.1 ? 1 - (int)Math.Floor(Math.Log10(percent)) : 1;
+        return percent.ToString($"F{decimals}", CultureInfo.InvariantCulture) + "%";
+    }
 
     private static void AddChanged(
         ImmutableArray<Diagnostic>.Builder warnings, string where, RingPool from, RingPool to, string moved)
@@ -66,7 +71,7 @@ internal static class RingWarnings
         ImmutableArray<Diagnostic>.Builder warnings, string where, RingChange change, RingLoad load)
     {
         var misplaced = load.MisplacedKeys.Select((count, i) => (count, change.Members[i].Name))
-            .Where(server => server.count > 0)
+            .Where(server => server.count > 0).OrderByDescending(server => server.count)
             .Select(server => $"{Amounts.Count(server.count)} at {server.Name}").ToList();
         if (misplaced.Count == 0)
             return;

@@ -46,7 +46,7 @@ public static class PlanFormatter
         OpenSlotStep.Finish finish => $"continue moving from {finish.From.Name} to {finish.To.Name}: {step.Reason}",
         OpenSlotStep.Close close => $"are closed at {close.At.Name}: {step.Reason}",
         OpenSlotStep.Announce announce => $"belong to {announce.Owner.Name}, which is announced to "
-            + $"{string.Join(", ", announce.Tell.Select(member => member.Name))}: {step.Reason}",
+            + $"{Amounts.List(announce.Tell.Select(member => member.Name))}: {step.Reason}",
         _ => throw new InvalidOperationException($"bug in RedisInfra: {step.GetType().Name} has no words"),
     };
 }

@@ -3,7 +3,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
-/// <summary>A plan as lines for a terminal or a log.</summary>
+/// <summary>A plan as lines for a terminal or a log. Only the largest moves have a line of their own.</summary>
 public static class PlanText
 {
     private const int MaxRanges = 4;
@@ -11,47 +11,67 @@ public static class PlanText
     /// <summary>The lines, the most important first.</summary>
     /// <param name="result">The result of planning.</param>
     /// <param name="isGentle">Whether the moves will pause in between; used for the estimated time.</param>
-    public static ImmutableArray<string> Lines(RebalanceResult result, bool isGentle = false) => result switch
-    {
-        RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.For(plan.Method, isGentle)),
-        RebalanceResult.Resume resume =>
-        [
-            "a stopped move left slots open; they are finished first, then the rest is planned",
-            .. PlanFormatter.OpenSlots(resume.Items)
-                .Select(open => $"  slots {PlanFormatter.Ranges(open.Slots, MaxRanges)} {open.Text}"),
-            .. KeepRole(resume.KeepRole),
-        ],
-        RebalanceResult.NotReady wait => [$"no plan yet: {wait.Reason}"],
-        RebalanceResult.Refused refused =>
-            ["refused, nothing is changed", .. refused.Diagnostics.Select(refusal => $"  {refusal}")],
-        _ => [PlanFormatter.Balanced],
-    };
+    /// <param name="details">A clause that says where all moves can be seen, for a plan with many moves.</param>
+    public static ImmutableArray<string> Lines(
+        RebalanceResult result, bool isGentle = false, string details = "") => result switch
+        {
+            RebalanceResult.Steps { Plan: var plan } => Lines(plan, MoveSpeed.For(plan.Method, isGentle), details),
+            RebalanceResult.Resume resume =>
+            [
+                "a stopped move left slots open; they are finished first, then the rest is planned",
+                .. Excerpt.Lines(OpenSlots(resume)).Select(line => $"  {line}"),
+                .. KeepRole(resume.KeepRole),
+            ],
+            RebalanceResult.NotReady wait => [$"no plan yet: {wait.Reason}"],
+            RebalanceResult.Refused refused =>
+            [
+                "refused, nothing is changed",
+                .. Excerpt.Merge(refused.Diagnostics).Select(refusal => $"  {refusal}"),
+            ],
+            _ => [PlanFormatter.Balanced],
+        };
 
     /// <summary>The lines for a plan, with the estimated time for a certain speed.</summary>
-    public static ImmutableArray<string> Lines(RebalancePlan plan, MoveSpeed speed) =>
+    public static ImmutableArray<string> Lines(RebalancePlan plan, MoveSpeed speed, string details = "") =>
     [
         PlanFormatter.Summary(plan, speed),
-        .. Rows(plan).Select(row => $"  {row}"),
-        .. plan.FunctionCopies.Select(PlanFormatter.Functions),
+        .. Rows(plan, details).Select(row => $"  {row}"),
+        .. Excerpt.Lines(plan.FunctionCopies.Select(PlanFormatter.Functions)),
         .. KeepRole(plan.KeepRole),
-        .. plan.Warnings.Select(warning => $"warning: {warning}"),
+        .. Excerpt.Merge(plan.Warnings).Select(warning => $"warning: {warning}"),
         $"fingerprint {plan.Fingerprint}",
     ];
+
+    private static IEnumerable<string> OpenSlots(RebalanceResult.Resume resume) => PlanFormatter.OpenSlots(resume.Items)
+        .Select(open => $"slots {PlanFormatter.Ranges(open.Slots, MaxRanges)} {open.Text}");
 
     private static IEnumerable<string> KeepRole(ImmutableArray<Topology.Member> members) =>
         members.IsEmpty ? [] : [PlanFormatter.KeepRole(members)];
 
-    private static List<string> Rows(RebalancePlan plan)
+    private static List<string> Rows(RebalancePlan plan, string details)
     {
-        var rows = plan.Moves.Select(move => (
-            Ends: $"{move.From.Name} -> {move.To.Name}", Slots: Amounts.Count(move.Slots.Count, "slot"),
-            Keys: Amounts.Count(move.Keys, "key"), Bytes: Amounts.Bytes(move.Bytes), Move: move)).ToList();
+        var (shown, others) = Excerpt.Largest(plan.Moves, move => (move.Bytes, move.Keys, move.Slots.Count));
+        var rows = shown.Select(move => Row.Sum(
+            $"{move.From.Name} -> {move.To.Name}", [move],
+            $"{PlanFormatter.Ranges(move.Slots, MaxRanges)}: {move.Reason}")).ToList();
+        if (others.Count > 0)
+            rows.Add(Row.Sum(Amounts.Count(others.Count, "other move"), others, details));
+
         var ends = rows.Max(row => row.Ends.Length);
         var slots = rows.Max(row => row.Slots.Length);
         var keys = rows.Max(row => row.Keys.Length);
         var bytes = rows.Max(row => row.Bytes.Length);
-        return rows.ConvertAll(row => $"{row.Ends.PadRight(ends)}  {row.Slots.PadLeft(slots)}  "
-            + $"{row.Keys.PadLeft(keys)}  {row.Bytes.PadLeft(bytes)}  "
-            + $"{PlanFormatter.Ranges(row.Move.Slots, MaxRanges)}: {row.Move.Reason}");
+        return rows.ConvertAll(row => ($"{row.Ends.PadRight(ends)}  {row.Slots.PadLeft(slots)}  "
+            + $"{row.Keys.PadLeft(keys)}  {row.Bytes.PadLeft(bytes)}  {row.Note}").TrimEnd());
+    }
+
+    private sealed record Row(string Ends, string Slots, string Keys, string Bytes, string Note)
+    {
+        public static Row Sum(string ends, IReadOnlyList<SlotMove> moves, string note) => new(
+            ends,
+            Amounts.Count(moves.Sum(move => move.Slots.Count), "slot"),
+            Amounts.Count(moves.Sum(move => move.Keys), "key"),
+            Amounts.Bytes(moves.Sum(move => move.Bytes)),
+            note);
     }
 }

@@ -104,6 +104,25 @@ public sealed class PlanReportTests
         Assert.StartsWith("**Balanced**", PlanMarkdown.Format(balanced), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Reports_108Moves_TextHasTheTenLargestAndTheFilesHaveAll()
+    {
+        var receiver = Member("new-0", 108);
+        var moves = Enumerable.Range(0, 108).Select(i => new SlotMove(
+            Member($"a-{i}", i), receiver, SlotSet.Parse($"{i}"), i, 10 * i, "it has too many"));
+        var plan = new RebalanceResult.Steps(
+            new RebalancePlan([.. moves], [], "0123456789abcdef", MigrationMethod.Windows, []));
+
+        var lines = PlanText.Lines(plan, details: "see the file");
+
+        Assert.Equal(13, lines.Length);
+        Assert.StartsWith("  a-107 -> new-0 ", lines[1], StringComparison.Ordinal);
+        Assert.Equal("  98 other moves  98 slots  4,753 keys  46.4 KiB  see the file", lines[^2]);
+        Assert.Equal("fingerprint 0123456789abcdef", lines[^1]);
+        Assert.Contains("\"a-0\"", PlanDocument.From(plan).ToJson(), StringComparison.Ordinal);
+        Assert.Contains("| a-0 |", PlanMarkdown.Format(plan), StringComparison.Ordinal);
+    }
+
     private static RebalanceResult.Steps Plan()
     {
         var (a, b, d) = (Member("a-0", 0), Member("b-0", 1), Member("d-0", 3));
