@@ -4,7 +4,9 @@ using Spectre.Console;
 
 namespace RedisInfra.Bench.Commands;
 
-/// <summary><c>redisinfra bench create | rebalance | size | ring | backup | takeover | idle | plan</c>.</summary>
+/// <summary>
+/// <c>redisinfra bench create | rebalance | size | ring | pool | backup | takeover | idle | plan</c>.
+/// </summary>
 internal static class BenchCommand
 {
     private const int DefaultRounds = 3;
@@ -17,6 +19,7 @@ internal static class BenchCommand
         bench.Add(new SlotBenchCommands(console).Rebalance());
         bench.Add(new SlotBenchCommands(console).Size());
         bench.Add(RingBenchCommand.Create(console));
+        bench.Add(PoolBenchCommand.Create(console));
         bench.Add(BackupBenchCommand.Create(console));
         bench.Add(TakeoverBenchCommand.Create(console));
         bench.Add(IdleBenchCommand.Create(console));

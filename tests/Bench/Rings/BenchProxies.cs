@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Net.Sockets;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
@@ -13,7 +14,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Bench.Rings;
 
 /// <summary>A real nutcracker of each ring, of which clients reach one.</summary>
-internal sealed class BenchProxies(LoopbackServers servers) : IRingSwitch, IAsyncDisposable
+internal sealed class BenchProxies(LoopbackServers servers) : IRingSwitch, IRingProxies, IAsyncDisposable
 {
     private const int TimeoutMs = 10_000;
     private static readonly TimeSpan s_start = TimeSpan.FromSeconds(10);
@@ -81,6 +82,10 @@ internal sealed class BenchProxies(LoopbackServers servers) : IRingSwitch, IAsyn
         Volatile.Write(ref _current, _next);
         return Task.CompletedTask;
     }
+
+    Task IRingProxies.StopAsync(CancellationToken cancellationToken) => StopOldAsync(cancellationToken);
+
+    Task IRingProxies.StartAsync(CancellationToken cancellationToken) => StartNewAsync(cancellationToken);
 
     public async ValueTask DisposeAsync()
     {

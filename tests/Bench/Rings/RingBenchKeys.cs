@@ -13,6 +13,7 @@ internal sealed class RingBenchKeys(int count, int valueBytes)
     private const int LoadAtOnce = 2000;
     private const int ReadAtOnce = 200;
     private const int Readers = 8;
+    private const int Writers = 4;
     private readonly int[] _versions = new int[count];
 
     public int Count => count;
@@ -37,16 +38,18 @@ internal sealed class RingBenchKeys(int count, int valueBytes)
     public async Task LoadAsync(INodes nodes, KeyRing ring, CancellationToken cancellationToken)
     {
         var owned = Enumerable.Range(0, count).GroupBy(key => ring.IndexOf(Bytes(key)));
-        await Task.WhenAll(owned.Select(async keys =>
+        // With a hundred servers at once, the commands would wait for this process longer than their timeout.
+        var limit = new ParallelOptions { MaxDegreeOfParallelism = Writers, CancellationToken = cancellationToken };
+        await Parallel.ForEachAsync(owned, limit, async (keys, stop) =>
         {
             var server = ring.Servers[keys.Key];
             var member = new Member(server.Name, keys.Key, 0, server.Host, server.Port);
             foreach (var chunk in keys.Chunk(LoadAtOnce))
             {
                 await nodes.ExecuteAsync(member, [.. chunk.Select(
-                    key => RespCommand.Create("SET", KeyLoader.Key(key), Expected(key)))], cancellationToken);
+                    key => RespCommand.Create("SET", KeyLoader.Key(key), Expected(key)))], stop);
             }
-        }));
+        });
     }
 
     /// <summary>How many keys have another server after a change: no fewer can move.</summary>

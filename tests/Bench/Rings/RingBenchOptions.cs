@@ -1,6 +1,6 @@
 namespace RedisInfra.Bench.Rings;
 
-/// <summary>What is measured of a ring that grows from 4 servers to 6 and shrinks again.</summary>
+/// <summary>What is measured of a ring that changes its size.</summary>
 public sealed record RingBenchOptions
 {
     /// <summary>The servers.</summary>
