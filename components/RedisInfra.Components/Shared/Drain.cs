@@ -16,6 +16,12 @@ internal sealed class Drain(string name, TopologyArgs args, CustomResourceOption
     [Output("safePods")]
     public Output<ImmutableArray<string>> SafePods { get; private set; } = null!;
 
+    /// <summary>
+    /// For a pool, the id of the last change of its ring. Consent codes depend on it, so they allow no later change.
+    /// </summary>
+    [Output("lastChangeId")]
+    public Output<string> LastChangeId { get; private set; } = null!;
+
     /// <summary>The input record after the provider's check, which assigns the members of a cluster to shards.
     /// </summary>
     [Output(SpecJson.InputName)]

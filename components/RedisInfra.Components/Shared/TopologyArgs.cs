@@ -31,6 +31,18 @@ internal sealed class TopologyArgs : SpecArgs<object>
     [Input("workloads")]
     public InputMap<string>? Workloads { get; set; }
 
+    /// <summary>The argument AllowDataLoss of a pool; null for other kinds.</summary>
+    [Input("allowDataLoss")]
+    public Input<string>? AllowDataLoss { get; set; }
+
+    /// <summary>The declared maxmemory of a pool's shards in bytes; null for other kinds.</summary>
+    [Input("maxMemory")]
+    public Input<double>? MaxMemory { get; set; }
+
+    /// <summary>For a pool's topology, the <see cref="Drain.LastChangeId"/> of its drain; otherwise null.</summary>
+    [Input("changeId")]
+    public Input<string>? ChangeId { get; set; }
+
     public static TopologyArgs Create<TSpec>(Output<TSpec> spec, ComponentScope scope)
         where TSpec : ITopologySpec<TSpec> =>
         new(TSpec.Kind, spec.Apply(object (record) => record)) { Domain = scope.NamespaceDomain };

@@ -14,7 +14,12 @@ internal static class RingActions
         var kubernetes = ring.HasReplicas
             ? scope.Kubernetes
             : VolumeBuilder.Access(scope, scope.DataOf(ring).PvcLabels, ring.Spec.Storage);
-        return scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
+        var pool = scope.ArgsOf(ring);
+        var args = scope.TopologyArgsFor(Output.Create(Pool(scope, ring)), kubernetes);
+        args.MaxMemory = ServerConfig.ValuesOf(scope.Namespace, pool).Apply(config => (double)config.Budget.Data);
+        if (pool.AllowDataLoss is { } consent)
+            args.AllowDataLoss = consent;
+        return args;
     }
 
     private static PoolSpec Pool(TwemproxyScope scope, RingLayout ring)

@@ -30,6 +30,7 @@ internal static class ShardWorkloads
             scope.ChildName($"{ring.Spec.Name}-drain"), RingActions.Args(scope, ring),
             scope.ProtectedChild(scope.Credentials.Secret));
         var topologyArgs = RingActions.Args(scope, ring);
+        topologyArgs.ChangeId = drain.LastChangeId;
         IEnumerable<Resource> shards;
         if (ring.HasReplicas)
         {

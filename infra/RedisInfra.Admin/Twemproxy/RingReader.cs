@@ -17,9 +17,11 @@ internal static class RingReader
 {
     /// <summary>Counts the keys of all servers of a change.</summary>
     /// <param name="exists">Whether the server with this name exists. By default, all exist.</param>
+    /// <param name="maxMemory">The servers' maxmemory when keys move. By default, it is the current one.</param>
     /// <exception cref="DiagnosticException">A server doesn't answer or can't be part of a ring.</exception>
     public static async Task<RingLoad> ReadAsync(
-        INodes nodes, RingChange change, CancellationToken cancellationToken, Func<string, bool>? exists = null)
+        INodes nodes, RingChange change, CancellationToken cancellationToken, Func<string, bool>? exists = null,
+        long? maxMemory = null)
     {
         var existing = change.Members.Where(member => exists?.Invoke(member.Name) ?? true).ToImmutableArray();
         var infos = await ReadInfosAsync(nodes, existing, cancellationToken);
@@ -36,10 +38,12 @@ internal static class RingReader
         return new RingLoad(
             moves.ToImmutable(),
             Keys: [.. counts.Select(count => count.Keys)],
-            MisplacedKeys: [.. counts.Select(count => count.MisplacedKeys)],
+            MisplacedKeys: [.. counts.Select(count => count.Misplaced.Count)],
             Bytes: [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
         {
             OversizedKeyRefusals = [.. outsized.SelectMany(findings => findings)],
+            MisplacedExamples = [.. counts.Select(count => count.Misplaced.Examples)],
+            Strays = [.. counts.Select(count => count.Strays)],
         };
 
         Task<ServerCount> CountIfExistingAsync(Member member, int index) => bytes.ContainsKey(member)
@@ -49,8 +53,9 @@ internal static class RingReader
         async Task<IEnumerable<Diagnostic>> FindOutsizedAsync(Member member, InfoText info)
         {
             var keys = await OutsizedKeys.FindAsync(nodes, member, info, info.KeyCount, cancellationToken);
-            var limit = MemoryBudget.LargestKey(info.Number("maxmemory"));
-            return keys.Where(key => change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span))
+            var limit = MemoryBudget.LargestKey(maxMemory ?? info.Number("maxmemory"));
+            return keys.Where(key => key.Bytes > limit)
+                .Where(key => change.NewOwner(key.Name.Span) != change.OldOwner(key.Name.Span))
                 .Select(key => BigKeySample.ToBigKey(member, key.Name, key.Bytes))
                 .Select(key => key.Outsized($"server {member.Name}", limit));
         }
@@ -136,13 +141,24 @@ internal static class RingReader
             {
                 count.Keys++;
                 var owner = change.NewOwner(key.Span);
-                if (change.OldOwner(key.Span) != index)
-                    count.MisplacedKeys++;
-                else if (owner != index)
+                var isMisplaced = change.OldOwner(key.Span) != index;
+                if (isMisplaced)
+                    count.Misplaced = Add(count.Misplaced, key.Span);
+                if (owner == index)
+                    continue;
+                if (isMisplaced)
+                    count.Strays = Add(count.Strays, key.Span);
+                else
                     count.Moves[owner] = count.Moves.GetValueOrDefault(owner) + 1;
             }
         }, cancellationToken);
         return count;
+    }
+
+    private static MisplacedKeySample Add(MisplacedKeySample keys, ReadOnlySpan<byte> key)
+    {
+        var needsExample = keys.Examples.Length < MisplacedKeySample.MaxExamples;
+        return new(keys.Count + 1, needsExample ? keys.Examples.Add(KeyText.Format(key)) : keys.Examples);
     }
 
     private sealed class ServerCount
@@ -151,6 +167,8 @@ internal static class RingReader
 
         public long Keys { get; set; }
 
-        public long MisplacedKeys { get; set; }
+        public MisplacedKeySample Misplaced { get; set; } = MisplacedKeySample.None;
+
+        public MisplacedKeySample Strays { get; set; } = MisplacedKeySample.None;
     }
 }

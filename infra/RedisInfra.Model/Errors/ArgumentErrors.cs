@@ -151,7 +151,8 @@ public static class ArgumentErrors
     public static readonly DiagnosticDescriptor EjectionLosesWrites = new(
         "RI2152",
         Text: "The pool keeps data, and ejects shards that fail (auto_eject_hosts).",
-        Cause: "While a shard is ejected, its writes go to another shard, where they aren't found afterwards.",
+        Cause: "While a shard is ejected, its writes go to another shard, where they aren't found afterwards. The "
+            + "next change of the ring needs your consent to the loss of these keys.",
         Remedy: "Remove `EjectAfterFailures`, or use ephemeral storage if the pool is a cache.",
         Severity.Warning);
 

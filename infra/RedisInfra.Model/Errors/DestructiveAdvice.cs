@@ -115,8 +115,9 @@ public static class DestructiveAdvice
 
     /// <summary>Advice for keys on a shard of a twemproxy pool where the ring doesn't place them.</summary>
     public static string DeleteMisplacedKeys() =>
-        "It isn't known whether these keys are outdated or the last copies. List them with SCAN on those shards, and "
-        + $"look them up through a proxy: see {Guide}#delete-misplaced-keys-of-a-pool";
+        "It isn't known whether these keys are outdated or the last copies. To keep them, first save those shards with "
+        + "redis-cli --rdb FILE, or write the keys that you need through a proxy: see "
+        + $"{Guide}#delete-misplaced-keys-of-a-pool";
 
     /// <summary>Advice for a Sentinel that counts others that don't exist.</summary>
     public static string ResetSentinels() =>

@@ -60,7 +60,7 @@ public static class HealthErrors
         "RI4909",
         Text: "An update is running, or hasn't finished.",
         Cause: "",
-        Remedy: "If no update is running, run `redisinfra up`, which continues.");
+        Remedy: "If no update is running, run `redisinfra up`. It continues, or says what must change first.");
 
     public static readonly DiagnosticDescriptor MountedSecretMissing = new(
         "RI4910",

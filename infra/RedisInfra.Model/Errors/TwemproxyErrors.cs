@@ -51,9 +51,11 @@ public static class TwemproxyErrors
 
     public static readonly DiagnosticDescriptor MisplacedKeys = new(
         "RI3442",
-        Text: "Keys would move, but some are on shards where the old ring doesn't place them.",
-        Cause: "No client of the proxies can read them, and a move could overwrite or delete them.",
-        Remedy: "Look these keys up first: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool.");
+        Text: "The ring of a pool changes, and some keys are on shards where the proxies don't look for them.",
+        Cause: "Such keys are written while a shard is ejected, or by clients that bypass the proxies. The change "
+            + "would delete them, because moving them could overwrite newer values or bring back deleted keys.",
+        Remedy: "Save the keys that you need: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool. The "
+            + "message has a code that allows the loss of the others.");
 
     public static readonly DiagnosticDescriptor ConflictingRecords = new(
         "RI3444",
@@ -73,7 +75,8 @@ public static class TwemproxyErrors
         Text: "Some shards have a record of this move that the other shards don't have.",
         Cause: "A server came back from a crash without its record, or with an old one, so it isn't known which of two "
             + "copies of a key is valid.",
-        Remedy: "Find out which ring clients use: see docs/how-to/delete-data.md#delete-the-copies-of-a-ring-move.");
+        Remedy: "Find out which ring clients use: see docs/how-to/delete-data.md#delete-the-copies-of-a-ring-move. The "
+            + "message has a code that allows the loss of the copies which clients don't use.");
 
     public static readonly DiagnosticDescriptor MoveStopped = new(
         "RI3450",

@@ -40,8 +40,10 @@ public sealed record Consent(string Allowed, string Change)
         || word.StartsWith(DiscardPrefix, StringComparison.Ordinal));
 
     /// <summary>Whether the user accepts that restarts lose the keys which no volume and no replica has.</summary>
-    public bool AllowsEmptyRestart =>
-        Words(Allowed).Intersect([Always, CodeFor(DataErrors.RestartLosesKeys.Code)]).Any();
+    public bool AllowsEmptyRestart => AllowsLoss(DataErrors.RestartLosesKeys);
+
+    /// <summary>Whether the user accepts the loss of keys that findings of this kind report.</summary>
+    public bool AllowsLoss(DiagnosticDescriptor kind) => Words(Allowed).Intersect([Always, CodeFor(kind.Code)]).Any();
 
     /// <summary>The refusal of a risk; null if it is allowed.</summary>
     public Diagnostic? Refusal(Risk risk)

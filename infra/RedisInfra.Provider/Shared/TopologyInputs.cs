@@ -16,6 +16,15 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
 
     public string Where => Spec.Where;
 
+    /// <inheritdoc cref="TopologyArgs.AllowDataLoss"/>
+    public string? AllowDataLoss { get; init; }
+
+    /// <inheritdoc cref="TopologyArgs.MaxMemory"/>
+    public long? MaxMemory { get; init; }
+
+    /// <inheritdoc cref="TopologyArgs.ChangeId"/>
+    public string? ChangeId { get; init; }
+
     /// <summary>For pools and ensembles, which are only reached through Kubernetes.</summary>
     public KubernetesSettings RequireKubernetes() =>
         Kubernetes ?? throw InputValues.Invalid("kubernetes", "The value is missing.");
@@ -29,7 +38,12 @@ internal sealed record TopologyInputs<TSpec>(TSpec Spec, ClusterAccess Access, K
             Password = inputs.Find<string>(nameof(TopologyArgs.Password)),
             FallbackLogin = OtherLogin(inputs),
         };
-        return new(domain is null ? inputs.Spec : inputs.Spec.WithDomain(domain), access, inputs.KubernetesOrNull);
+        return new(domain is null ? inputs.Spec : inputs.Spec.WithDomain(domain), access, inputs.KubernetesOrNull)
+        {
+            AllowDataLoss = inputs.Find<string>(nameof(TopologyArgs.AllowDataLoss)),
+            MaxMemory = inputs.Find<long?>(nameof(TopologyArgs.MaxMemory)),
+            ChangeId = inputs.Find<string>(nameof(TopologyArgs.ChangeId)),
+        };
     }
 
     /// <summary>

@@ -19,7 +19,20 @@ namespace RedisInfra.Provider.Twemproxy;
 internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineLog log)
     : DrainStrategy<PoolSpec>(new PvcKeeper(environment, log))
 {
+    private const string ChangeIdOutput = "lastChangeId";
+
+    /// <summary>The inputs that only matter when the ring changes.</summary>
+    private static readonly string[] s_settingsOfMoves = ["allowDataLoss", "maxMemory"];
+
     private readonly RingWork _work = new(environment, log, isDrain: true);
+
+    /// <summary>
+    /// An update needs an answer from every shard. More memory or a consent code may be what a shard needs to start, so
+    /// they don't cause an update.
+    /// </summary>
+    public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
+        BaselineOf(request).RemoveRange(s_settingsOfMoves), request.NewInputs.RemoveRange(s_settingsOfMoves),
+        Schema.Identity);
 
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, RingInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
@@ -31,12 +44,14 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
 
     protected override async Task PreviewAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
+        change = WithChangeId(change);
         await RefuseAbsentPodsAsync(change, cancellationToken);
         await _work.PreviewAsync(change, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<RingInputs> change, CancellationToken cancellationToken)
     {
+        change = WithChangeId(change);
         var inputs = change.Inputs;
         var old = change.OldInputs;
         await RefuseAbsentPodsAsync(change, cancellationToken);
@@ -45,11 +60,34 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
         if (await _work.ObserveAsync(session, inputs, old, cancellationToken) is not { } view)
             return;
         if (view.Steps.IsEmpty)
+        {
             await _work.RefuseSkippedMoveAsync(change, session, view, cancellationToken);
+        }
         else if (view.CanBegin)
+        {
             await _work.RunAsync(change, session, view, cancellationToken);
+        }
         else
+        {
             RefuseLoss(inputs, view);
+            await _work.RefuseBeforeNewShardsAsync(change, session, view, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Gives each change of the declared ring a new id. The id doesn't depend on the keys or on the progress of the
+    /// move, so a consent code stays valid under load and after an interruption.
+    /// </summary>
+    private static Change<RingInputs> WithChangeId(Change<RingInputs> change)
+    {
+        var ring = change.Inputs.Spec.Ring;
+        var last = change.OldOutputs.Read<string>(ChangeIdOutput);
+        var isSameRing = change.OldInputs is { } old && RingForecast.Differences(old.Spec.Ring, ring).IsEmpty;
+        var id = last is not null && isSameRing
+            ? last
+            : Consent.Next(last ?? change.Urn, [RingMoveText.Format(ring, ring)]);
+        change.Outputs[ChangeIdOutput] = new(id);
+        return change with { Inputs = change.Inputs with { ChangeId = id } };
     }
 
     /// <summary>

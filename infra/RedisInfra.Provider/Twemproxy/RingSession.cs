@@ -48,6 +48,8 @@ internal sealed class RingSession : IAsyncDisposable
             pods, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
     }
 
+    public RingReviewer CreateReviewer(string where, RingView view) => new(_connections, where, view);
+
     /// <summary>The servers whose pods exist.</summary>
     public async Task<List<RingServer>> ExistingAsync(
         IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>

@@ -47,7 +47,8 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var isOfAnotherPool = change.IsNew && !isDrain;
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
-            Mode = inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact,
+            Mode = ModeOf(inputs),
+            Consent = ConsentOf(inputs),
             Replicas = ReplicaCounts(inputs, change.OldInputs),
             ExpectedFingerprint = isOfAnotherPool ? null : previewed,
             Report = line => log.Progress(urn, line),
@@ -65,6 +66,23 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     {
         var previewed = environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Spec.Name);
         return session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
+    }
+
+    /// <summary>
+    /// For a move that needs new shards: throws what would stop the move later, while no pod has been created yet. The
+    /// preview may have been skipped, or may have run out of time.
+    /// </summary>
+    public async Task RefuseBeforeNewShardsAsync(
+        Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
+    {
+        if (view.Phase != RingMovePhase.None || ModeOf(change.Inputs) == RingMoveMode.Cache)
+            return;
+        foreach (var move in view.Steps.OfType<RingChangeStep.Move>())
+        {
+            var review = await ReviewAsync(change.Inputs, session, view, move, cancellationToken);
+            if (review.RefusalsWith(ConsentOf(change.Inputs)) is { IsEmpty: false } refusals)
+                throw new DiagnosticException(refusals);
+        }
     }
 
     /// <summary>
@@ -122,18 +140,34 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var inputs = change.Inputs;
         if (!view.Steps.IsEmpty)
             environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, view.Fingerprint);
-        foreach (var step in view.Steps)
+        foreach (var step in view.Steps.Where(step => step is not RingChangeStep.Serve))
         {
-            var text = step switch
-            {
-                RingChangeStep.GiveUp => "the move that has begun is cancelled: copies are deleted",
-                RingChangeStep.Move move => await PlanAsync(session, change, view, move, cancellationToken),
-                _ => null,
-            };
-            if (text is not null)
-                await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {text}");
+            var review = await ReviewAsync(inputs, session, view, step, cancellationToken);
+            var consent = ConsentOf(inputs);
+            var refusals = review.RefusalsWith(consent);
+            // A move that has begun must get to run, because only a run lets stopped proxies serve again.
+            if (!refusals.IsEmpty && view.Phase == RingMovePhase.None)
+                throw new DiagnosticException(refusals);
+
+            await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {Describe(inputs, step, review)}");
+            foreach (var refusal in refusals)
+                await log.WarnAsync(urn, EffectKind.Data, $"up may have to stop, which loses no key: {refusal}");
+            foreach (var loss in review.Losses.Where(loss => consent.Refusal(loss) is null))
+                await log.WarnAsync(urn, EffectKind.DataLoss, $"{inputs.Where}: up deletes {loss.Loss}");
         }
     }
+
+    private Task<RingReview> ReviewAsync(
+        RingInputs inputs, RingSession session, RingView view, RingChangeStep step, CancellationToken cancellationToken)
+    {
+        var timing = new RingMoveTiming(IsAfterRollout: !isDrain || !view.CanBegin, inputs.MaxMemory ?? 0);
+        return session.CreateReviewer(inputs.Where, view).ReviewAsync(step, ModeOf(inputs), timing, cancellationToken);
+    }
+
+    private static RingMoveMode ModeOf(RingInputs inputs) =>
+        inputs.Spec.OnChange == RingChangePolicy.Remap ? RingMoveMode.Cache : RingMoveMode.Exact;
+
+    private static Consent ConsentOf(RingInputs inputs) => new(inputs.AllowDataLoss ?? "", inputs.ChangeId ?? "");
 
     /// <summary>
     /// The number of replicas that each shard must have. The same update may add or remove replicas before or after the
@@ -147,16 +181,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     private string PlanKey(Urn urn) =>
         PlanMemory.KindOf(isDrain ? nameof(RingDrainStrategy) : nameof(RingTopologyStrategy), urn);
 
-    private static async Task<string> PlanAsync(
-        RingSession session, Change<RingInputs> change, RingView view, RingChangeStep.Move move,
-        CancellationToken cancellationToken)
+    private static string Describe(RingInputs inputs, RingChangeStep step, RingReview review)
     {
-        var copiesKeys = change.Inputs.Spec.OnChange != RingChangePolicy.Remap;
-        var plan = await session.Serving.PlanAsync(move, view, copiesKeys, cancellationToken);
-        if (plan is RingResult.Refused refused)
-            change.RefuseWhatDoesNotFit(refused.Diagnostics);
-        var loss = copiesKeys ? "" : "\nthese keys are given up (onRingChange: remap)";
-        return string.Join('\n', RingPlanText.Lines(plan)) + loss;
+        if (step is RingChangeStep.GiveUp)
+            return "the move that has begun is cancelled: copies are deleted";
+        var loss = ModeOf(inputs) == RingMoveMode.Cache ? "\nthese keys are given up (onRingChange: remap)" : "";
+        return string.Join('\n', RingPlanText.Lines(review.Plan)) + loss;
     }
 
     private static string Summary(RingInputs inputs, RingMoveOutcome outcome) => outcome.Result switch

@@ -108,8 +108,10 @@ internal sealed class PoolBench(RingBenchOptions options, LoopbackServers server
         var switchover = new RingSwitchover(nodes, nodes.Connector, Where, _large);
         var view = await switchover.LookAsync(_small.Servers, _small, cancellationToken);
         var move = view.Steps.OfType<RingChangeStep.Move>().Single();
-        var plan = await switchover.PlanAsync(move, view, copiesKeys: true, cancellationToken);
-        return row with { Plan = RingPlanText.Lines(plan) };
+        var timing = new RingMoveTiming(IsAfterRollout: false, DeclaredMaxMemory: 0);
+        var review = await new RingReviewer(nodes, Where, view).ReviewAsync(
+            move, RingMoveMode.Exact, timing, cancellationToken);
+        return row with { Plan = RingPlanText.Lines(review.Plan) };
     }
 
     private async Task<PoolBenchRow> GrowAsync(

@@ -132,7 +132,8 @@ public sealed class RingMatrixTests : RingScene
     {
         await BeginAsync(new PlainServerOptions());
         await Proxies.PrepareAsync(Six, Token);
-        var key = Enumerable.Range(0, 100).Select(i => $"past:{i}")
+        var key = Enumerable.Range(0, 1000).Select(i => $"{i}:past")
+            .Where(key => new KeyRing(Four).ServerFor(key).Name == "cache-0")
             .First(key => new KeyRing(Six).ServerFor(key).Name != "cache-0");
         await using var nodes = Servers.Connect();
         // After everything that had moved was deleted, it looks at all servers once more.

@@ -241,7 +241,6 @@ public sealed class RingMoveTests : RingScene
         await AssertAllAsync();
     }
 
-    /// <summary>The remedy for RI3447 in docs/how-to/delete-data.md, while clients use the old ring.</summary>
     [Fact]
     public async Task RunAsync_AShardHasLostItsNote_ContinuesWhenTheNoteIsCopiedToIt()
     {

@@ -32,7 +32,7 @@ internal sealed class RecordingMocks : IMocks
             "redisinfra:index:Preflight" => state
                 .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname"))
                 .SetItem("setsWithAbsentPods", SetsWithAbsentPods),
-            "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)),
+            "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)).SetItem("lastChangeId", "0123abcd"),
             "redisinfra:index:Topology" => state
                 .SetItem("state", "ok")
                 .SetItem("slotsAssigned", 16384)

@@ -117,6 +117,51 @@ public sealed class RingDrainTests : IDisposable
         Assert.Equal(4, TopologyBags.SafePods(created.Outputs!).Length);
     }
 
+    /// <summary>Consent codes depend on this id.</summary>
+    [Fact]
+    public async Task Update_Always_GivesEachChangeOfTheRingItsOwnId()
+    {
+        var created = await _provider.Create(
+            new CreateRequest(s_urn, Ring(), TimeSpan.Zero, preview: false), CancellationToken.None);
+        var first = created.Outputs!.ToImmutableDictionary();
+        var allowed = Ring(5).SetItem("allowDataLoss", new("change-0123abcd"));
+
+        var previewed = await UpdateAsync(first, Ring(5), isPreview: true);
+        var grown = await UpdateAsync(first, allowed);
+        var unchanged = await UpdateAsync(grown, Ring(5, onChange: "move"));
+        var grownAgain = await UpdateAsync(await UpdateAsync(grown, Ring()), allowed);
+
+        Assert.Equal(IdIn(previewed), IdIn(grown));
+        Assert.Equal(IdIn(grown), IdIn(unchanged));
+        Assert.NotEqual(IdIn(grown), IdIn(grownAgain));
+
+        static string IdIn(ImmutableDictionary<string, PropertyValue> outputs) =>
+            outputs.Require<string>("lastChangeId");
+    }
+
+    /// <summary>An update would need an answer from the shard that only these settings let start.</summary>
+    [Fact]
+    public async Task Diff_OnlyMemoryAndConsentChange_IsNoUpdate()
+    {
+        var old = Ring().SetItem("maxMemory", new(1e6));
+        var declared = Ring().SetItem("maxMemory", new(2e6)).SetItem("allowDataLoss", new("always"));
+
+        var diff = await _provider.Diff(
+            new DiffRequest(s_urn, "prod/cache/alpha", old, declared, [], old), CancellationToken.None);
+
+        Assert.False(diff.Changes);
+    }
+
+    private async Task<ImmutableDictionary<string, PropertyValue>> UpdateAsync(
+        ImmutableDictionary<string, PropertyValue> state, ImmutableDictionary<string, PropertyValue> inputs,
+        bool isPreview = false)
+    {
+        var request = new UpdateRequest(
+            s_urn, "prod/cache/alpha", state, inputs, TimeSpan.Zero, [], isPreview,
+            state.RemoveRange(["safePods", "lastChangeId"]));
+        return (await _provider.Update(request, CancellationToken.None)).Outputs!.ToImmutableDictionary();
+    }
+
     private static ImmutableDictionary<string, PropertyValue> Ring(int shards = 4, string onChange = "refuse")
     {
         var spec = new PoolSpec(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
@@ -11,6 +12,13 @@ internal sealed record RingContext(INodes Nodes, RingChange Change, RingMoveOpti
 {
     /// <summary>Servers of both rings.</summary>
     public ImmutableArray<Member> Members => Change.Members;
+
+    /// <summary>The pool, for messages.</summary>
+    public string Where => $"pool \"{Change.NewRing.Pool.Name}\"";
+
+    /// <summary>Whether the run may delete keys that neither ring places on their server.</summary>
+    public bool MayDeleteStrays =>
+        Options.Mode == RingMoveMode.Cache || Options.Consent.AllowsLoss(TwemproxyErrors.MisplacedKeys);
 
     /// <summary>
     /// Locks for both servers of a MIGRATE, taken in the order of <see cref="Members"/>: two servers that send to each

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
 
@@ -7,6 +8,9 @@ public sealed record RingMoveOptions
 {
     /// <summary>Whether keys are moved or deleted. They are moved by default.</summary>
     public RingMoveMode Mode { get; init; } = RingMoveMode.Exact;
+
+    /// <summary>The losses of keys that the user has allowed. None by default.</summary>
+    public Consent Consent { get; init; } = new(Allowed: "", Change: "");
 
     /// <summary>
     /// The target duration of one MIGRATE: more keys at once are faster but block clients longer. 1 ms.

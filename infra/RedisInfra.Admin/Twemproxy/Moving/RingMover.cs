@@ -30,6 +30,11 @@ public sealed class RingMover(
     /// </summary>
     public string Fingerprint { get; } = FingerprintOf(change.OldRing.Pool, change.NewRing.Pool);
 
+    /// <summary>
+    /// Whether the ring that the servers give to proxies is the new one, and not the old one; null if it isn't known.
+    /// </summary>
+    public bool? UsesNewRing { get; init; }
+
     /// <summary>The <see cref="Fingerprint"/> of a move from one ring to the other.</summary>
     public static string FingerprintOf(RingPool from, RingPool to)
     {
@@ -77,7 +82,7 @@ public sealed class RingMover(
             var reason = cancellationToken.IsCancellationRequested
                 ? StoppedException.Explain("it was cancelled")
                 : StoppedException.Explain(exception);
-            var state = RingStopText.Describe($"pool \"{change.NewRing.Pool.Name}\"", run.Phase, reason);
+            var state = RingStopText.Describe(context.Where, run.Phase, reason);
             throw new RingMoveStoppedException(state, run.Context.Tally.Progress, exception);
         }
         finally
@@ -94,7 +99,7 @@ public sealed class RingMover(
         var outcome = new RingMoveOutcome(RingMoveResult.Moved) { IsResumed = isResumed };
         if (run.Phase != RingMovePhase.Switched)
         {
-            if (await new RingPreflight(context).IsDoneAsync(isResumed, doubt, cancellationToken))
+            if (await new RingPreflight(context, UsesNewRing).IsDoneAsync(isResumed, doubt, cancellationToken))
             {
                 if (doubt is not null)
                     await RingMarkers.RemoveAsync(context, cancellationToken);
@@ -152,8 +157,7 @@ public sealed class RingMover(
         if (outcome.IsResumed)
             await EndCopiesAsync(run, cancellationToken);
         var isExact = _options.Mode == RingMoveMode.Exact;
-        if (outcome.IsResumed || !isExact)
-            await AtEachServerAsync(context, server => RingSweeper.DropCopiesAsync(context, server, cancellationToken));
+        await ClearReceiversAsync(context, outcome.IsResumed, cancellationToken);
         await using var copy = new RingCopy(context, run.Lock);
         var start = time.GetTimestamp();
         if (isExact)
@@ -185,6 +189,16 @@ public sealed class RingMover(
         };
     }
 
+    /// <summary>Deletes the keys that the new ring would find although no client can read them now.</summary>
+    private static async Task ClearReceiversAsync(
+        RingContext context, bool isResumed, CancellationToken cancellationToken)
+    {
+        if (context.MayDeleteStrays)
+            await AtEachServerAsync(context, i => RingSweeper.DropMisplacedAsync(context, i, cancellationToken));
+        else if (isResumed)
+            await AtEachServerAsync(context, i => RingSweeper.DropCopiesAsync(context, i, cancellationToken));
+    }
+
     private async Task<RingMoveOutcome> RollBackAsync(Run run, CancellationToken cancellationToken)
     {
         var context = run.Context;
@@ -192,7 +206,7 @@ public sealed class RingMover(
         if (begun.Phase == RingMovePhase.None)
             return new RingMoveOutcome(RingMoveResult.Undone);
         if (doubt is not null)
-            await new RingPreflight(context).RefuseMisplacedKeysAsync(doubt, cancellationToken);
+            await new RingPreflight(context, UsesNewRing).RefuseMisplacedKeysAsync(doubt, cancellationToken);
 
         run.HasBegun = true;
         await EndCopiesAsync(run, cancellationToken);
@@ -208,14 +222,30 @@ public sealed class RingMover(
     {
         var markers = await RingMarkers.ReadAsync(run.Lock, change.Members, cancellationToken);
         var begun = RingMoveStart.Decide(Fingerprint, markers, isUndo, Receivers());
+        if (begun.IsDoubtful && TrustedPhase(isUndo) is { } trusted)
+            begun = new RingMoveBegun(trusted, run.Id);
         if (begun.Id is { } id)
         {
             run.Id = id;
             run.Phase = begun.Phase;
         }
 
-
         return (begun, begun.IsDoubtful ? RingMoveStart.Doubt(markers) : null);
+    }
+
+    /// <summary>
+    /// The phase that fits the ring in use, if the user lets that ring decide when markers disagree; else null.
+    /// </summary>
+    private RingMovePhase? TrustedPhase(bool isUndo)
+    {
+        if (!_options.Consent.AllowsLoss(TwemproxyErrors.MoveRecordsDiffer))
+            return null;
+        return UsesNewRing switch
+        {
+            false => RingMovePhase.Copying,
+            true when !isUndo => RingMovePhase.Switched,
+            _ => null,
+        };
     }
 
     private Task WritePhaseAsync(Run run, RingMovePhase phase, CancellationToken cancellationToken)
@@ -249,6 +279,12 @@ public sealed class RingMover(
         var wrong = reports.Where(report => report.MisplacedKeys > 0).ToImmutableArray();
         if (wrong.IsEmpty)
             return;
+
+        // Keys that became misplaced during the move are still there, unless their loss is allowed.
+        var load = await RingReader.ReadAsync(context.Nodes, context.Change, cancellationToken);
+        var strays = context.MayDeleteStrays ? null : RingLosses.Strays(context.Where, context.Change, load);
+        if (strays is not null && context.Options.Consent.Refusal(strays) is { } refusal)
+            throw new DiagnosticException(refusal);
         throw new DiagnosticException([.. wrong.Select(report => TwemproxyErrors.WritesBypassProxies.At(
             $"server {report.Member.Name} at {report.Member.Endpoint}",
             $"After the switch, this server has {Amounts.Count(report.MisplacedKeys, "key")} that the new ring places "

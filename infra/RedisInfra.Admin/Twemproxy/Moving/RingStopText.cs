@@ -25,6 +25,7 @@ internal static class RingStopText
             + "instead.",
         RingMovePhase.Stopping => "Running up again continues. With the previous ring declared, up deletes the copies "
             + "and lets the proxies serve again.",
-        _ => "Running up again starts the new proxies if necessary, and deletes the old copies.",
+        _ => "When the cause is removed, running up again starts the new proxies if necessary, and deletes the old "
+            + "copies.",
     };
 }

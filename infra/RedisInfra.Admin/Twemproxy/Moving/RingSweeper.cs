@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Copying;
 
 namespace RedisInfra.Admin.Twemproxy.Moving;
@@ -8,24 +9,41 @@ internal static class RingSweeper
 {
     private const int KeysAtOnce = 500;
 
-    /// <summary>Deletes copies of an earlier run, and keys that no client of the old ring can read.</summary>
+    /// <summary>Deletes the keys that only the new ring places at a server, such as an earlier run's copies.</summary>
     public static Task DropCopiesAsync(RingContext context, int server, CancellationToken cancellationToken) =>
-        SweepAsync(context, server, key => context.Change.OldOwner(key.Span), (_, _) => { }, cancellationToken);
+        SweepAsync(context, server, key => IsCopy(context.Change, server, key.Span), (_, _) => { }, cancellationToken);
 
-    /// <summary>Deletes moved keys at their old server; only allowed when the new ring is valid.</summary>
-    public static Task DropMovedAsync(RingContext context, int server, CancellationToken cancellationToken) =>
-        SweepAsync(context, server, key => context.Change.NewOwner(key.Span),
+    /// <summary>Deletes all keys that no client of the old ring can read; only allowed with consent.</summary>
+    public static Task DropMisplacedAsync(RingContext context, int server, CancellationToken cancellationToken) =>
+        SweepAsync(
+            context, server, key => context.Change.OldOwner(key.Span) != server, (_, _) => { }, cancellationToken);
+
+    /// <summary>
+    /// Deletes moved keys at their old server, and misplaced keys if that is allowed. The new ring must be valid.
+    /// </summary>
+    public static Task DropMovedAsync(RingContext context, int server, CancellationToken cancellationToken)
+    {
+        var change = context.Change;
+        var mayDeleteStrays = context.MayDeleteStrays;
+        return SweepAsync(
+            context, server,
+            key => change.NewOwner(key.Span) != server && (mayDeleteStrays || change.OldOwner(key.Span) == server),
             (owner, keys) => context.Tally.AddDeleted(server, owner, keys), cancellationToken);
+    }
 
+    private static bool IsCopy(RingChange change, int server, ReadOnlySpan<byte> key) =>
+        change.OldOwner(key) != server && change.NewOwner(key) == server;
+
+    /// <param name="reportDeleted">Receives the owner of keys in the new ring, and their number.</param>
     private static async Task SweepAsync(RingContext context, int server,
-        Func<ReadOnlyMemory<byte>, int> ownerOf, Action<int, long> reportDeleted, CancellationToken cancellationToken)
+        Func<ReadOnlyMemory<byte>, bool> mustGo, Action<int, long> reportDeleted, CancellationToken cancellationToken)
     {
         var member = context.Members[server];
         var scan = new KeyScan(context.Nodes.At(member));
         while (!scan.IsDone)
         {
             var keys = await scan.NextAsync(cancellationToken);
-            foreach (var misplaced in keys.GroupBy(ownerOf).Where(group => group.Key != server))
+            foreach (var misplaced in keys.Where(mustGo).GroupBy(key => context.Change.NewOwner(key.Span)))
             {
                 foreach (var batch in misplaced.Chunk(KeysAtOnce))
                 {

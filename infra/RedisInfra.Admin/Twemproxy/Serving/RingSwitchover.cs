@@ -60,22 +60,8 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         {
             ExistingServerNames = existing,
             KnownServers = [.. known],
+            StoredRing = fence is { Generation: > 0 } ? fence.Ring : null,
         };
-    }
-
-    /// <summary>Plans the moves, with the keys of the existing servers.</summary>
-    /// <exception cref="DiagnosticException">A server doesn't answer.</exception>
-    public async Task<RingResult> PlanAsync(
-        RingChangeStep.Move move, RingView view, bool copiesKeys, CancellationToken cancellationToken)
-    {
-        var refusals = RingChecks.Refusals(move.From, move.To);
-        if (!refusals.IsEmpty)
-            return new RingResult.Refused(refusals);
-        var load = await RingReader.ReadAsync(
-            nodes, RingChange.Between(move.From, move.To), cancellationToken, view.ExistingServerNames.Contains);
-        if (copiesKeys && !load.OversizedKeyRefusals.IsEmpty)
-            return new RingResult.Refused(load.OversizedKeyRefusals);
-        return RingPlanner.Plan(move.From, move.To, load);
     }
 
     /// <summary>Takes the steps, and lets proxies use the ring.</summary>
@@ -216,14 +202,18 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);
         var change = RingChange.Between(move.From, move.To);
-        await StoreBothRingsAsync(move, change.Members, cancellationToken);
+        var stored = await RingFences.ReadAsync(target.Name, nodes, change.Members, cancellationToken);
+        await StoreBothRingsAsync(move, stored, change.Members, cancellationToken);
         var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, move.From, move.To)
         {
             IsSwitched = isSwitched,
         };
         if (!isSwitched)
             await proxySwitch.ReopenOldAsync(cancellationToken);
-        var mover = new RingMover(nodes, connector, change, proxySwitch, options);
+        var mover = new RingMover(nodes, connector, change, proxySwitch, options)
+        {
+            UsesNewRing = RingMoveStart.UsesNewRing(stored?.Ring, move.From, move.To),
+        };
         RingMoveOutcome outcome;
         try
         {
@@ -252,9 +242,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     /// Stores both rings at the servers before the first key is copied, so that a later run can continue.
     /// </summary>
     private async Task StoreBothRingsAsync(
-        RingChangeStep.Move move, ImmutableArray<Member> members, CancellationToken cancellationToken)
+        RingChangeStep.Move move, RingFence? newest, ImmutableArray<Member> members,
+        CancellationToken cancellationToken)
     {
-        var newest = await RingFences.ReadAsync(move.To.Name, nodes, members, cancellationToken);
         if (newest is not null && (HasRings(newest, move.From, move.To) || HasRings(newest, move.To, move.From)))
             return;
         await RingFences.WriteAsync(nodes, members, newest, isClosed: false, move.From, move.To, cancellationToken);
@@ -272,9 +262,12 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         CancellationToken cancellationToken)
     {
         var change = RingChange.Between(giveUp.From, giveUp.To);
-        var mover = new RingMover(
-            nodes, connector, change, new FencedSwitch(nodes, proxies, change.Members, giveUp.From, giveUp.To),
-            options);
+        var stored = await RingFences.ReadAsync(target.Name, nodes, change.Members, cancellationToken);
+        var proxySwitch = new FencedSwitch(nodes, proxies, change.Members, giveUp.From, giveUp.To);
+        var mover = new RingMover(nodes, connector, change, proxySwitch, options)
+        {
+            UsesNewRing = RingMoveStart.UsesNewRing(stored?.Ring, giveUp.From, giveUp.To),
+        };
         await mover.UndoAsync(cancellationToken);
         await ServeAsync(giveUp.From, proxies, cancellationToken);
     }

@@ -15,6 +15,9 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
     /// <summary>The existing servers of the declared ring and of the ring that was declared before.</summary>
     public ImmutableArray<RingServer> KnownServers { get; init; } = [];
 
+    /// <summary>The ring that the servers give to proxies; null if no server stores a ring.</summary>
+    public RingPool? StoredRing { get; init; }
+
     /// <summary>
     /// A digest of the steps, as a preview shows them: their kinds and rings. It includes neither the progress of a
     /// killed run nor the number of keys.

@@ -1,3 +1,6 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+
 namespace RedisInfra.Model.Cluster.Observation;
 
 /// <summary>A master's memory.</summary>
@@ -6,6 +9,36 @@ namespace RedisInfra.Model.Cluster.Observation;
 /// <param name="Policy">maxmemory-policy: noeviction, allkeys-lru, …</param>
 public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
 {
+    /// <summary>The percentage of maxmemory up to which a move may fill a server, unless another is set.</summary>
+    public const int UsualLimitPercent = 95;
+
+    private const int Percent = 100;
+
     /// <summary>Whether the server evicts keys when it reaches maxmemory.</summary>
     public bool Evicts => Policy is not ("noeviction" or "");
+
+    /// <summary>The refusal to move keys to this server; null if they fit.</summary>
+    /// <param name="where">The deployment, for messages.</param>
+    /// <param name="server">The name of the server.</param>
+    /// <param name="incomingBytes">The memory that the keys need.</param>
+    /// <param name="limitPercent">The percentage of maxmemory that the server must stay below.</param>
+    public Diagnostic? RefusalToReceive(string where, string server, long incomingBytes, int limitPercent)
+    {
+        if (HasRoomFor(incomingBytes, limitPercent))
+            return null;
+
+        var consequence = Evicts
+            ? $"its policy {Policy} would evict keys silently"
+            : "with noeviction the move would fail half way";
+        return ServerErrors.NotEnoughMemory.At(
+            where,
+            $"{server} uses {Amounts.Bytes(UsedBytes)} of {Amounts.Bytes(MaxBytes)} (maxmemory) "
+                + $"and would get {Amounts.Bytes(incomingBytes)}.",
+            cause: $"That is more than {limitPercent} %, and {consequence}.",
+            remedy: "Increase its maxmemory, add shards, or decrease its weight.");
+    }
+
+    /// <summary>Whether the server stays below a percentage of its maxmemory with so many more bytes.</summary>
+    public bool HasRoomFor(long bytes, int limitPercent) =>
+        MaxBytes <= 0 || (Int128)(UsedBytes + bytes) * Percent < (Int128)MaxBytes * limitPercent;
 }

@@ -9,27 +9,16 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// </summary>
 internal static class MemoryChecks
 {
-    private const int Percent = 100;
-
     public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft)
     {
         var percent = draft.Input.Request.Limits.MaxMemoryPercent;
         foreach (var group in ByDestination(draft))
         {
-            if (!draft.Load.Memory.TryGetValue(group.Key, out var memory) || memory.MaxBytes <= 0)
+            if (!draft.Load.Memory.TryGetValue(group.Key, out var memory))
                 continue;
             var moved = group.Sum(move => move.Bytes);
-            if ((Int128)(memory.UsedBytes + moved) * Percent < (Int128)memory.MaxBytes * percent)
-                continue;
-            var consequence = memory.Evicts
-                ? $"its policy {memory.Policy} would evict keys silently"
-                : "with noeviction the move would fail half way";
-            yield return ServerErrors.NotEnoughMemory.At(
-                draft.Input.Where,
-                $"{group.Key} uses {Amounts.Bytes(memory.UsedBytes)} of {Amounts.Bytes(memory.MaxBytes)} (maxmemory) "
-                    + $"and would get {Amounts.Bytes(moved)}.",
-                cause: $"That is more than {percent} %, and {consequence}.",
-                remedy: "Increase its maxmemory, add shards, or decrease its weight.");
+            if (memory.RefusalToReceive(draft.Input.Where, group.Key, moved, percent) is { } refusal)
+                yield return refusal;
         }
     }
 

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Cluster.Observation;
+
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>Limits for moving slots.</summary>
@@ -14,5 +16,5 @@ public sealed record RebalanceLimits
     public long BytesPerSecond { get; init; } = 50_000_000;
 
     /// <summary>The highest memory use of a destination, in percent of its maxmemory: 95 by default.</summary>
-    public int MaxMemoryPercent { get; init; } = 95;
+    public int MaxMemoryPercent { get; init; } = MemoryUse.UsualLimitPercent;
 }

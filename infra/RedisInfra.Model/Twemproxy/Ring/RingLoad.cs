@@ -15,6 +15,19 @@ public sealed record RingLoad(
     /// <summary>A refusal for each key that must move, but is too big for its server's memory.</summary>
     public ImmutableArray<Diagnostic> OversizedKeyRefusals { get; init; } = [];
 
+    /// <summary>The names of a few of the <see cref="MisplacedKeys"/>, by server.</summary>
+    public ImmutableArray<ImmutableArray<string>> MisplacedExamples { get; init; } =
+        [.. Keys.Select(_ => ImmutableArray<string>.Empty)];
+
+    /// <summary>
+    /// The misplaced keys that the new ring doesn't place on their server either, by server. No move has put them
+    /// there, whereas the other misplaced keys may be the copies of a move that has begun.
+    /// </summary>
+    public ImmutableArray<MisplacedKeySample> Strays { get; init; } = [.. Keys.Select(_ => MisplacedKeySample.None)];
+
+    /// <summary>Whether keys have moved, and every key is where the new ring places it and nowhere else.</summary>
+    public bool IsMoved => MisplacedKeys.Sum() > 0 && Moves.IsEmpty && Strays.All(keys => keys.Count == 0);
+
     /// <summary>Number of all keys.</summary>
     public long TotalKeys => Keys.Sum();
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -30,9 +31,33 @@ public static class RingMoveChecks
                 refusals.AddRange(CheckMemory(servers[i], i, load));
         }
         refusals.AddRange(load?.OversizedKeyRefusals ?? []);
-        if (load is not null)
-            refusals.AddRange(CheckMisplacedKeys(change, load));
         return refusals.ToImmutable();
+    }
+
+    /// <summary>Predicts the <see cref="Refusals"/> before an update has created or restarted any shard.</summary>
+    /// <param name="existing">Details of the servers that exist now.</param>
+    public static ImmutableArray<Diagnostic> Predict(
+        RingChange change, IReadOnlyList<RingMoveServer> existing, RingLoad load, RingMoveTiming timing)
+    {
+        if (existing.Count == 0)
+            return [];
+
+        // All shards of a pool have the same settings, so a new shard is like any other without its keys.
+        var empty = existing[0] with { UsedMemory = existing[0].EmptyMemory, OtherDatabase = null };
+        var servers = change.Members.Select(member =>
+            existing.FirstOrDefault(server => server.Server == member) ?? empty with { Server = member });
+        if (timing.IsAfterRollout)
+        {
+            var rolledOut = servers.Select(
+                server => server with { Version = empty.Version, MaxMemory = timing.DeclaredMaxMemory });
+            return Refusals(change, [.. rolledOut], load);
+        }
+
+        var refusals = Refusals(change, [.. servers], load);
+        if (refusals.Any(refusal => refusal.Is(ServerErrors.NotEnoughMemory)))
+            return refusals;
+        var afterwards = servers.SelectMany((server, i) => CheckLowerMemory(server, i, load, timing.DeclaredMaxMemory));
+        return [.. refusals, .. afterwards];
     }
 
     private static IEnumerable<Diagnostic> CheckServer(RingMoveServer server)
@@ -68,30 +93,43 @@ public static class RingMoveChecks
             cause: "An older server may not be able to read them.");
     }
 
+    /// <summary>Keys that the server gives away aren't subtracted, because they stay until the switch.</summary>
     private static IEnumerable<Diagnostic> CheckMemory(RingMoveServer server, int index, RingLoad load)
     {
-        var incoming = Margin * load.Moves.Where(move => move.Key.To == index)
-            .Sum(move => move.Value * load.BytesPerKey(move.Key.From));
-        if (server.MaxMemory == 0 || incoming == 0 || server.UsedMemory + incoming <= server.MaxMemory)
+        var incoming = IncomingBytes(index, load);
+        if (incoming == 0)
+            yield break;
+        var memory = new MemoryUse(server.UsedMemory, server.MaxMemory, server.Policy);
+        if (memory.RefusalToReceive(Where(server), "This server", incoming, MemoryUse.UsualLimitPercent) is { } refusal)
+        {
+            // Without new shards, keys move before the servers restart with other memory.
+            yield return refusal with
+            {
+                Remedy = "Declare more shards, or give the shards more memory in a separate up before this change.",
+            };
+        }
+    }
+
+    /// <summary>Checks a server that restarts with a lower maxmemory after it has received its keys.</summary>
+    private static IEnumerable<Diagnostic> CheckLowerMemory(
+        RingMoveServer server, int index, RingLoad load, long declaredMaxMemory)
+    {
+        var incoming = IncomingBytes(index, load);
+        var leavingKeys = load.Moves.Where(move => move.Key.From == index).Sum(move => move.Value);
+        var outgoing = (long)(leavingKeys * load.BytesPerKey(index));
+        var memory = new MemoryUse(server.UsedMemory - outgoing, declaredMaxMemory, server.Policy);
+        var isLowered = declaredMaxMemory < server.MaxMemory;
+        if (!isLowered || incoming == 0 || memory.HasRoomFor(incoming, MemoryUse.UsualLimitPercent))
             yield break;
         yield return ServerErrors.NotEnoughMemory.At(
             Where(server),
-            $"This server uses {Amounts.Bytes(server.UsedMemory)} of {Amounts.Bytes(server.MaxMemory)} (maxmemory) and "
-                + $"would get about {Amounts.Bytes((long)incoming)}.");
+            $"After the move, this server would use about {Amounts.Bytes(memory.UsedBytes + incoming)}, and its new "
+                + $"maxmemory is only {Amounts.Bytes(declaredMaxMemory)}.",
+            remedy: "Declare more memory or more shards, or change the ring and the memory in separate ups.");
     }
 
-    private static IEnumerable<Diagnostic> CheckMisplacedKeys(RingChange change, RingLoad load)
-    {
-        if (load.MisplacedKeys.Sum() == 0)
-            yield break;
-        var where = load.MisplacedKeys.Select((count, i) => (Count: count, change.Members[i].Name))
-            .Where(server => server.Count > 0).OrderByDescending(server => server.Count)
-            .Select(server => $"{server.Name} ({Amounts.Count(server.Count)})");
-        yield return TwemproxyErrors.MisplacedKeys.At(
-            $"servers {Amounts.List(where)}",
-            $"These servers have {Amounts.Count(load.MisplacedKeys.Sum(), "key")} that the old ring places elsewhere.",
-            remedy: $"{DestructiveAdvice.DeleteMisplacedKeys()}.");
-    }
+    private static long IncomingBytes(int server, RingLoad load) => (long)(Margin * load.Moves
+        .Where(move => move.Key.To == server).Sum(move => move.Value * load.BytesPerKey(move.Key.From)));
 
     private static Version ParseVersion(string text) =>
         Version.TryParse(text.Split('-')[0], out var version) ? version : new Version(0, 0);

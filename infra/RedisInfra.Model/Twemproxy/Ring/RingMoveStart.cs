@@ -59,6 +59,16 @@ public static class RingMoveStart
             $"servers {string.Join(", ", servers)}", remedy: $"{DestructiveAdvice.DeleteKeysOfRing()}.");
     }
 
+    /// <summary>Whether the stored ring is a move's new ring, and not its old ring; null if it is neither.</summary>
+    public static bool? UsesNewRing(RingPool? stored, RingPool from, RingPool to)
+    {
+        if (stored is null)
+            return null;
+        if (RingChangePlanner.Same(stored, from))
+            return false;
+        return RingChangePlanner.Same(stored, to) ? true : null;
+    }
+
     /// <summary>The name of a phase in messages and markers.</summary>
     public static string Word(RingMovePhase phase) => phase switch
     {

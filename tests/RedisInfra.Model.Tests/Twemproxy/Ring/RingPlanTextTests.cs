@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 
@@ -49,12 +50,15 @@ public sealed class RingPlanTextTests
         var servers = change.Members.Select(
             member => new RingMoveServer(member, "6.2.0") { MaxMemory = 1000, UsedMemory = 999 });
         var load = Load(change) with { MisplacedKeys = [.. Enumerable.Range(1, Shards).Select(keys => (long)keys)] };
+        load = load with { MisplacedExamples = [.. change.Members.Select(_ => ImmutableArray<string>.Empty)] };
+        var refusals = RingMoveChecks.Refusals(change, [.. servers], load);
+        var misplaced = new Consent(Allowed: "", Change: "").Refusal(RingLosses.MisplacedKeys("pool", change, load)!)!;
 
-        var message = new DiagnosticException(RingMoveChecks.Refusals(change, [.. servers], load)).Message;
+        var message = new DiagnosticException([.. refusals, misplaced]).Message;
 
         Assert.InRange(message.Split('\n').Length, 3, 5);
         Assert.InRange(message.Length, 1, 3000);
-        Assert.Contains("cache-107 (108)", message);
+        Assert.Contains("108 on cache-107", message);
     }
 
     /// <summary>Ten million keys of 100 bytes, spread like the hashes.</summary>

@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using RedisInfra.Admin.Servers;
+using RedisInfra.Admin.Twemproxy.Moving;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Admin.Twemproxy.Serving;
+
+/// <summary>
+/// Predicts what <see cref="RingSwitchover"/> would do, refuse and lose. It changes nothing, and only asks the servers
+/// that exist.
+/// </summary>
+/// <param name="where">The pool, for messages.</param>
+/// <param name="view">The servers' state.</param>
+public sealed class RingReviewer(INodes nodes, string where, RingView view)
+{
+    /// <summary>Reviews a move, or the cancellation of a move.</summary>
+    /// <param name="step">One of the view's steps.</param>
+    /// <exception cref="DiagnosticException">A server doesn't answer.</exception>
+    public async Task<RingReview> ReviewAsync(
+        RingChangeStep step, RingMoveMode mode, RingMoveTiming timing, CancellationToken cancellationToken)
+    {
+        var rings = RingChangePlanner.Rings(step).ToList();
+        var (from, to) = (rings[0], rings[^1]);
+        var copiesKeys = mode == RingMoveMode.Exact;
+        var refusals = RingChecks.Refusals(from, to);
+        if (!refusals.IsEmpty)
+            return new RingReview(new RingResult.Refused(refusals)) { Refusals = copiesKeys ? refusals : [] };
+
+        var change = RingChange.Between(from, to);
+        var maxMemory = timing.IsAfterRollout ? timing.DeclaredMaxMemory : (long?)null;
+        var load = await RingReader.ReadAsync(
+            nodes, change, cancellationToken, view.ExistingServerNames.Contains, maxMemory);
+        if (!copiesKeys || change.Shares().IsEmpty)
+            return new RingReview(RingPlanner.Plan(from, to, load));
+
+        // Misplaced keys are reported as a loss, so the plan needs no warning about them.
+        var withoutMisplaced = load with { MisplacedKeys = [.. load.Keys.Select(_ => 0L)] };
+        var review = new RingReview(RingPlanner.Plan(from, to, withoutMisplaced));
+        if (view.Phase != RingMovePhase.None)
+        {
+            // Copies distort the numbers of a later step, which is only checked when it begins.
+            if (step != view.Steps[0])
+                return review;
+            return review with { Losses = await LossesOfBegunAsync(change, load, cancellationToken) };
+        }
+
+        ImmutableArray<Member> existing =
+            [.. change.Members.Where(member => view.ExistingServerNames.Contains(member.Name))];
+        var infos = await RingReader.ReadInfosAsync(nodes, existing, cancellationToken);
+        return review with
+        {
+            Refusals = RingMoveChecks.Predict(change, [.. existing.Zip(infos, RingMoveServer.From)], load, timing),
+            Losses = RingLosses.MisplacedKeys(where, change, load) is { } loss ? [loss] : [],
+        };
+    }
+
+    private async Task<ImmutableArray<Risk>> LossesOfBegunAsync(
+        RingChange change, RingLoad load, CancellationToken cancellationToken)
+    {
+        var losses = ImmutableArray.CreateBuilder<Risk>();
+        var (from, to) = (change.OldRing.Pool, change.NewRing.Pool);
+        var markers = await RingMarkers.ReadAsync(nodes, change.Members, cancellationToken);
+        var receivers = change.Shares().Select(share => share.Desired);
+        var begun = RingMoveStart.Decide(RingMover.FingerprintOf(from, to), markers, isUndo: false, receivers);
+        var hasDoubtfulCopies = begun.IsDoubtful && load.MisplacedKeys.Sum() > 0;
+        if (hasDoubtfulCopies && RingMoveStart.UsesNewRing(view.StoredRing, from, to) is { } usesNewRing)
+        {
+            var isDone = usesNewRing && load.IsMoved;
+            if (!isDone)
+                losses.Add(RingLosses.DoubtfulCopies(RingMoveStart.Doubt(markers), usesNewRing));
+        }
+
+        // A cancellation leaves misplaced keys where they are.
+        if (view.Steps.OfType<RingChangeStep.Move>().Any() && RingLosses.Strays(where, change, load) is { } strays)
+            losses.Add(strays);
+        return losses.ToImmutable();
+    }
+}
