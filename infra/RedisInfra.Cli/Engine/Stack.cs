@@ -40,7 +40,9 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
         if (known is [var only])
             return new(cli, project, only);
         throw new DiagnosticException(CommandLineErrors.UnknownStack.At(
-            folder, $"No stack is selected. The project has these stacks: {Listed(known)}."));
+            folder, $"No stack is selected. The project has these stacks: {Listed(known)}.",
+            remedy: "Name a stack with --stack, or select it with `redisinfra stack select`. `redisinfra stack init` "
+                + "creates a stack."));
     }
 
     /// <summary>Reads the state, as <c>pulumi stack export</c> prints it.</summary>

@@ -44,7 +44,10 @@ internal sealed class Approval(IAnsiConsole console, bool yes, IEnumerable<strin
             }
         }
 
-        var refusals = unconfirmed.Except(_off).Select(machine => PlacementErrors.NodeNotConfirmed.At(machine));
+        var refusals = unconfirmed.Except(_off).Select(machine => PlacementErrors.NodeNotConfirmed.At(
+            machine,
+            remedy: "Check at your cloud provider or at the machine that it is powered off. Only then add "
+                + $"--node-is-off {machine}, or give the Node the taint node.kubernetes.io/out-of-service."));
         if (refusals.Any())
             throw new DiagnosticException([.. refusals]);
     }
@@ -56,7 +59,11 @@ internal sealed class Approval(IAnsiConsole console, bool yes, IEnumerable<strin
         if (yes)
             return;
         if (!CanAsk)
-            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(subject));
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                subject, remedy: "Check the plan, and run the command again with --yes."));
+        }
+
         if (!await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken))
             throw new OperationCanceledException();
     }

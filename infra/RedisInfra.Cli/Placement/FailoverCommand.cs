@@ -90,6 +90,7 @@ internal sealed class FailoverCommand(IAnsiConsole console)
             return only;
         var names = Amounts.List(records.Deployments.Select(deployment => deployment.Name).DefaultIfEmpty("none"));
         throw new DiagnosticException(PlacementErrors.UnknownDeployment.At(
-            name, $"The stack has no single deployment with this name. It has {names}."));
+            name, $"The stack has no single deployment with this name. It has {names}.",
+            remedy: "Correct the name, or select another stack with --stack."));
     }
 }

@@ -64,7 +64,7 @@ public static class BackupErrors
         "RI7013",
         Text: "A backup command doesn't know which deployment is meant, or can't create the folder for a download.",
         Cause: "",
-        Remedy: "Name a deployment that has backups, and a new folder with --to.");
+        Remedy: "Name a deployment that has backups, and a new folder for `redisinfra backup download --to`.");
 
     public static readonly DiagnosticDescriptor FileDamaged = new(
         "RI7017",
@@ -97,7 +97,7 @@ public static class BackupErrors
         "RI7025",
         Text: "A restore has stopped before it finished.",
         Cause: "",
-        Remedy: "Correct the cause. Running up again, without --target, continues the restore.");
+        Remedy: "Correct the cause. Running up again for the whole deployment continues the restore.");
 
     public static readonly DiagnosticDescriptor ServersHaveKeys = new(
         "RI7030",

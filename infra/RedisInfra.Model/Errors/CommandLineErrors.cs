@@ -15,7 +15,7 @@ public static class CommandLineErrors
         "RI6025",
         Text: "No stack is selected, or there is no stack with this name.",
         Cause: "",
-        Remedy: "Name a stack with --stack, or select it with `redisinfra stack select`. `redisinfra stack init` "
+        Remedy: "Name a stack, or select it with `redisinfra stack select`. `redisinfra stack init` "
             + "creates a stack.");
 
     public static readonly DiagnosticDescriptor InvalidOption = new(
@@ -46,8 +46,8 @@ public static class CommandLineErrors
         "RI6043",
         Text: "A member of the cluster is unreachable.",
         Cause: "The command needs an answer from every member.",
-        Remedy: "Start the member, or give its new address in --nodes if it has moved. If it is down for good and "
-            + "owns no slots, leave it out with --without.");
+        Remedy: "Start the member, or give its new address if it has moved. If it is down for good and owns no slots, "
+            + "the message says how to leave it out.");
 
     public static readonly DiagnosticDescriptor TooFewMasters = new(
         "RI6044",
@@ -59,11 +59,11 @@ public static class CommandLineErrors
         "RI6046",
         Text: "The plan needs a confirmation, but there is no terminal to ask at.",
         Cause: "",
-        Remedy: "Check the plan, and run the command again with --yes.");
+        Remedy: "Check the plan, and run the command again at a terminal, or with the option that confirms it.");
 
     public static readonly DiagnosticDescriptor UnwantedEffect = new(
         "RI6051",
-        Text: "The preview shows an effect that --fail-on refuses, or changes although --expect-no-changes is set.",
+        Text: "The preview shows an effect or a change that an option of the command refuses.",
         Cause: "",
         Remedy: "Nothing was changed. Change the stack file, or remove the option if the effect is intended.");
 
@@ -111,13 +111,15 @@ public static class CommandLineErrors
         "RI6070",
         Text: "`connect` found no deployment with this name that speaks the protocol of Redis, or found several.",
         Cause: "",
-        Remedy: "Correct the name, say where the deployment is with --stack or --namespace, or deploy it with `up`.");
+        Remedy: "Correct the name, say where the deployment is with `redisinfra connect --stack` or "
+            + "`redisinfra connect --namespace`, or deploy it with `up`.");
 
     public static readonly DiagnosticDescriptor NoSingleMaster = new(
         "RI6073",
         Text: "`connect` found no master or proxy that is ready, or found several masters.",
         Cause: "",
-        Remedy: "Select a pod with --pod, or try again when the master is ready with all its sidecars.");
+        Remedy: "Select a pod with `redisinfra connect --pod`, or try again when the master is ready with all its "
+            + "sidecars.");
 
     public static readonly DiagnosticDescriptor InvalidInput = new(
         "RI6074",

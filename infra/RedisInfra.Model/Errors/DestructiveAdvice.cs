@@ -184,8 +184,9 @@ public static class DestructiveAdvice
     /// <summary>Offers to give up the files of a pod whose node is gone for good.</summary>
     /// <param name="pod">The pod, whose data no other server was seen to serve.</param>
     public static string AbandonFiles(string pod) =>
-        $"If the disk can be recovered, bring the node back. To accept the loss of all data that only {pod} has, add "
-        + $"--accept-data-loss {pod}. A backup can then be restored: see docs/how-to/restore.md";
+        $"If the disk can be recovered, bring the node back. To accept the loss of all data that only {pod} has, run "
+        + $"`redisinfra replace-node NODE --accept-data-loss {pod}`. A backup can then be restored: see "
+        + "docs/how-to/restore.md";
 
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>

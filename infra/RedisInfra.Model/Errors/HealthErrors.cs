@@ -80,7 +80,7 @@ public static class HealthErrors
         "RI4912",
         Text: "The update has made its other changes, but the deployment still isn't as declared.",
         Cause: "The following errors say why.",
-        Remedy: "Correct them, and run up again. Plain pulumi only repairs objects with --refresh.");
+        Remedy: "Correct them, and run up again. With plain Pulumi, only `pulumi up --refresh` repairs objects.");
 
     public static readonly DiagnosticDescriptor FieldsAdded = new(
         "RI4913",
@@ -200,8 +200,8 @@ public static class HealthErrors
         Text: "A server has 90 % or more of the connections that maxclients allows.",
         Cause: "",
         Remedy: "Find the application that keeps its connections open, or raise maxclients in config and run "
-            + "`redisinfra up`. A server at its limit can't be checked completely, so leave out --refresh and "
-            + "--fail-on then.");
+            + "`redisinfra up`. A server at its limit can't be checked completely, so `redisinfra up --refresh` and "
+            + "`redisinfra up --fail-on` may fail until then.");
 
     public static readonly DiagnosticDescriptor RefusesClients = new(
         "RI4945",

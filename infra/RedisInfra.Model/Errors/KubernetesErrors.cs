@@ -62,7 +62,7 @@ public static class KubernetesErrors
         Cause: "The two providers may use different clusters.",
         Remedy: "Give the component the kubeconfig and the context of the Kubernetes provider: see "
             + "docs/how-to/csharp.md#the-kubernetes-cluster. If they are the same already, the object was deleted: "
-            + "run up with --refresh.");
+            + "run `redisinfra up --refresh`, or `pulumi up --refresh`.");
 
     public static readonly DiagnosticDescriptor Protected = new(
         "RI4013",
@@ -129,7 +129,7 @@ public static class KubernetesErrors
     public static readonly DiagnosticDescriptor Unchecked = new(
         "RI4690",
         Text: "A part of an existing deployment couldn't be checked. A preview shows an update, and a refresh may "
-            + "fail. Without --refresh and --fail-on, up can still repair the deployment.",
+            + "fail. `redisinfra up` without options can still repair the deployment.",
         Cause: "",
         Remedy: "Correct the cause that the message names, and run the command again.",
         Severity.Warning);

@@ -51,8 +51,8 @@ public static class PlacementErrors
         "RI5151",
         Text: "It isn't known that the machine is off.",
         Cause: "A machine that is only cut off looks the same, and the writes that its servers accept would be lost.",
-        Remedy: "Check at your cloud provider or at the machine that it is powered off. Only then add --node-is-off "
-            + "with its name, or give the Node the taint node.kubernetes.io/out-of-service.");
+        Remedy: "Check at your cloud provider or at the machine that it is powered off. Only then confirm that "
+            + "as the message says, or give the Node the taint node.kubernetes.io/out-of-service.");
 
     public static readonly DiagnosticDescriptor StillHeard = new(
         "RI5152",
@@ -135,7 +135,7 @@ public static class PlacementErrors
         "RI5164",
         Text: "The stack has no single deployment with this name.",
         Cause: "",
-        Remedy: "Correct the name, or select another stack with --stack.");
+        Remedy: "Correct the name, or select another stack.");
 
     public static readonly DiagnosticDescriptor PodsLeftOut = new(
         "RI5140",

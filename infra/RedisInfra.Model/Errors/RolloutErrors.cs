@@ -30,5 +30,6 @@ public static class RolloutErrors
         "RI4673",
         Text: "The StatefulSet is in Pulumi's state, but doesn't exist in Kubernetes.",
         Cause: "Nothing would replace a pod that fails.",
-        Remedy: "Run up with --refresh, which creates the StatefulSet again. Running pods and their PVCs are kept.");
+        Remedy: "Run `redisinfra up --refresh`, or `pulumi up --refresh`, which creates the StatefulSet again. Running "
+            + "pods and their PVCs are kept.");
 }

@@ -15,8 +15,8 @@ public static class ServerErrors
         "RI3004",
         Text: "The TLS handshake with a server failed.",
         Cause: "The port must use TLS, and the certificate must be valid, trusted, and name the server's host.",
-        Remedy: "Renew the certificate if it has expired. Otherwise set the CA that signed it, or pass "
-            + "--skip-name-check if only the name differs.");
+        Remedy: "Renew the certificate if it has expired. Otherwise set the CA that signed it, or use a "
+            + "certificate that names the server's host.");
 
     public static readonly DiagnosticDescriptor SameServer = new(
         "RI3010",

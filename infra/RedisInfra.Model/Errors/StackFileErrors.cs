@@ -20,7 +20,7 @@ public static class StackFileErrors
     public static readonly DiagnosticDescriptor UnencryptedPasswords = new(
         "RI1015",
         Text: "A stack file has passwords that aren't encrypted.",
-        Cause: "Pulumi also writes such passwords to the stack's history, and to the output of --json.",
+        Cause: "Pulumi also writes such passwords to the stack's history, and to its JSON output.",
         Remedy: "Encrypt each password with `redisinfra config set --secret --path KEY`.",
         Severity.Warning);
 

@@ -31,7 +31,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         {
             throw new DiagnosticException(BackupErrors.RestoreStopped.At(
                 inputs.RecordRef.DisplayName, $"The record of the restore has no plan for {inputs.Request}.",
-                remedy: "Run up again for the whole deployment, without --target."));
+                remedy: "Run up again for the whole deployment, and not only for some of its resources."));
         }
 
         if (!record.IsFinished)

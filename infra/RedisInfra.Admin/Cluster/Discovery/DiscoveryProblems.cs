@@ -45,7 +45,10 @@ internal static class DiscoveryProblems
                 remedy: "Renew the certificate if it has expired. Otherwise give the CA that signed it with --ca, or "
                     + "use --skip-name-check if only the name differs."),
             _ => CommandLineErrors.MemberUnreachable.At(
-                where, $"The member {ClusterHealth.Describe(view.Reason)} ({view.Detail})."),
+                where,
+                $"The member {ClusterHealth.Describe(view.Reason)} ({view.Detail}).",
+                remedy: "Start the member, or give its new address in --nodes if it has moved. If it is down for good "
+                    + "and owns no slots, leave it out with --without."),
         };
     }
 

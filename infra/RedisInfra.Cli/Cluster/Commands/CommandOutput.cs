@@ -36,7 +36,10 @@ internal sealed record CommandOutput(IAnsiConsole Console, TextWriter Out, TextW
     public async Task<bool> ConfirmAsync(string question, CancellationToken cancellationToken)
     {
         if (!IsLive || System.Console.IsInputRedirected)
-            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At("plan"));
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                "plan", remedy: "Check the plan, and run the command again with --yes."));
+        }
 
         return await Confirmation.AskAsync(Console, question, defaultAnswer: false, cancellationToken);
     }

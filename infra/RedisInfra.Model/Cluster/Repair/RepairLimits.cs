@@ -19,8 +19,8 @@ internal static class RepairLimits
             $"{where}, member {view.Member.Name}",
             $"This member {ClusterHealth.Describe(view.Reason)} ({view.Detail}).",
             cause: "Its slots and keys aren't known, so open slots and replicas aren't repaired.",
-            remedy: "Start it, or give its new address in --nodes if it has moved. If it is down for good and owns no "
-                + "slots, leave it out with --without."));
+            remedy: "Start it, or give its new address with `redisinfra cluster repair --nodes` if it has moved. If it "
+                + "is down for good and owns no slots, leave it out with `redisinfra cluster repair --without`."));
 
     private static IEnumerable<Diagnostic> Uncovered(string where, ObservedCluster observed)
     {
