@@ -13,6 +13,10 @@ internal static class FormationRefusals
     /// <summary>Lists the reasons why the members must not be formed into the declared cluster.</summary>
     public static ImmutableArray<Diagnostic> Find(FormationInput input)
     {
+        // All other findings would only be consequences of the missing masters.
+        if (MissingMasters(input) is { } missing)
+            return [missing];
+
         var refusals = new List<Diagnostic>();
         refusals.AddRange(SharedProcesses(input));
         refusals.AddRange(UndeclaredPeers(input));
@@ -30,25 +34,56 @@ internal static class FormationRefusals
                 Where(input), $"{Names(group)} are the same server {group.Key.Short}."));
 
     /// <summary>
+    /// Reports that the members are the rest of a larger cluster, as after a destroy and an up with fewer shards or
+    /// replicas on the old files; null if they aren't.
+    /// </summary>
+    private static Diagnostic? MissingMasters(FormationInput input)
+    {
+        var free = SlotSet.All.Except(input.Observed.ClaimedSlots);
+        var members = input.Observed.Live.Except(FormationLeftovers.Find(input))
+            .Where(view => view.Peers.Any()).ToList();
+        var absent = members.SelectMany(view => ForeignPeers(input, view))
+            .Where(record => record.Slots.Overlaps(free)).DistinctBy(record => record.Id).ToList();
+        var areAllAffected = members.All(view => absent.Any(record => view.Knows(record.Id)));
+        if (members.Count < 2 || !areAllAffected)
+            return null;
+
+        var shards = input.Owners.Count() + absent.Count;
+        return ClusterErrors.UndeclaredMember.At(
+            Where(input),
+            $"The members belong to a cluster with {shards} shards, and the masters of "
+            + $"{Amounts.Count(free.Count, "slot")} aren't declared: {Addresses(absent)}.",
+            cause: "Without these masters, their keys would be missing.",
+            remedy: $"Declare {shards} shards, with as many replicas as the cluster had, and run up. A later up can "
+                + "remove members without losing keys.");
+    }
+
+    /// <summary>
     /// Reports nodes outside of the declaration: they belong to another cluster. Dead ones without slots are ignored in
     /// an existing cluster.
     /// </summary>
     private static IEnumerable<Diagnostic> UndeclaredPeers(FormationInput input)
     {
-        foreach (var view in input.Observed.Live.Except(FormationLeftovers.Find(input)))
-        {
-            var foreign = view.Peers.Where(record => IsForeign(input, record)).ToList();
-            if (foreign.Count == 0)
-                continue;
-            var peers = Amounts.List(foreign.Select(record => $"{record.Id.Short} at {record.Address}"), maxNamed: 3);
-            var advice = ResetChoice.Advise(input.Observed, [view]);
-            yield return ClusterErrors.UndeclaredMember.At(
-                $"{Where(input)}, member {view.Member.Name}",
-                $"This member belongs to a cluster with {Amounts.Count(foreign.Count, "undeclared member")} ({peers}).",
-                cause: "Forming would merge two clusters.",
-                remedy: $"Declare all members of that cluster, or let this member start over. {advice}.");
-        }
+        var members = input.Observed.Live.Except(FormationLeftovers.Find(input))
+            .Where(view => ForeignPeers(input, view).Any()).ToList();
+        if (members.Count == 0)
+            yield break;
+
+        var foreign = members.SelectMany(view => ForeignPeers(input, view)).DistinctBy(record => record.Id).ToList();
+        var (belong, them) = members.Count == 1 ? ("This member belongs", "it") : ("These members belong", "them");
+        yield return ClusterErrors.UndeclaredMember.At(
+            Where(input, members),
+            $"{belong} to a cluster with {Amounts.Count(foreign.Count, "undeclared member")} ({Addresses(foreign)}).",
+            cause: "Forming would merge two clusters.",
+            remedy: $"Declare all members of that cluster, or let {them} start over. "
+                + $"{ResetChoice.Advise(input.Observed, members)}.");
     }
+
+    private static IEnumerable<NodeRecord> ForeignPeers(FormationInput input, NodeView.Live view) =>
+        view.Peers.Where(record => IsForeign(input, record));
+
+    private static string Addresses(IEnumerable<NodeRecord> records) =>
+        Amounts.List(records.Select(record => $"{record.Id.Short} at {record.Address}"), maxNamed: 3);
 
     private static bool IsForeign(FormationInput input, NodeRecord record) =>
         input.Observed.ById(record.Id) is null
@@ -94,24 +129,30 @@ internal static class FormationRefusals
 
     private static IEnumerable<Diagnostic> KeysAtRisk(FormationInput input)
     {
-        foreach (var view in input.Observed.Live.Where(view => view.KeyCount > 0))
-        {
-            // The keys of a joining replica are only a copy if its master is one of the members.
-            var hasMaster = view.Self.Master is { } master && input.Observed.ById(master) is not null;
-            var isReplica = view.Self.IsReplica && (hasMaster || !IsOutsider(input, view));
-            var isPart = input.IsCovered && (!view.Self.Slots.IsEmpty || isReplica);
-            if (isPart)
-                continue;
-            var cause = input.IsCovered
-                ? "Becoming a replica would delete its keys."
-                : "Some slots have no owner, so the cluster is incomplete, and forming it could lose these keys.";
-            yield return ClusterErrors.MemberHasKeys.At(
-                $"{Where(input)}, member {view.Member.Name}",
-                $"This member has {Amounts.Count(view.KeyCount, "key")}.",
-                cause,
-                remedy: "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster "
-                    + $"first. {DestructiveAdvice.EmptyServer(view.Member.Name, Evidence.None)}.");
-        }
+        var members = input.Observed.Live.Where(view => view.KeyCount > 0 && !IsPart(input, view)).ToList();
+        if (members.Count == 0)
+            yield break;
+
+        var keys = Amounts.Count(members.Sum(view => view.KeyCount), "key");
+        var names = Amounts.List(members.Select(view => view.Member.Name));
+        var cause = input.IsCovered
+            ? "Becoming a replica would delete these keys."
+            : "Some slots have no owner, so the cluster is incomplete, and forming it could lose these keys.";
+        yield return ClusterErrors.MemberHasKeys.At(
+            Where(input, members),
+            members.Count == 1 ? $"This member has {keys}." : $"These members have {keys} together.",
+            cause,
+            remedy: "If another deployment has taken this one over, remove this one. Otherwise, repair its cluster "
+                + $"first. {DestructiveAdvice.EmptyServer(names, Evidence.None)}.");
+    }
+
+    /// <summary>Whether a member is a master or a replica of a complete cluster.</summary>
+    private static bool IsPart(FormationInput input, NodeView.Live view)
+    {
+        // The keys of a joining replica are only a copy if its master is one of the members.
+        var hasMaster = view.Self.Master is { } master && input.Observed.ById(master) is not null;
+        var isReplica = view.Self.IsReplica && (hasMaster || !IsOutsider(input, view));
+        return input.IsCovered && (!view.Self.Slots.IsEmpty || isReplica);
     }
 
     private static IEnumerable<Diagnostic> Shards(FormationInput input)
@@ -224,6 +265,12 @@ internal static class FormationRefusals
     }
 
     private static string Where(FormationInput input) => $"Redis Cluster \"{input.Desired.Name}\"";
+
+    private static string Where(FormationInput input, List<NodeView.Live> members)
+    {
+        var names = Amounts.List(members.Select(view => view.Member.Name));
+        return $"{Where(input)}, {(members.Count == 1 ? "member" : "members")} {names}";
+    }
 
     private static string Names(IEnumerable<NodeView.Live> views) =>
         Amounts.List(views.Select(view => view.Member.Name));

@@ -98,6 +98,26 @@ public sealed class FormationPlanTests
     }
 
     [Fact]
+    public void Plan_TheRestOfALargerCluster_IsOneErrorThatOffersNoLoss()
+    {
+        var cluster = Formed(3, 1);
+        var lastSlot = SlotSet.Parse("16383");
+        cluster["m-2-0"].Slots = cluster["m-2-0"].Slots.Except(lastSlot);
+        var absent = Foreign(NodeFlags.Master | NodeFlags.Failed, lastSlot);
+        foreach (var member in cluster.Desired.Members)
+        {
+            cluster[member.Name].Keys = 10;
+            cluster[member.Name].Foreign.Add(absent);
+        }
+
+        var refused = Assert.IsType<FormationResult.Refused>(FormationPlan.Plan(cluster.Observe(), cluster.Desired));
+
+        var error = Assert.Single(refused.Diagnostics);
+        Assert.StartsWith("Declare 4 shards", error.Remedy);
+        Assert.DoesNotContain("delete-data.md", error.Remedy);
+    }
+
+    [Fact]
     public void Plan_PeersOutsideOfTheDeclaration_RefusedUnlessDeadWithoutSlotsInAStandingCluster()
     {
         var alive = Foreign(NodeFlags.Master, SlotSet.Empty);
