@@ -48,6 +48,19 @@ internal static class MountFailure
                 && !word.Contains("://", StringComparison.Ordinal) && !word.StartsWith('/'))
         : null;
 
+    /// <summary>The message on one line. Of a long message, only the end is kept, because it has the reason.</summary>
+    public static string Quote(string message)
+    {
+        var line = KubeErrors.OneLine(message);
+        var output = message.IndexOf("Output:", StringComparison.Ordinal);
+        return line.EndsWith('…') && output >= 0 ? $"… {KubeErrors.OneLine(message[output..])}" : line;
+    }
+
+    /// <summary>The export, the meaning and the kubelet's words; null when the meaning isn't known.</summary>
+    public static string? Explain(string message) => MeaningOf(message) is { } meaning
+        ? $"{SourceOf(message) ?? "NFS"}: {meaning}. The kubelet said: {Quote(message)}"
+        : null;
+
     /// <summary>The kubelet prints the command: "Mounting arguments: -t nfs -o hard nfs.example:/export …".</summary>
     private static bool IsNfs(string output) => output.Contains("-t nfs", StringComparison.Ordinal);
 }

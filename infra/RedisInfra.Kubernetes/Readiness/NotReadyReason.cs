@@ -7,6 +7,9 @@ namespace RedisInfra.Kubernetes.Readiness;
 /// <param name="Container">The container, for reasons whose log explains more.</param>
 public sealed record NotReadyReason(ReasonKind Kind, string About, string Message, string? Container = null)
 {
+    /// <summary>Whether the reason isn't worth waiting for, although reasons of its kind usually are.</summary>
+    internal bool IsFinal { get; init; }
+
     /// <inheritdoc/>
     public override string ToString() => $"{About}: {Message}";
 }

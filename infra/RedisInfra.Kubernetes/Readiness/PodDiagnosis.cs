@@ -95,9 +95,25 @@ public static class PodDiagnosis
 
         var isBeingCreated = Statuses(pod)
             .Any(status => status.State?.Waiting?.Reason is "ContainerCreating" or "PodInitializing");
-        if (isBeingCreated && FindMountFailure(podEvents) is { } failure)
-            return [new(ReasonKind.Volume, pod.Name(), $"a volume can't be mounted: {failure}")];
-        return [];
+        return isBeingCreated && DiagnoseMounts(pod, podEvents) is { } failure ? [failure] : [];
+    }
+
+    /// <summary>A line for each NFS export that a pod couldn't mount, with the reason.</summary>
+    public static IReadOnlyList<string> FailedExports(string pod, IReadOnlyList<Corev1Event> events)
+    {
+        var failures = MountFailures(events.About("Pod", pod))
+            .Where(message => MountFailure.SourceOf(message) is not null)
+            .DistinctBy(MountFailure.SourceOf).OrderBy(MountFailure.SourceOf, StringComparer.Ordinal);
+        return [.. failures.Select(Describe)];
+
+        // The kubelet's words are long and repeat themselves, so only the first line has them.
+        static string Describe(string message, int index)
+        {
+            if (index == 0 && MountFailure.Explain(message) is { } explanation)
+                return explanation;
+            var reason = MountFailure.MeaningOf(message) ?? MountFailure.Quote(message);
+            return $"{MountFailure.SourceOf(message)}: {reason}";
+        }
     }
 
     /// <summary>The reason why a PVC has no volume; null if its events give none.</summary>
@@ -144,20 +160,24 @@ public static class PodDiagnosis
     }
 
     // The latest event often only says "timed out waiting for the condition". An earlier event may have the cause.
-    private static string? FindMountFailure(List<Corev1Event> latestFirst)
+    private static NotReadyReason? DiagnoseMounts(V1Pod pod, List<Corev1Event> latestFirst)
     {
-        // The kubelet only turns to the images when all volumes are mounted, and a pull may take minutes.
-        var messages = latestFirst.TakeWhile(entry => entry.Reason is not ("Pulling" or "Pulled"))
-            .Where(entry => entry.Reason is "FailedMount" or "FailedAttachVolume" or "FailedMapVolume")
-            .Select(entry => entry.OneLine()).ToList();
-        foreach (var message in messages)
-        {
-            if (MountFailure.MeaningOf(message) is { } meaning)
-                return $"{MountFailure.SourceOf(message) ?? "NFS"}: {meaning}. The kubelet said: {message}";
-        }
+        var messages = MountFailures(latestFirst).ToList();
+        if (messages.Count == 0)
+            return null;
 
-        return messages.FirstOrDefault();
+        var explanation = messages.Select(MountFailure.Explain).OfType<string>().FirstOrDefault();
+        var text = $"a volume can't be mounted: {explanation ?? MountFailure.Quote(messages[0])}";
+        // A pod with a deadline is a test pod, which only exists to give this answer.
+        var isTestPod = pod.Spec?.ActiveDeadlineSeconds is not null;
+        return new(ReasonKind.Volume, pod.Name(), text) { IsFinal = isTestPod && explanation is not null };
     }
+
+    // The kubelet only turns to the images when all volumes are mounted, and a pull may take minutes.
+    private static IEnumerable<string> MountFailures(IEnumerable<Corev1Event> latestFirst) => latestFirst
+        .TakeWhile(entry => entry.Reason is not ("Pulling" or "Pulled"))
+        .Where(entry => entry.Reason is "FailedMount" or "FailedAttachVolume" or "FailedMapVolume")
+        .Select(entry => entry.Message ?? "");
 
     private static bool IsAboutPorts(string message) =>
         message.Contains("free ports for the requested pod ports", StringComparison.Ordinal);

@@ -38,6 +38,7 @@ public sealed record ReadinessOptions
         ReasonKind.Failed => TimeSpan.Zero,
         ReasonKind.ImageName or ReasonKind.NodeDown => Min(ShortGrace, Grace),
         ReasonKind.Refused when IsFinal(reason.Message) => Min(ShortGrace, Grace),
+        ReasonKind.Volume when reason.IsFinal => Min(ShortGrace, Grace),
         ReasonKind.Probe => ProbeGrace,
         _ => Grace,
     };

@@ -38,6 +38,14 @@ public sealed class MountFailureTests
     public void MeaningOf_OtherMounts_IsNone(string output) => Assert.Null(MountFailure.MeaningOf(output));
 
     [Fact]
+    public void Explain_LongMessage_KeepsTheReason()
+    {
+        var message = Lab.Replace("/x/", $"/{new string('x', 400)}/") + "Invalid address:nfs.example";
+
+        Assert.Matches("name can't be resolved.* Invalid address:nfs.example$", MountFailure.Explain(message));
+    }
+
+    [Fact]
     public void SourceOf_KubeletsWords_IsServerAndPath()
     {
         Assert.Equal("10.250.0.2:/export/gone", MountFailure.SourceOf(Lab + "nfs_service failed"));
