@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Rollout;
@@ -13,6 +14,9 @@ namespace RedisInfra.Model.Rollout;
 public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volume = null)
 {
     private const string RetainPatch = """{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}""";
+
+    /// <summary>Up to this number, each fault gets its own refusal, with the command for its volume.</summary>
+    private const int MaxRefusals = 3;
 
     private string Description => Kind switch
     {
@@ -42,4 +46,23 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
     /// <param name="pod">The pod that has mounted the volume.</param>
     public Diagnostic Refusal(string pod) => StorageErrors.VolumeDeleted.At(
         pod, $"The pod has to restart, and {Description}.", remedy: $"{Rescue}, then run up again.");
+
+    /// <summary>The refusals to restart pods. Many faults have the same cause, so they share one refusal.</summary>
+    /// <param name="subject">The deployment in messages.</param>
+    /// <param name="found">The faults, each with a pod that has mounted the volume.</param>
+    public static IEnumerable<Diagnostic> Refusals(string subject, IReadOnlyList<(string Pod, VolumeFault Fault)> found)
+    {
+        if (found.Count <= MaxRefusals)
+            return found.Select(entry => entry.Fault.Refusal(entry.Pod));
+
+        var rows = Listing.Rows(found.Select(entry => $"{entry.Pod}: {entry.Fault.Description}"), found.Count);
+        var keep = found.All(entry => entry.Fault.Volume is null)
+            ? ""
+            : $"Keep each volume with kubectl patch pv NAME -p '{RetainPatch}'; kubectl get pvc shows the names. ";
+        var refusal = StorageErrors.VolumeDeleted.At(
+            subject, $"Pods have to restart, and wouldn't get {Amounts.Count(found.Count, "volume")} back:{rows}",
+            remedy: $"Leave the pods running, and don't drain their nodes. {keep}Save the data and repair the PVCs "
+                + "as docs/how-to/deleted-pvc.md describes, then run up again.");
+        return [refusal];
+    }
 }

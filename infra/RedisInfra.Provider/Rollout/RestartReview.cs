@@ -177,10 +177,10 @@ internal sealed class RestartReview(
         var found = await Concurrently.SelectAsync(
             restarting,
             async pod => (Pod: pod.Name(), Faults: await VolumeFaults.FindAsync(objects, pod, cancellationToken)));
-        return found
+        var faults = found
             .SelectMany(entry => entry.Faults, (entry, fault) => (entry.Pod, Fault: fault))
-            .DistinctBy(entry => entry.Fault) // On NFS, all pods may share one PVC.
-            .Select(entry => new Risk(RiskKind.Outage, entry.Fault.Refusal(entry.Pod)));
+            .DistinctBy(entry => entry.Fault); // On NFS, all pods may share one PVC.
+        return VolumeFault.Refusals(inputs.Subject, [.. faults]).Select(refusal => new Risk(RiskKind.Outage, refusal));
     }
 
     private async Task<Risk?> DryRunAsync(List<Unchecked> gaps, CancellationToken cancellationToken)
