@@ -8,6 +8,8 @@ switch (args)
 {
     case [PodLayout.FolderCommand, var mount, var folder, var location]:
         return NfsFolder.Create(mount, folder, location);
+    case [PodLayout.NfsCheckCommand, var trial]:
+        return NfsTrial.Run(trial);
     case [PodLayout.GateCommand]:
         SystemCalls.CreatePipe(pod.PathOf(PodLayout.Gate));
         HostsFile.Create(pod);

@@ -49,6 +49,7 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         [
             new PreflightResource(environment, log, readFacts),
             new ClusterIdentityCheckResource(environment),
+            new NfsCheckResource(environment, log),
             new HealthCheckResource(environment, log),
             new PodFilesResource(environment, log),
             new CredentialsResource(environment, log),

@@ -122,7 +122,8 @@ public sealed class OwnProgramTests
 
         var made = _mocks.Requests.Where(one => one.Type!.StartsWith("kubernetes:", StringComparison.Ordinal));
         Assert.Contains("::other::", Assert.Single(made).Provider);
-        Assert.Equal(2, Targets.Count());
+        // The NfsCheck of a pool leaves no object behind.
+        Assert.Equal(topology == "pool" ? 3 : 2, Targets.Count());
         var check = _mocks.Requests.Single(request => request.Name == _mocks.Refused);
         Assert.Equal("uid-of-cache-mark", ((IReadOnlyDictionary<string, object>)check.Inputs["spec"])["markUid"]);
     }

@@ -52,6 +52,7 @@ internal static partial class BackupRules
             return;
         preflight.MustApply("batch", "cronjobs");
         AddJobNeeds(preflight, "Backups", args, args.To);
+        preflight.Nfs.AddBackups(args.To);
     }
 
     /// <summary>Adds what the Jobs of the argument <paramref name="field"/> need.</summary>

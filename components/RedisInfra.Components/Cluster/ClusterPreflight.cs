@@ -18,6 +18,7 @@ internal static class ClusterPreflight
         preflight.AddService("Service", args.Service, scope.Name);
         AddExternalNodePorts(preflight, scope);
         preflight.AddStorage("", args.Storage);
+        preflight.Nfs.AddStorage("", args.Storage, layout.Members.Select(member => member.Pod), args.Resources);
 
         foreach (var workload in layout.Workloads)
             preflight.AddStatefulSet(workload.Name, workload.Replicas);

@@ -30,7 +30,8 @@ internal static class ClusterChecks
     /// of the Kubernetes provider, and the check proves that the redisinfra provider finds the same ConfigMap, so both
     /// providers use the same Kubernetes cluster.
     /// </summary>
-    public static void DeclareFirst(ComponentScope scope, PreflightArgs needs, ComponentResourceOptions? options)
+    public static void DeclareFirst(
+        ComponentScope scope, PreflightArgs needs, NfsCheckBuilder nfs, ComponentResourceOptions? options)
     {
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
         if (!scope.IsNested)
@@ -42,6 +43,8 @@ internal static class ClusterChecks
         scope.RequirableKeys = preflight.RequirableKeys.Apply(
             keys => keys.IsDefault ? ImmutableArray<string>.Empty : keys);
         scope.SetsWithAbsentPods = preflight.SetsWithAbsentPods;
+        if (nfs.Declare(preflight) is { } nfsCheck)
+            scope.LaterChildrenWaitFor(nfsCheck);
 
         var name = scope.ChildName("mark");
         var metadata = scope.Meta(name, Labels.Create(scope.Name, "mark"));

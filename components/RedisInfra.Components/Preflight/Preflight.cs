@@ -45,6 +45,10 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input("setsWithAbsentPods")]
         public InputList<string>? SetsWithAbsentPods { get; }
 
+        /// <summary>Set by the provider's check: the StatefulSets that the deployment had earlier.</summary>
+        [Input("formerSets")]
+        public InputList<string>? FormerSets { get; }
+
         /// <summary>Set by the provider: the pods that aren't ready.</summary>
         [Input("unready")]
         public InputList<string>? Unready { get; }

@@ -48,6 +48,9 @@ internal sealed class PreflightArgs : ResourceArgs
     [Input("claims")]
     public InputList<JsonElement> Claims { get; } = new();
 
+    [Input("nfs")]
+    public InputList<JsonElement>? Nfs { get; set; }
+
     [Input("places")]
     public InputList<JsonElement> Places { get; } = new();
 

@@ -37,6 +37,7 @@ internal sealed class PreflightBuilder
             IsNamespaceDeclared = IsNamespaceDeclared(args.Namespace ?? "", options),
             Immutable = { ["Name"] = scope.Name, ["Namespace"] = scope.Namespace },
         };
+        Nfs = new NfsCheckBuilder(scope, Needs);
         AddCommonPermissions();
         AddImage("Agent.Image", args.Agent.Image);
         if (args.NetworkPolicy)
@@ -49,6 +50,9 @@ internal sealed class PreflightBuilder
     }
 
     public PreflightArgs Needs { get; }
+
+    /// <summary>The NFS exports, which are tried right after the preflight.</summary>
+    public NfsCheckBuilder Nfs { get; }
 
     /// <inheritdoc cref="Redundancy.SpreadsMasters"/>
     public bool SpreadsMasters { get; set; }
@@ -65,7 +69,7 @@ internal sealed class PreflightBuilder
         _scope.Inventory.Redundancy = new(_scope.Name, tolerance, [.. _groups]) { SpreadsMasters = SpreadsMasters };
         if (_groups.Any(group => group.HasReplicas))
             Needs.Scheduling = ToNeed("pods", count: 1, _scope.Args.Pod, new(TopologyKey: "", IsEven: false));
-        ClusterChecks.DeclareFirst(_scope, Needs, _options);
+        ClusterChecks.DeclareFirst(_scope, Needs, Nfs, _options);
     }
 
     /// <summary>Adds pods that stand in for each other, so that their placement is judged.</summary>
@@ -155,6 +159,12 @@ internal sealed class PreflightBuilder
     {
         MustApplyClusterWide("persistentvolumes");
         MustApplyAndAwait(CoreGroup, "persistentvolumeclaims");
+
+        // Needed to delete the volumes of the test pod, and to find out why it can't mount them.
+        var cleanUp = new AccessRule(CoreGroup, ["persistentvolumes"], ["list", "delete"], IsClusterWide: true);
+        Needs.Rules.Add(SpecJson.Write(cleanUp));
+        AddPermission(CoreGroup, ["persistentvolumeclaims"], ["delete"]);
+        AddPermission(CoreGroup, ["events"], ["list", "watch"]);
     }
 
     public void AddPermission(string group, string[] resources, string[] verbs) =>

@@ -56,6 +56,7 @@ internal static class RedisSentinelPreflight
         preflight.AddImage("Image", scope.Args.Image);
         preflight.AddService("SentinelService", scope.Args.SentinelService, scope.Layout.SentinelName);
         preflight.AddStorage("", scope.Spec.Storage);
+        preflight.Nfs.AddStorage("", scope.Spec.Storage, scope.Layout.MemberPods, scope.Args.Resources);
         preflight.AddGroup(scope.Spec.ToGroup());
         preflight.AddStatefulSet(scope.Layout.WorkloadName, scope.Spec.Members);
         preflight.AddStatefulSet(scope.Layout.SentinelName, scope.Spec.Sentinels);

@@ -44,12 +44,4 @@ internal sealed class KubernetesTargetArgs : ResourceArgs
     /// <value>"retain" (unless set) or "delete".</value>
     [Input("claimPolicy")]
     public Input<string>? PvcPolicy { get; set; }
-
-    /// <summary>
-    /// The folder of an NFS server that contains the members' folders. These folders are never deleted, and messages
-    /// name their location.
-    /// </summary>
-    /// <value>"server:/path"; none unless set.</value>
-    [Input("filesAt")]
-    public Input<string>? FilesAt { get; set; }
 }

@@ -15,6 +15,7 @@ internal static class RedisStandalonePreflight
         preflight.AddImage("Image", args.Image);
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddStorage("", args.Storage);
+        preflight.Nfs.AddStorage("", args.Storage, [scope.Spec.Folder], args.Resources);
         preflight.AddGroup(new(GroupKind.SingleServers, scope.Name, Shards: 1, Copies: 1));
 
         // Each kind of workload uses its own folder on the volume.

@@ -24,7 +24,9 @@ internal static class NfsExport
             scope.Child());
         // With an empty class, the provisioner of the default class ignores the PVC.
         var spec = VolumeBuilder.PvcSpec(AccessMode, nfs.Size, "");
-        spec.VolumeName = name;
+        // A volume with another server or path is replaced, and Kubernetes only deletes it after its PVC. Pulumi
+        // replaces the PVC, too, and deletes it first, if an input of the PVC depends on the volume.
+        spec.VolumeName = Output.Tuple(name, volume.Urn).Apply(values => values.Item1);
         var options = scope.Child(volume);
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.

@@ -50,15 +50,12 @@ internal static class VolumeBuilder
 
     /// <summary>
     /// The Kubernetes cluster and namespace of the pods, and what the provider does with the PVCs of removed members.
-    /// NFS PVCs are declared one by one and deleted with their members; their files stay, and messages name their
-    /// location.
+    /// NFS PVCs are declared one by one and deleted with their members; their files stay.
     /// </summary>
     /// <param name="scope">The component's scope.</param>
     /// <param name="pvcLabels">The labels of the members' PVCs.</param>
     /// <param name="storage">The storage of the members.</param>
-    /// <param name="second">
-    /// The storage of the members' second volumes, or null without such volumes. Messages don't name its NFS folders.
-    /// </param>
+    /// <param name="second">The storage of the members' second volumes, or null without such volumes.</param>
     /// <param name="caSecret">The Secret with the members' CA; null without TLS.</param>
     public static KubernetesTargetArgs Access(
         ComponentScope scope, Dictionary<string, string> pvcLabels, RedisStorage storage,
@@ -73,8 +70,6 @@ internal static class VolumeBuilder
             target.PvcSelector = Labels.PvcSelector(pvcLabels);
         }
 
-        if (storage is RedisStorage.Nfs nfs)
-            target.FilesAt = NfsExport.Location(nfs);
         return target;
     }
 

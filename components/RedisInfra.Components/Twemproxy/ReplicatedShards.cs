@@ -35,6 +35,10 @@ internal static class ReplicatedShards
         return layout.MemberPods.Select(pod => $"{pod}.{layout.NodesName}");
     }
 
+    /// <summary>The pods of a shard's servers.</summary>
+    public static IEnumerable<string> Pods(RingLayout ring, RingShard shard) =>
+        RedisSentinelLayout.From(RedisSentinelSpec.From(shard.Pod, Shape(ring))).MemberPods;
+
     /// <summary>The members and the Sentinels of a shard, as their placement is judged.</summary>
     public static DeclaredGroup GroupOf(RingLayout ring, RingShard shard) =>
         RedisSentinelSpec.From(shard.Pod, Shape(ring)).ToGroup();

@@ -20,6 +20,7 @@ internal static class TwemproxyPreflight
         preflight.AddService("Service", args.Service, scope.Name);
         preflight.AddPlacement("proxies", scope.Spec.Proxies, scope.PlacementOf(Labels.ProxySelector(scope.Name)));
         preflight.AddGroup(new(GroupKind.Proxies, scope.Layout.ProxyName, Shards: 1, scope.Spec.Proxies));
+        preflight.Nfs.IsAlwaysDeclared = true;
         foreach (var ring in scope.Layout.Rings)
             AddRing(preflight, scope, ring);
 
@@ -39,6 +40,7 @@ internal static class TwemproxyPreflight
         var spec = ring.Spec;
         var placement = scope.PlacementOf(Labels.Selector(scope.Name, pool: spec.Name));
         preflight.AddStorage(RingValidation.Prefix(spec.Name), spec.Storage);
+        AddFolders(preflight.Nfs, scope, ring);
         preflight.AddPlacement($"shards of pool \"{spec.Name}\"", spec.Shards, placement);
         if (!ring.HasReplicas)
         {
@@ -55,5 +57,15 @@ internal static class TwemproxyPreflight
             preflight.AddStatefulSet(shard.Pod, 1 + spec.Replicas);
             preflight.AddStatefulSet(RedisSentinelLayout.SentinelWorkload(shard.Pod), ReplicatedShards.Sentinels);
         }
+    }
+
+    private static void AddFolders(NfsCheckBuilder nfs, TwemproxyScope scope, RingLayout ring)
+    {
+        var shards = ring.Shards.Select(shard => shard.Pod).ToList();
+        var folders = ring.HasReplicas ? ring.Shards.SelectMany(shard => ReplicatedShards.Pods(ring, shard)) : shards;
+        var groups = ring.HasReplicas ? shards : [ring.WorkloadName];
+        nfs.AddStorage(
+            RingValidation.Prefix(ring.Spec.Name), ring.Spec.Storage, folders, scope.ArgsOf(ring).Resources,
+            (ring.WorkloadName, groups));
     }
 }

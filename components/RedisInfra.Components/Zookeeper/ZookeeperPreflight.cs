@@ -17,6 +17,9 @@ internal static class ZookeeperPreflight
         preflight.AddImage("Image", args.Image);
         preflight.AddStorage("", spec.Storage);
         preflight.AddStorage("Log", spec.LogStorage);
+        preflight.Nfs.AddStorage("", spec.Storage, spec.Pods, args.Resources);
+        var logFolders = spec.Pods.Select(pod => pod + ZookeeperScope.LogFolderSuffix);
+        preflight.Nfs.AddStorage("Log", spec.LogStorage, logFolders, args.Resources);
         // The domain can't change, because servers know each other by their DNS names.
         preflight.Needs.Immutable.Add("ClusterDomain", args.ClusterDomain);
 

@@ -7,6 +7,9 @@ internal sealed class ZookeeperScope(
     ZookeeperEnsemble component, ZookeeperEnsembleArgs args, ZookeeperSpec spec, ComponentTarget target)
     : ComponentScope(component, spec.Name, target)
 {
+    /// <summary>The last part of the name of the NFS folder with a server's transaction log.</summary>
+    public const string LogFolderSuffix = "-log";
+
     public override ZookeeperEnsembleArgs Args => args;
 
     public override string? AllowDataLoss => Args.AllowDataLoss;
@@ -21,7 +24,7 @@ internal sealed class ZookeeperScope(
 
     /// <summary>The volumes of each server, for snapshots and for the transaction log.</summary>
     public IReadOnlyList<ServerVolume> Volumes =>
-        [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, "-log")];
+        [VolumeOf("data", Spec.Storage, ""), VolumeOf("log", Spec.LogStorage, LogFolderSuffix)];
 
     public Placement Placement =>
         new(Args.Pod, Selector, Spec.Spread, Args.TopologyKey) { NeedsOwnDomain = true };

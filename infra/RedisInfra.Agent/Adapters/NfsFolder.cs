@@ -14,11 +14,7 @@ internal static class NfsFolder
     {
         try
         {
-            var own = folder == "" ? mount : Directory.CreateDirectory(Path.Combine(mount, folder)).FullName;
-            var probe = Path.Combine(own, $".redisinfra-{Guid.NewGuid():N}");
-            using var file = File.Create(probe, 1, FileOptions.DeleteOnClose);
-            file.WriteByte(1);
-            file.Flush(flushToDisk: true);
+            WriteTestFile(folder == "" ? mount : Directory.CreateDirectory(Path.Combine(mount, folder)).FullName);
             return 0;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -36,6 +32,15 @@ internal static class NfsFolder
             Console.Error.WriteLine(NotWritable(location, exception));
             return 1;
         }
+    }
+
+    /// <summary>Writes a file through to the NFS server, and deletes it again.</summary>
+    public static void WriteTestFile(string folder)
+    {
+        var probe = Path.Combine(folder, $".redisinfra-{Guid.NewGuid():N}");
+        using var file = File.Create(probe, 1, FileOptions.DeleteOnClose);
+        file.WriteByte(1);
+        file.Flush(flushToDisk: true);
     }
 
     private static Diagnostic NotWritable(string location, Exception exception)

@@ -192,6 +192,12 @@ public static class DestructiveAdvice
     public static string DestroyDeployment() =>
         "To accept the loss of all its keys instead, destroy this deployment first";
 
+    /// <summary>Offers to deploy servers again on another NFS export.</summary>
+    public static string ChangeExport() =>
+        "To use another export, or a new address of the NFS server, destroy the deployment or remove the pool, and "
+        + "then declare it with the new values. That keeps all files, but loses the keys of servers without "
+        + "persistence: see docs/how-to/nfs.md#moving-to-another-export";
+
     /// <summary>Offers to start a server without its damaged files, which stay on its volume.</summary>
     /// <param name="pod">The server's pod.</param>
     public static string DiscardDamagedFiles(string pod) =>

@@ -13,7 +13,7 @@ public static class NfsErrors
 
     public static readonly DiagnosticDescriptor NotWritable = new(
         "RI2611",
-        Text: "An init container can't write to the pod's folder on an NFS export.",
+        Text: "A test pod or an init container can't write to a member's folder on an NFS export.",
         Cause: "",
         Remedy: "On the NFS server, export the folder with rw. Make the pod's user the owner of the folder, or let the "
             + "export squash all users to its owner.");
@@ -31,4 +31,17 @@ public static class NfsErrors
         Cause: "All clients wait while the NFS server is slow.",
         Remedy: "Use snapshots, or PVCs of a block storage class, unless your clients can wait.",
         Severity.Warning);
+
+    public static readonly DiagnosticDescriptor MountFailed = new(
+        "RI2622",
+        Text: "A test pod can't mount an NFS export, or the folder of a member.",
+        Cause: "",
+        Remedy: "Correct the server, the path or the mount options, or the export on the NFS server, and run up "
+            + "again. See docs/how-to/nfs.md#mount-errors.");
+
+    public static readonly DiagnosticDescriptor TestPodFailed = new(
+        "RI2623",
+        Text: "The test pod that tries new NFS exports has failed.",
+        Cause: "It isn't known whether the servers could use the exports.",
+        Remedy: "Correct the cause, and run up again.");
 }

@@ -55,6 +55,9 @@ public record PreflightSpec
     /// <summary>The storage classes that must exist.</summary>
     public ImmutableArray<PvcNeed> Claims { get; init; } = [];
 
+    /// <summary>The storage on NFS, which can be corrected until a server has started on it.</summary>
+    public ImmutableArray<NfsUse> Nfs { get; init; } = [];
+
     /// <summary>The nodes or zones that must exist.</summary>
     public ImmutableArray<SpreadNeed> Places { get; init; } = [];
 

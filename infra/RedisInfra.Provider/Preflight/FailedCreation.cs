@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Shared;
@@ -28,6 +29,29 @@ internal static class FailedCreation
                 await using var objects = await environment.OpenObjects(settings, deadline);
                 var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 return !pods.Any(PodDiagnosis.WasReady);
+            },
+            _ => Task.CompletedTask, cancellationToken);
+
+    /// <summary>
+    /// Whether no server has started on any of these exports: their folders were never assigned, and no pod mounts
+    /// them. That also recognizes a pool that couldn't be added to a running deployment. False if the Kubernetes
+    /// cluster doesn't answer.
+    /// </summary>
+    public static Task<bool> AreUnusedAsync(
+        ProviderEnvironment environment, KubernetesSettings settings, PreflightSpec recorded,
+        IReadOnlyList<NfsUse> uses, CancellationToken cancellationToken) =>
+        environment.AskAsync(
+            Timeouts.Read,
+            async deadline =>
+            {
+                await using var objects = await environment.OpenObjects(settings, deadline);
+                var secrets = await Concurrently.SelectAsync(
+                    uses.SelectMany(use => use.Secrets),
+                    name => objects.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name, ""), deadline));
+                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, deadline);
+                var hasPods = pods.Where(pod => PodDiagnosis.DataPvcs(pod).Any())
+                    .Any(pod => uses.Any(use => pod.Name().StartsWith(use.PodPrefix, StringComparison.Ordinal)));
+                return !hasPods && secrets.All(secret => secret is null);
             },
             _ => Task.CompletedTask, cancellationToken);
 }

@@ -39,6 +39,8 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
                     return;
                 }
 
+                var probe = new NfsProbe(environment, log, urn, settings, new(inputs.Subject, Exports: []));
+                await probe.CleanUpAsync(deadline);
                 await DeleteKindsAsync(objects, s_others, deadline);
                 await using var monitoring = await environment.OpenObjects(
                     settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, deadline);

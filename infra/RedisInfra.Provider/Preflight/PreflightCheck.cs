@@ -72,7 +72,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
 
     /// <summary>
     /// Findings about changes that would leave data behind. A component that an earlier run failed to create has no
-    /// data, so its arguments may still be corrected.
+    /// data, so its arguments may still be corrected. So may an NFS export on which no server has started.
     /// </summary>
     private async Task<IReadOnlyList<Diagnostic>> ChangedAsync(
         string subject, PropertyBag old, PreflightSpec needs, CancellationToken cancellationToken)
@@ -81,6 +81,19 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
         var changed = PreflightRules.Changed(subject, recorded, needs).ToList();
         if (changed.Count == 0 || recorded.Kubernetes is not { } settings)
             return changed;
+
+        // Pods that have never been ready count, too, because they would keep their PVCs from being replaced.
+        var moved = recorded.Nfs.Where(use => PreflightRules.IsChanged(use.Argument, recorded, needs)).ToList();
+        if (moved.Count > 0)
+        {
+            if (!await FailedCreation.AreUnusedAsync(environment, settings, recorded, moved, cancellationToken))
+                return changed;
+            var others = recorded.Immutable.RemoveRange(moved.Select(use => use.Argument));
+            changed = [.. PreflightRules.Changed(subject, recorded with { Immutable = others }, needs)];
+            if (changed.Count == 0)
+                return [];
+        }
+
         var isEmpty = await FailedCreation.IsProvedAsync(environment, readFacts, settings, recorded, cancellationToken);
         return isEmpty ? [] : changed;
     }

@@ -52,6 +52,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
         {
             bag = await SetsWithAbsentPods.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
+            bag = FormerSets.Add(request.OldInputs, bag);
         }
 
         if (request.OldInputs.IsEmpty || failures.Count > 0)
@@ -116,8 +117,12 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             _ = _unready.WatchAsync(change.Urn, settings, selector, [.. unready]);
     }
 
-    protected override Task RemoveAsync(Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken) =>
-        new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
+    protected override async Task RemoveAsync(
+        Urn urn, Inputs<PreflightSpec> inputs, CancellationToken cancellationToken)
+    {
+        await new Leftovers(environment, log).DeleteAsync(urn, DeploymentNeeds.From(inputs.Bag), cancellationToken);
+        await FormerSets.ReportPvcsAsync(environment, log, urn, inputs.Bag, cancellationToken);
+    }
 
     /// <summary>Unlike a check, an update needs an answer, because the next steps revert what differs.</summary>
     private async Task RefuseLossesAsync(

@@ -34,20 +34,28 @@ internal static class PreflightRules
     {
         foreach (var argument in needs.Immutable.Keys.Order(StringComparer.Ordinal))
         {
-            var deployed = old.Immutable.GetValueOrDefault(argument);
-            var declared = needs.Immutable[argument];
-            if (deployed is null || deployed == declared)
+            if (!IsChanged(argument, old, needs))
                 continue;
 
+            var deployed = old.Immutable[argument];
+            var declared = needs.Immutable[argument];
             var cause = argument == "MasterName"
                 ? "Sentinels with different names for the master can't agree on a failover."
                 : "The data would stay behind, and all pods would start without it.";
+            var staysOnNfs = old.Nfs.Any(use => use.Argument == argument)
+                && needs.Nfs.Any(use => use.Argument == argument);
+            var otherWay = staysOnNfs ? DestructiveAdvice.ChangeExport() : DestructiveAdvice.DestroyDeployment();
             yield return StorageErrors.ImmutableSetting.At(
                 subject, $"{argument} would change from {deployed} to {declared}.", cause,
                 remedy: $"Leave it at {deployed}, or declare another deployment with takeOver: see "
-                    + $"docs/how-to/change-topology.md. {DestructiveAdvice.DestroyDeployment()}.");
+                    + $"docs/how-to/change-topology.md. {otherWay}.");
         }
     }
+
+    /// <summary>Whether an immutable argument is known before and after a change, with different values.</summary>
+    public static bool IsChanged(string argument, PreflightSpec old, PreflightSpec needs) =>
+        old.Immutable.TryGetValue(argument, out var deployed) && needs.Immutable.TryGetValue(argument, out var declared)
+        && deployed != declared;
 
     /// <summary>Whether the cluster has the storage classes that are needed; null when that isn't known.</summary>
     public static bool? HasStorageClasses(PreflightSpec needs, PreflightFacts facts)

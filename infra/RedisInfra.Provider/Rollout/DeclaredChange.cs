@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Nodes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
@@ -31,16 +30,12 @@ internal sealed record DeclaredChange(DataCheckSpec Spec, KubernetesSettings Kub
     /// </summary>
     public static DeclaredChange? From(PropertyBag bag)
     {
-        var template = MapIn(bag, "template");
         var spec = bag.Read<DataCheckSpec>(SpecJson.InputName);
-        var podSpec = template.Read<JsonObject>("spec");
+        var pod = DeclaredPod.From(bag);
         var kubernetes = KubernetesSettings.In(bag);
-        if (spec is null || podSpec is null || kubernetes is null)
+        if (spec is null || pod is null || kubernetes is null)
             return null;
 
-        var metadata = MapIn(template, "metadata");
-        var pod = new DeclaredPod(
-            metadata.Read<JsonObject>("labels") ?? [], metadata.Read<JsonObject>("annotations") ?? [], podSpec);
         var change = bag.Read<string>(nameof(Args.Change));
         return new(spec, kubernetes, pod)
         {
@@ -48,7 +43,4 @@ internal sealed record DeclaredChange(DataCheckSpec Spec, KubernetesSettings Kub
             Consent = change is null ? null : new Consent(spec.AllowDataLoss, change),
         };
     }
-
-    private static PropertyBag MapIn(PropertyBag bag, string name) =>
-        bag.Find(name) is { } value && value.TryGetMap(out var map) ? map : PropertyBag.Empty;
 }

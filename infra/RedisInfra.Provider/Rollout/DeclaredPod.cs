@@ -4,6 +4,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Provider.Rollout;
@@ -44,6 +45,17 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     private IEnumerable<JsonObject> AddedVolumes =>
         Items(Spec["volumes"]).Where(volume => !ReservedNames.Volumes.Contains(NameOf(volume)));
+
+    /// <summary>Reads the input <c>template</c>; null while its pod spec is unknown.</summary>
+    public static DeclaredPod? From(PropertyBag inputs)
+    {
+        var template = MapIn(inputs, "template");
+        if (template.Read<JsonObject>("spec") is not { } spec)
+            return null;
+
+        var metadata = MapIn(template, "metadata");
+        return new(metadata.Read<JsonObject>("labels") ?? [], metadata.Read<JsonObject>("annotations") ?? [], spec);
+    }
 
     /// <summary>The server's container in a pod spec; an empty object if there is none.</summary>
     public static JsonObject ServerOf(JsonNode? spec)
@@ -189,4 +201,7 @@ internal sealed record DeclaredPod(JsonNode Labels, JsonNode Annotations, JsonOb
 
     private static void Remove(JsonObject value, params string[] names) =>
         Array.ForEach(names, name => value.Remove(name));
+
+    private static PropertyBag MapIn(PropertyBag bag, string name) =>
+        bag.Find(name) is { } value && value.TryGetMap(out var map) ? map : PropertyBag.Empty;
 }

@@ -9,6 +9,9 @@ namespace RedisInfra.Provider.Rollout;
 /// </summary>
 internal static class InspectionPod
 {
+    /// <summary>The value of the pod's label app.kubernetes.io/component.</summary>
+    public const string Component = "inspect";
+
     /// <summary>Volumes of Secrets that may not exist yet, and that an inspection doesn't read.</summary>
     private static readonly string[] s_unneeded =
         ["set", "ips", PodLayout.Founded, PodLayout.Assignment, PodLayout.Zones];
@@ -19,7 +22,7 @@ internal static class InspectionPod
     {
         var pod = declared.AsPod(@namespace, $"{member}-inspect");
         var instance = $"{declared.Labels["app.kubernetes.io/instance"]}-inspect";
-        DeclaredPod.MakeShortLived(pod, instance, component: "inspect");
+        DeclaredPod.MakeShortLived(pod, instance, Component);
 
         var spec = pod["spec"]!.AsObject();
         var agent = Inspector(DeclaredPod.AgentOf(spec)!);

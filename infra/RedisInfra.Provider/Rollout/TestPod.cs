@@ -36,8 +36,8 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
     }
 
     /// <summary>The reply to a call that is made when the pod is ready; or why the pod doesn't start.</summary>
-    public async Task<(AgentReply? Reply, string? Failure)> CallAsync(
-        JsonObject pod, Func<CancellationToken, Task<AgentReply>> call, Action<string> report,
+    public async Task<(TReply? Reply, string? Failure)> CallAsync<TReply>(
+        JsonObject pod, Func<CancellationToken, Task<TReply>> call, Action<string> report,
         CancellationToken cancellationToken)
     {
         var address = new KubeObjectRef("v1", "Pod", pod.Namespace()!, pod.Name(), "");
@@ -52,11 +52,11 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         }
         catch (KubeException exception)
         {
-            return (null, exception.Message);
+            return (default, exception.Message);
         }
         catch (ReadinessException exception)
         {
-            return (null, LastOutput(exception.Last.As<V1Pod>()) ?? exception.Message);
+            return (default, LastOutput(exception.Last.As<V1Pod>()) ?? exception.Message);
         }
         finally
         {

@@ -21,5 +21,5 @@ internal abstract class DrainStrategy<TSpec>(PvcKeeper pvcKeeper) : TopologyStra
     }
 
     protected override Task RemoveAsync(Urn urn, TopologyInputs<TSpec> inputs, CancellationToken cancellationToken) =>
-        pvcKeeper.EndAsync(urn, inputs.Where, inputs.Kubernetes, inputs.Spec.Pods, cancellationToken);
+        pvcKeeper.EndAsync(urn, inputs.Where, inputs.Kubernetes, cancellationToken);
 }

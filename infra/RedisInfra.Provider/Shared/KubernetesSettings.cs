@@ -8,12 +8,8 @@ namespace RedisInfra.Provider.Shared;
 /// <param name="Kubeconfig">The kubeconfig's path or text; null for kubectl's default.</param>
 /// <param name="PvcSelector">The label selector of the members' PVCs; null when they have none.</param>
 /// <param name="KeepsPvcs">Whether the PVCs are kept when the deployment is deleted or members leave.</param>
-/// <param name="FilesAt">
-/// The folder of an NFS server that has the members' folders, "server:/path"; null without one.
-/// </param>
 internal sealed record KubernetesSettings(
-    string Namespace, string? Context, string? Kubeconfig, string? PvcSelector, bool KeepsPvcs,
-    string? FilesAt = null)
+    string Namespace, string? Context, string? Kubeconfig, string? PvcSelector, bool KeepsPvcs)
 {
     /// <summary>The name of the deployment; null for a resource that a program declares by itself.</summary>
     public string? Deployment { get; init; }
@@ -45,7 +41,7 @@ internal sealed record KubernetesSettings(
 
         return new KubernetesSettings(
             map.Text("namespace") ?? "", map.Text("context"), map.Text("kubeconfig"), map.Text("claimSelector"),
-            KeepsPvcs: map.Text("claimPolicy") != "delete", map.Text("filesAt"))
+            KeepsPvcs: map.Text("claimPolicy") != "delete")
         {
             Deployment = map.Text("deployment"),
             CaSecret = map.Text("caSecret"),

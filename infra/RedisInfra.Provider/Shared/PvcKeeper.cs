@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -17,14 +17,6 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         CancellationToken cancellationToken)
     {
         var left = (before ?? []).Except(members).ToList();
-        if (left.Count > 0 && kubernetes?.FilesAt is { } folder)
-        {
-            await log.InfoAsync(
-                urn,
-                $"keeps the files of {left.Count} member(s) that left; a new member with the same name finds them: "
-                + FoldersOf(folder, left));
-        }
-
         if (left.Count == 0 || kubernetes is not { PvcSelector: { } selector, KeepsPvcs: false } settings)
             return;
         await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
@@ -35,30 +27,17 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         foreach (var pvc in pvcs)
             await pods.DeletePvcAsync(pvc, cancellationToken);
         await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
-            + $"removes them when their pods are gone: {Amounts.List(pvcs)}");
+            + $"removes them when their pods are gone: {Listing.Names(pvcs)}");
     }
-
-    private static string FoldersOf(string folder, IEnumerable<string> members) =>
-        string.Join(", ", members.Select(member => $"{folder.TrimEnd('/')}/{member}"));
 
     /// <summary>
     /// Keeps or deletes the PVCs of all members when the deployment that <paramref name="whose"/> names is deleted. The
     /// calling resource is created before the StatefulSets, and so is deleted after them. If a StatefulSet still
-    /// exists, only the calling resource is being replaced or deleted, and the PVCs stay. Kubernetes deletes nothing on
-    /// an NFS server, so the message says where the files are.
+    /// exists, only the calling resource is being replaced or deleted, and the PVCs stay.
     /// </summary>
     public async Task EndAsync(
-        Urn urn, string whose, KubernetesSettings? settings, IEnumerable<string> members,
-        CancellationToken cancellationToken)
+        Urn urn, string whose, KubernetesSettings? settings, CancellationToken cancellationToken)
     {
-        if (settings?.FilesAt is { } folder)
-        {
-            await log.InfoAsync(
-                urn,
-                $"keeps the files of {whose}; a new deployment with the same name finds them. They are on the NFS "
-                + $"server in {FoldersOf(folder, members)}. {DestructiveAdvice.DeleteKeptData()}");
-        }
-
         if (settings?.PvcSelector is not { } selector)
             return;
         try
@@ -79,14 +58,14 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             {
                 await log.InfoAsync(urn,
                     $"keeps {pvcs.Count} PVC(s) of {whose} with their data, because "
-                    + $"they are declared to outlive it: {Amounts.List(pvcs)}. To list them: "
+                    + $"they are declared to outlive it: {Listing.Names(pvcs)}. To list them: "
                     + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
             }
             foreach (var pvc in pvcs)
                 await pods.DeletePvcAsync(pvc, cancellationToken);
             await log.InfoAsync(urn,
-                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {Amounts.List(pvcs)}");
+                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {Listing.Names(pvcs)}");
         }
         catch (Exception exception)
             when (settings.KeepsPvcs && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))

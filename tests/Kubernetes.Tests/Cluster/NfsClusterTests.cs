@@ -43,8 +43,8 @@ public sealed class NfsClusterTests : ProjectFixture
         await workload.GoesOnAsync(Poll.Healing);
         Write(shards: 3);
         (await Project.RunAsync("up", "--yes")).Succeeded().Says(
-            $"keeps the files of 2 member(s) that left; a new member with the same name finds them: "
-            + $"10.250.0.2:/export/{_folder}/orders-6, 10.250.0.2:/export/{_folder}/orders-7");
+            "keeps 2 folders that no member uses",
+            $"10.250.0.2:/export/{_folder}/orders-6, 10.250.0.2:/export/{_folder}/orders-7");
         await HaveTheirVolumesAsync(6);
         Assert.True(File.Exists(Path.Combine(Export, "orders-7", "nodes.conf")), "the files stay on the server");
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
@@ -52,7 +52,7 @@ public sealed class NfsClusterTests : ProjectFixture
         Assert.Empty(await workload.FindLostAsync());
 
         (await Project.RunAsync("destroy", "--yes")).Succeeded().Says(
-            $"10.250.0.2:/export/{_folder}/orders-0");
+            $"10.250.0.2:/export/{_folder}/orders-0", $"10.250.0.2:/export/{_folder}/orders-7");
         Assert.Empty(await Project.ObjectsAsync());
         Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", Volume(0))).Exit);
         Assert.True(File.Exists(Path.Combine(Export, "orders-0", "nodes.conf")), "the files stay on the server");

@@ -77,8 +77,8 @@ public sealed class ZookeeperTests : NfsEnsemble
         Write(3);
         (await Project.RunAsync("up", "--yes")).Succeeded().Says(
             $"server 5 ({Pod(4)}) leaves, then server 4 ({Pod(3)}) leaves; votes 5 -> 4 -> 3",
-            "keeps the files of 2 member(s) that left; a new member with the same name finds them: "
-            + $"10.250.0.2:/export/{DataFolder}/{Pod(3)}, 10.250.0.2:/export/{DataFolder}/{Pod(4)}");
+            "keeps 4 folders that no member uses", $"10.250.0.2:/export/{Pod(4)}-log",
+            $"10.250.0.2:/export/{DataFolder}/{Pod(3)}, 10.250.0.2:/export/{DataFolder}/{Pod(4)}");
         var longestIn = workload.TakeLongest();
         Assert.Equal("1 2 3", await VotersAsync());
         await workload.GoesOnAsync(Poll.Healing);

@@ -21,8 +21,8 @@ internal static class ChangePreview
     /// <summary>Resources that only check, or that act because of others.</summary>
     private static readonly string[] s_passive =
     [
-        "Preflight", "ClusterIdentityCheck", "HealthCheck", "BackupCheck", "DataCheck", "twemproxy Drain",
-        "twemproxy Topology",
+        "Preflight", "ClusterIdentityCheck", "HealthCheck", "BackupCheck", "DataCheck", "NfsCheck",
+        "twemproxy Drain", "twemproxy Topology",
     ];
 
     public static async Task<ChangeKind> OfAsync(ClusterRun before, ClusterRun after)

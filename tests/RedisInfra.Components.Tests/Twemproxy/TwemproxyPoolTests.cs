@@ -51,6 +51,7 @@ public sealed class TwemproxyPoolTests
                 "cache > redisinfra:index:Drain cache-alpha-drain",
                 "cache > redisinfra:index:GeneratedPassword cache-own-password",
                 "cache > redisinfra:index:HealthCheck cache-last-check",
+                "cache > redisinfra:index:NfsCheck cache-nfs-check",
                 "cache > redisinfra:index:PodFiles cache-agent",
                 "cache > redisinfra:index:PodFiles cache-alpha-config",
                 "cache > redisinfra:index:PodFiles cache-binding-alpha",

@@ -249,6 +249,27 @@ public sealed class PreflightCheckTests
         Assert.Equal(refused, failures.Count(failure => failure.Reason.Contains("Name would change from cache")));
     }
 
+    /// <summary>The deployment runs, and the export belongs to its pool "b".</summary>
+    [Theory]
+    [InlineData("Pod", "cache-a-0", false)]
+    [InlineData("Pod", "cache-b-0", true)]
+    [InlineData("Secret", "cache-b-folders", true)]
+    public async Task Check_OtherExport_IsRefusedOnceAServerMayHaveStartedOnIt(string kind, string name, bool isRefused)
+    {
+        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = true };
+        _objects.Served.Add("v1/Pod");
+        _objects.Add(kind, name)["spec"] = JsonNode.Parse(
+            """{ "volumes": [{ "name": "data", "persistentVolumeClaim": { "claimName": "data" } }] }""");
+        var uses = InputValues.Write<NfsUse[]>([new("Storage", "cache-b-", ["cache-b-folders"])]);
+
+        var failures = await CheckAsync(
+            Immutable(("Storage", "NFS right:/export")).WithSpec("nfs", uses),
+            Immutable(("Storage", "NFS wrong:/export")).WithSpec("nfs", uses));
+
+        Assert.Equal(isRefused ? 1 : 0, failures.Count);
+        Assert.All(failures, failure => Assert.Matches("^RI4607 .*#moving-to-another-export", failure.Reason));
+    }
+
     private static ImmutableDictionary<string, PropertyValue> Immutable(params (string, string)[] entries) =>
         Needs().WithSpec(
             "immutable", Bags.Map([.. entries.Select(entry => (entry.Item1, new PropertyValue(entry.Item2)))]));

@@ -1,11 +1,12 @@
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
 
-/// <summary>Claims and files of what is destroyed, which are kept or go as declared, and told of, whatever it is.
+/// <summary>Claims of what is destroyed, which are kept or go as declared, and told of, whatever it is.
 /// </summary>
 public sealed class PvcKeeperTests
 {
@@ -72,16 +73,21 @@ public sealed class PvcKeeperTests
         Assert.Empty(_pods.Deleted);
     }
 
-    [Theory]
-    [MemberData(nameof(Kinds))]
-    public async Task Delete_FilesOnNfs_AreTold(string kind, string whose)
+    [Fact]
+    public async Task Delete_Preflight_NamesThePvcsOfPoolsThatWereRemovedEarlier()
     {
-        await DeleteAsync(kind, PropertyValues.Map(
-            ("namespace", new PropertyValue("prod")), ("filesAt", new PropertyValue("nfs.example:/export"))));
+        var cluster = new FakeObjects { Served = { "v1/PersistentVolumeClaim", "v1/Pod" } };
+        cluster.Add("PersistentVolumeClaim", "data-cache-a-0");
+        cluster.Add("PersistentVolumeClaim", "data-cache-b-0");
+        var withPool = Bags.Preflight().WithSpec("sizes", Bags.Map(("cache-b", new PropertyValue(1))));
+        var afterRemoval = FormerSets.Add(withPool, Bags.Preflight());
+        var inputs = FormerSets.Add(afterRemoval, Bags.Preflight());
+        var urn = new Urn("urn:pulumi:dev::redis::redisinfra:index:Preflight::cache-preflight");
 
-        Assert.StartsWith(
-            $"keeps the files of {whose}; a new deployment with the same name finds them. They are on the NFS "
-                + "server in nfs.example:/export/cache-0", Assert.Single(_engine.Lines).Message);
+        await cluster.Provider(_engine).Delete(
+            new DeleteRequest(urn, "prod/cache", inputs, TimeSpan.Zero, inputs), CancellationToken.None);
+
+        Assert.Contains("removed earlier: data-cache-b-0. ", Assert.Single(_engine.Lines).Message);
     }
 
     private Task DeleteAsync(string kind, PropertyValue kubernetes, Urn? resource = null)

@@ -374,6 +374,9 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis}}
   policyTypes: [Ingress, Egress]
 ---
+# NfsCheck cache-nfs-check
+{kubernetes: {namespace: default, deployment: cache}, spec: {exports: [], subject: TwemproxyPool "cache"}}
+---
 # PodDisruptionBudget cache-main-budget
 apiVersion: policy/v1
 kind: PodDisruptionBudget

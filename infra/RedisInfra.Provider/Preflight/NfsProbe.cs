@@ -1,0 +1,163 @@
+using System.Text.Json;
+using k8s.Models;
+using Pulumi;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Shared;
+using RedisInfra.Model.Storage;
+using RedisInfra.Provider.Pods;
+using RedisInfra.Provider.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Preflight;
+
+/// <summary>Runs a <see cref="TestPod"/> that mounts NFS exports and writes to them, and deletes its objects.</summary>
+internal sealed class NfsProbe(
+    ProviderEnvironment environment, EngineLog log, Urn urn, KubernetesSettings settings, NfsCheckSpec spec)
+{
+    private const int IdLength = 6;
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Kubernetes only deletes an object of these kinds when the objects before it are gone.</summary>
+    private static readonly string[] s_kinds = ["Pod", "PersistentVolumeClaim", "PersistentVolume"];
+
+    /// <summary>The labels also name the namespace, because PersistentVolumes have none.</summary>
+    private Dictionary<string, string> Labels => new()
+    {
+        ["redisinfra.io/nfs-check-of"] = settings.Deployment ?? "",
+        ["redisinfra.io/nfs-check-namespace"] = settings.Namespace,
+    };
+
+    private string Selector => string.Join(',', Labels.Select(label => $"{label.Key}={label.Value}"));
+
+    /// <summary>The agent's Secret. It is created first and deleted last, so it marks a run with leftovers.</summary>
+    private ContentSecret Program =>
+        new(settings.Namespace, $"{settings.Deployment}-{PodLayout.NfsCheckCommand}", Labels, AgentProgram.Files);
+
+    /// <returns>The locations of the folders that the deployment already has on these exports.</returns>
+    /// <exception cref="DiagnosticException">An export can't be used, or the pod can't run.</exception>
+    public async Task<IEnumerable<string>> TryAsync(
+        DeclaredPod template, IReadOnlyList<DeclaredExport> exports, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
+        // With new names, neither the events nor the terminating objects of an earlier run get in the way.
+        var name = $"{Program.Name}-{$"{Guid.NewGuid():N}"[..IdLength]}";
+        var trial = new ExportTrial(settings.Namespace, settings.Deployment ?? "", exports);
+        var probe = NfsProbeObjects.Create(template, name, Labels, trial);
+        try
+        {
+            await DeleteInspectionPodsAsync(objects, cancellationToken);
+            await Program.WriteAsync(objects, cancellationToken);
+            foreach (var volume in probe.Volumes)
+                await objects.ApplyAsync(volume, cancellationToken);
+            var (findings, failure) = await new TestPod(environment, objects, pods).CallAsync(
+                probe.Pod, deadline => ReadFindingsAsync(objects, name, deadline),
+                text => log.Progress(urn, $"test pod: {text}"), cancellationToken);
+            if (findings is null)
+                throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
+            if (findings.FaultCount > 0)
+                throw new DiagnosticException(NotWritable(findings));
+            return findings.Folders.SelectMany(Listing.Expand);
+        }
+        catch (KubeException exception)
+        {
+            throw new DiagnosticException(Failed(exception.Message));
+        }
+        finally
+        {
+            await CleanUpAsync(CancellationToken.None);
+        }
+    }
+
+    /// <summary>Deletes the objects of this run, or of a run that was killed. A failure is only a warning.</summary>
+    public Task CleanUpAsync(CancellationToken cancellationToken) => environment.TryAsync(
+        Timeouts.Leftovers,
+        async deadline =>
+        {
+            await using var objects = await environment.OpenObjects(settings, deadline);
+            await DeleteAsync(objects, deadline);
+        },
+        why => log.WarnAsync(urn, why.ToMessage(KubernetesErrors.ObjectsLeftBehind.At(
+            spec.Subject, $"The objects of a test pod, with the labels {Selector}, weren't deleted: {why.Text}.",
+            remedy: "They hold no data, and the next test pod or destroy cleans them up."))),
+        cancellationToken);
+
+    /// <summary>Deletes the objects, and waits until they are gone, because they count against quotas.</summary>
+    private async Task DeleteAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
+    {
+        if (await objects.GetMetadataAsync(Program.ObjectRef, cancellationToken) is null)
+            return;
+
+        foreach (var kind in s_kinds)
+        {
+            var found = await objects.ListAsync("v1", kind, Selector, cancellationToken);
+            await Concurrently.ForEachAsync(found, item => objects.DeleteAsync(
+                new KubeObjectRef("v1", kind, item.Namespace() ?? "", item.Name(), ""), cancellationToken));
+            var wait = new Wait($"each {kind} to be deleted", Timeouts.Leftovers, s_pollInterval, environment.Time);
+            await wait.UntilAsync(
+                async () => (await objects.ListAsync("v1", kind, Selector, cancellationToken)).Count == 0,
+                cancellationToken);
+        }
+
+        await Program.DeleteAsync(objects, cancellationToken);
+    }
+
+    /// <summary>
+    /// Deletes each <see cref="InspectionPod"/> that a killed run has left. Such a pod would keep its PVC from being
+    /// replaced when the export is corrected.
+    /// </summary>
+    private async Task DeleteInspectionPodsAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
+    {
+        var selector = $"{DeploymentLabels.Selector(settings)},app.kubernetes.io/component={InspectionPod.Component}";
+        foreach (var pod in await objects.ListAsync<V1Pod>(selector, cancellationToken))
+            await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
+    }
+
+    private async Task<ExportFindings?> ReadFindingsAsync(
+        IKubernetesObjects objects, string name, CancellationToken cancellationToken)
+    {
+        var pod = await objects.GetAsync<V1Pod>(settings.Namespace, name, cancellationToken);
+        var agent = pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.NfsCheckCommand);
+        try
+        {
+            var json = agent?.State?.Terminated?.Message ?? "null";
+            return JsonSerializer.Deserialize(json, FolderJson.Default.ExportFindings);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<Diagnostic> ExplainAsync(
+        IKubernetesObjects objects, string pod, IReadOnlyList<DeclaredExport> exports, string? failure,
+        CancellationToken cancellationToken)
+    {
+        var events = await objects.ListAsync<Corev1Event>(null, cancellationToken);
+        if (PodDiagnosis.FailedExports(pod, events) is not [_, ..] rows)
+            return Failed(failure ?? "it has ended without a result");
+
+        // Kubernetes drops events if a pod has many, so the remedy names all folders that must exist.
+        var arguments = string.Join(" or ", exports.Select(export => export.Argument));
+        var folders = spec.Exports.Where(export => export.IsPerMember)
+            .SelectMany(export => export.Folders.Select(export.LocationOf)).ToList();
+        var perMember = folders.Count == 0 ? "" : $" With exportPerMember, these must exist: {Listing.Names(folders)}.";
+        return NfsErrors.MountFailed.At(
+            spec.Subject, $"A test pod can't mount:{Listing.Rows(rows, rows.Count)}",
+            remedy: $"Correct the server, the path or the mount options in {arguments}, or the export on the NFS "
+                + $"server, and run up again.{perMember}");
+    }
+
+    private Diagnostic NotWritable(ExportFindings findings) => NfsErrors.NotWritable.At(
+        spec.Subject, $"A test pod can't write to:{Listing.Rows(findings.Faults, findings.FaultCount)}",
+        remedy: $"{NfsErrors.NotWritable.Remedy} Then run up again.");
+
+    private Diagnostic Failed(string reason) => NfsErrors.TestPodFailed.At(
+        spec.Subject, $"The test pod that tries the NFS exports has failed: {reason.TrimEnd('.')}.");
+}
