@@ -1,6 +1,6 @@
 using System.Text.Json;
-using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent;
 
@@ -46,8 +46,8 @@ internal static class NfsTrial
         }
 
         return faults.Count > 0
-            ? new(Fitting(faults.Take(Listing.MaxRows)), faults.Count, Folders: [])
-            : new(Faults: [], FaultCount: 0, Fitting(Listing.Ranges(found)));
+            ? new(Fitting(faults.Take(Excerpt.MaxRows)), faults.Count, Folders: [])
+            : new(Faults: [], FaultCount: 0, Fitting(NameRanges.Join(found)));
     }
 
     private static string? WhyNotWritable(string folder)

@@ -1,5 +1,4 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Rollout;
@@ -55,7 +54,7 @@ public sealed record VolumeFault(VolumeFaultKind Kind, string Pvc, string? Volum
         if (found.Count <= MaxRefusals)
             return found.Select(entry => entry.Fault.Refusal(entry.Pod));
 
-        var rows = Listing.Rows(found.Select(entry => $"{entry.Pod}: {entry.Fault.Description}"), found.Count);
+        var rows = Excerpt.Block(found.Select(entry => $"{entry.Pod}: {entry.Fault.Description}"));
         var keep = found.All(entry => entry.Fault.Volume is null)
             ? ""
             : $"Keep each volume with kubectl patch pv NAME -p '{RetainPatch}'; kubectl get pvc shows the names. ";

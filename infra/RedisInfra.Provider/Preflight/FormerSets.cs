@@ -2,7 +2,6 @@ using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -47,9 +46,9 @@ internal static class FormerSets
                 await log.InfoAsync(
                     urn,
                     $"keeps {Amounts.Count(kept.Count, "PVC")} of pools or shards that were removed earlier: "
-                    + $"{Listing.Names(kept)}. {DestructiveAdvice.DeleteKeptData()}");
+                    + $"{NameRanges.List(kept)}. {DestructiveAdvice.DeleteKeptData()}");
             },
-            why => log.WarnAsync(urn, $"the PVCs of {Listing.Names(sets)} can't be listed: {why.Text}"),
+            why => log.WarnAsync(urn, $"the PVCs of {NameRanges.List(sets)} can't be listed: {why.Text}"),
             cancellationToken);
     }
 }

@@ -1,6 +1,5 @@
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Rollout;
 using RedisInfra.Provider.Shared;
@@ -28,7 +27,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
             request.Urn,
             $"keeps the files of {subject}, including the files of former members and the files that were set aside; "
             + "a new deployment with the same name finds them. They are on the NFS server in "
-            + $"{Amounts.Count(folders.Length, "folder")}: {Listing.Names(folders)}. "
+            + $"{Amounts.Count(folders.Length, "folder")}: {NameRanges.List(folders)}. "
             + DestructiveAdvice.DeleteKeptData());
     }
 
@@ -37,7 +36,7 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         var untried = change.Inputs.Spec.TrialsSince(change.OldInputs?.Spec).SelectMany(exports => exports)
             .Select(export => export.LocationOf("")).ToList();
         if (untried.Count > 0)
-            await log.InfoAsync(change.Urn, $"before up creates anything, a test pod tries {Listing.Names(untried)}");
+            await log.InfoAsync(change.Urn, $"before up creates anything, a test pod tries {NameRanges.List(untried)}");
         await ReportUnusedAsync(change);
     }
 
@@ -63,6 +62,6 @@ internal sealed class NfsCheckResource(ProviderEnvironment environment, EngineLo
         return log.InfoAsync(
             change.Urn,
             $"keeps {Amounts.Count(unused.Count, "folder")} that no member uses once this update has succeeded; a new "
-            + $"member with the same name finds the files: {Listing.Names(unused)}");
+            + $"member with the same name finds the files: {NameRanges.List(unused)}");
     }
 }

@@ -5,7 +5,6 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
 using RedisInfra.Provider.Pods;
 using RedisInfra.Provider.Rollout;
@@ -63,7 +62,7 @@ internal sealed class NfsProbe(
                 throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
                 throw new DiagnosticException(NotWritable(findings));
-            return findings.Folders.SelectMany(Listing.Expand);
+            return findings.Folders.SelectMany(NameRanges.Expand);
         }
         catch (KubeException exception)
         {
@@ -147,15 +146,17 @@ internal sealed class NfsProbe(
         var arguments = string.Join(" or ", exports.Select(export => export.Argument));
         var folders = spec.Exports.Where(export => export.IsPerMember)
             .SelectMany(export => export.Folders.Select(export.LocationOf)).ToList();
-        var perMember = folders.Count == 0 ? "" : $" With exportPerMember, these must exist: {Listing.Names(folders)}.";
+        var perMember = folders.Count == 0
+            ? ""
+            : $" With exportPerMember, these must exist: {NameRanges.List(folders)}.";
         return NfsErrors.MountFailed.At(
-            spec.Subject, $"A test pod can't mount:{Listing.Rows(rows, rows.Count)}",
+            spec.Subject, $"A test pod can't mount:{Excerpt.Block(rows)}",
             remedy: $"Correct the server, the path or the mount options in {arguments}, or the export on the NFS "
                 + $"server, and run up again.{perMember}");
     }
 
     private Diagnostic NotWritable(ExportFindings findings) => NfsErrors.NotWritable.At(
-        spec.Subject, $"A test pod can't write to:{Listing.Rows(findings.Faults, findings.FaultCount)}",
+        spec.Subject, $"A test pod can't write to:{Excerpt.Block(findings.Faults, findings.FaultCount)}",
         remedy: $"{NfsErrors.NotWritable.Remedy} Then run up again.");
 
     private Diagnostic Failed(string reason) => NfsErrors.TestPodFailed.At(

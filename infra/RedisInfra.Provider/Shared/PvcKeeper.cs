@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -27,7 +27,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         foreach (var pvc in pvcs)
             await pods.DeletePvcAsync(pvc, cancellationToken);
         await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
-            + $"removes them when their pods are gone: {Listing.Names(pvcs)}");
+            + $"removes them when their pods are gone: {NameRanges.List(pvcs)}");
     }
 
     /// <summary>
@@ -58,14 +58,14 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             {
                 await log.InfoAsync(urn,
                     $"keeps {pvcs.Count} PVC(s) of {whose} with their data, because "
-                    + $"they are declared to outlive it: {Listing.Names(pvcs)}. To list them: "
+                    + $"they are declared to outlive it: {NameRanges.List(pvcs)}. To list them: "
                     + $"kubectl get pvc -n {settings.Namespace} -l {selector}. {DestructiveAdvice.DeleteKeptData()}");
                 return;
             }
             foreach (var pvc in pvcs)
                 await pods.DeletePvcAsync(pvc, cancellationToken);
             await log.InfoAsync(urn,
-                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {Listing.Names(pvcs)}");
+                $"deletes {pvcs.Count} PVC(s) with their data, as declared: {NameRanges.List(pvcs)}");
         }
         catch (Exception exception)
             when (settings.KeepsPvcs && ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))

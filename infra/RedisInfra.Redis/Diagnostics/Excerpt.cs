@@ -24,11 +24,20 @@ public static partial class Excerpt
     }
 
     /// <summary>The first lines, and one line that counts the rest.</summary>
-    public static IEnumerable<string> Lines(IEnumerable<string> lines)
+    /// <param name="lines">All lines, or at least the first of them.</param>
+    /// <param name="count">The number of all lines, if some were already left out.</param>
+    public static IEnumerable<string> Lines(IEnumerable<string> lines, int? count = null)
     {
         var all = lines.ToList();
-        return all.Count <= MaxRows ? all : [.. all[..MaxRows], $"and {Amounts.Count(all.Count - MaxRows)} more"];
+        var shown = all.Take(MaxRows).ToList();
+        var others = (count ?? all.Count) - shown.Count;
+        return others > 0 ? [.. shown, $"and {Amounts.Count(others)} more"] : shown;
     }
+
+    /// <summary>The <see cref="Lines"/> as an indented block between two sentences.</summary>
+    /// <inheritdoc cref="Lines" path="/param"/>
+    public static string Block(IEnumerable<string> lines, int? count = null) =>
+        $"\n{string.Concat(Lines(lines, count).Select(line => $"  {line}\n"))}";
 
     /// <summary>
     /// A text without its numbers, which is equal for texts that say the same about different shards. Hexadecimal codes

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent.Tests.Storage;
 
@@ -26,7 +26,7 @@ public sealed class NfsTrialTests : IDisposable
     [Fact]
     public void Try_ManyFoldersCannotBeWritten_CountsAllAndNamesTen()
     {
-        string[] folders = [.. Listing.Expand("a-{0..107}")];
+        string[] folders = [.. NameRanges.Expand("a-{0..107}")];
         // Unlike permissions, a file in the place of a folder also stops root.
         Array.ForEach(folders, folder => File.WriteAllText($"{Mount}/{folder}", ""));
 

@@ -1,24 +1,24 @@
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Shared;
+using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Tests.Shared;
+namespace RedisInfra.Model.Tests.Diagnostics;
 
-public sealed class ListingTests
+public sealed class NameRangesTests
 {
     [Fact]
-    public void Names_Few_AreListedInTheOrderOfTheirNumbers() =>
-        Assert.Equal("a-2, a-3, a-10", Listing.Names(["a-10", "a-3", "a-2", "a-3"]));
+    public void List_Few_AreListedInTheOrderOfTheirNumbers() =>
+        Assert.Equal("a-2, a-3, a-10", NameRanges.List(["a-10", "a-3", "a-2", "a-3"]));
 
     [Theory]
     [InlineData("nfs-1.example:/export/sessions-alpha-{0..107}")]
     [InlineData("orders-{0..107}-{0..1}")]
     [InlineData("zk-{0..8}, zk-{0..8}-log")]
     [InlineData("a, a-{0..11}, a-13, a-{15..16}")]
-    public void Names_Many_AreRanges(string ranges) =>
-        Assert.Equal(ranges, Listing.Names(ranges.Split(", ").SelectMany(Listing.Expand).Reverse()));
+    public void List_Many_AreRanges(string ranges) =>
+        Assert.Equal(ranges, NameRanges.List(ranges.Split(", ").SelectMany(NameRanges.Expand).Reverse()));
 
     [Fact]
-    public void Ranges_AnyNames_StandForExactlyTheseNames()
+    public void Join_AnyNames_StandForExactlyTheseNames()
     {
         string[] parts = ["0", "1", "2", "3", "10", "01", "log", ""];
         var random = new Random(1);
@@ -27,7 +27,7 @@ public sealed class ListingTests
             var names = Enumerable.Range(0, random.Next(60))
                 .Select(_ => string.Join('-', random.GetItems(parts, random.Next(1, 4)))).ToHashSet();
 
-            Assert.Equal(names.Order(), Listing.Ranges(names).SelectMany(Listing.Expand).Order());
+            Assert.Equal(names.Order(), NameRanges.Join(names).SelectMany(NameRanges.Expand).Order());
         }
     }
 

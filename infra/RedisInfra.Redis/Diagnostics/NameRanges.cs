@@ -1,38 +1,23 @@
 using System.Globalization;
-using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Shared;
+namespace RedisInfra.Redis.Diagnostics;
 
-/// <summary>Keeps lists of folders and volumes readable in deployments with hundreds of members. Pure.</summary>
-public static class Listing
+/// <summary>Keeps lists of hundreds of folders or volumes short, and unlike an excerpt also complete. Pure.</summary>
+public static class NameRanges
 {
-    /// <summary>How many items a message shows one by one.</summary>
-    public const int MaxRows = 10;
-
     private const char Separator = '-';
     private const string RangeMark = "..";
     private const int MaxDigits = 10;
 
-    /// <summary>All names. If there are many, they are written as <see cref="Ranges"/>.</summary>
-    public static string Names(IEnumerable<string> names)
+    /// <summary>All names. If there are many, they are written as ranges.</summary>
+    public static string List(IEnumerable<string> names)
     {
         var sorted = names.Distinct().OrderBy(SortKey, StringComparer.Ordinal).ToList();
-        return string.Join(", ", sorted.Count > MaxRows ? Ranges(sorted) : sorted);
-    }
-
-    /// <summary>A line break, and then a line for each of the first rows, and one that counts the others.</summary>
-    /// <param name="rows">The rows, or at least the first of them.</param>
-    /// <param name="count">The number of all rows.</param>
-    public static string Rows(IEnumerable<string> rows, int count)
-    {
-        var lines = rows.Take(MaxRows).ToList();
-        if (count > lines.Count)
-            lines.Add($"and {Amounts.Count(count - lines.Count)} more");
-        return $"\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
+        return string.Join(", ", sorted.Count > Excerpt.MaxRows ? Join(sorted) : sorted);
     }
 
     /// <summary>Joins names with consecutive numbers, in the notation of shells: "orders-{0..107}-{0..1}".</summary>
-    public static IReadOnlyList<string> Ranges(IEnumerable<string> names)
+    public static IReadOnlyList<string> Join(IEnumerable<string> names)
     {
         var rows = names.Distinct().OrderBy(SortKey, StringComparer.Ordinal)
             .Select(name => name.Split(Separator)).ToList();
@@ -42,7 +27,7 @@ public static class Listing
         return [.. rows.Select(parts => string.Join(Separator, parts))];
     }
 
-    /// <summary>The names that one of the <see cref="Ranges"/> stands for.</summary>
+    /// <summary>The names that a range stands for.</summary>
     public static IEnumerable<string> Expand(string range)
     {
         var start = range.IndexOf('{');
