@@ -35,7 +35,11 @@ internal static class ClusterChecks
     {
         var args = new Preflight.Args { Spec = needs, Kubernetes = scope.Kubernetes };
         if (!scope.IsNested)
+        {
             args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
+            args.Scheduling = scope.Inventory.Scheduling;
+        }
+
         if (scope.AllowDataLoss is { } consent)
             args.AllowDataLoss = consent;
         var preflight = new Preflight(scope.ChildName("preflight"), args, scope.Child());

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Utilities;
 
@@ -62,4 +63,10 @@ internal static class Inputs
     /// <summary>Whether the value is an output of a resource.</summary>
     public static async Task<bool> HasSourceAsync(Input<string> input) =>
         !(await OutputUtilities.GetDependenciesAsync(input.ToOutput()).ConfigureAwait(false)).IsEmpty;
+
+    /// <summary>A shallow copy of arguments.</summary>
+    public static T Copy<T>(T args) where T : ResourceArgs => (T)Clone(args);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
+    private static extern object Clone(object value);
 }

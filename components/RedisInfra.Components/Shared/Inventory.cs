@@ -25,12 +25,20 @@ internal sealed class Inventory
     private readonly List<ResourceTransformationArgs> _children = [];
     private readonly List<DeclaredObject> _providerObjects = [];
     private readonly Dictionary<string, int> _sizes = [];
+    private readonly Dictionary<PodSpecArgs, Placement> _placements = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
 
-    private Inventory() => Declaration = Output.Create(ReadAsync());
+    private Inventory()
+    {
+        Declaration = Output.Create(ReadAsync());
+        Scheduling = Output.Create(ReadSchedulingAsync());
+    }
 
     /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
     public Output<Declaration> Declaration { get; }
+
+    /// <summary>What the workloads ask of the scheduler. The value arrives after <see cref="Complete"/>.</summary>
+    public Output<ImmutableArray<SchedulingArgs>> Scheduling { get; }
 
     /// <summary>Which pods stand in for each other. It is set with the preflight.</summary>
     public Redundancy? Redundancy { get; set; }
@@ -49,6 +57,9 @@ internal sealed class Inventory
 
     /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>
     public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
+
+    /// <summary>Sets the spread rules of a pod. Its spec gets some from the preflight, so they aren't read.</summary>
+    public void SetPlacement(PodSpecArgs pod, Placement placement) => _placements[pod] = placement;
 
     /// <summary>Says that all children are declared.</summary>
     public void Complete(Output<string> @namespace) => _ = CompleteAsync(@namespace);
@@ -84,6 +95,37 @@ internal sealed class Inventory
 
         var sorted = objects.OrderBy(declared => $"{declared}", StringComparer.Ordinal);
         return new Declaration([.. sorted]) { Redundancy = Redundancy };
+    }
+
+    private async Task<ImmutableArray<SchedulingArgs>> ReadSchedulingAsync()
+    {
+        await _namespace.Task.ConfigureAwait(false);
+        var workloads = new List<SchedulingArgs>();
+        foreach (var child in _children)
+        {
+            var podSpec = child.Args switch
+            {
+                StatefulSetArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
+                DeploymentArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
+                _ => null,
+            };
+            if (podSpec is null || await Inputs.KnownAsync<PodSpecArgs>(podSpec).ConfigureAwait(false) is not { } pod)
+                continue;
+
+            var surges = child.Args is DeploymentArgs { Spec: { } deployment }
+                ? deployment.Apply(known => Surges(known.Strategy))
+                : Output.Create(false);
+            foreach (var id in await IdsOfAsync(child).ConfigureAwait(false))
+                workloads.Add(new(id.Name, pod, _placements.GetValueOrDefault(pod)) { Surges = surges });
+        }
+
+        return [.. workloads];
+
+        static Output<PodSpecArgs> PodOf(Input<PodTemplateSpecArgs> template) => template.Apply(known => known.Spec!);
+
+        static Output<bool> Surges(Input<DeploymentStrategyArgs>? strategy) => strategy is null
+            ? Output.Create(true)
+            : strategy.Apply(known => Inputs.Text(known.Type)).Apply(type => type != "Recreate");
     }
 
     /// <summary>An object whose name isn't known yet doesn't exist yet either.</summary>

@@ -27,6 +27,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     private readonly UnreadyPods _unready = new(environment, log);
     private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly SupplyCheck _supply = new(environment, log);
+    private readonly RoomCheck _room = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
     /// <summary>
@@ -53,8 +54,10 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             bag = await SetsWithAbsentPods.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = FormerSets.Add(request.OldInputs, bag);
+            await _room.WarnAsync(request.Urn, bag, cancellationToken);
         }
 
+        bag = bag.Remove(RoomCheck.InputName);
         if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
 

@@ -125,7 +125,7 @@ public sealed class RefusalTests(LabNamespace place) : IClassFixture<LabNamespac
     [LabFact]
     public async Task Preview_NothingIsLacking_NothingIsSaid()
     {
-        using var stack = new StackFolder(place.Name, "shards: 3");
+        using var stack = new StackFolder(place.Name, "shards: 3, resources: { cpu: 20m, memory: 128Mi }");
         var before = await ObjectsAsync();
 
         var (exit, output) = await stack.RunAsync("preview");

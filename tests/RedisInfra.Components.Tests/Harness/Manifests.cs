@@ -55,10 +55,15 @@ internal sealed partial class Manifests(params string[] passwords)
             .ToList();
     }
 
-    /// <summary>The declaration of the Preflight is left out, because the HealthCheck has the same one.</summary>
+    /// <summary>
+    /// Two inputs of the Preflight are left out: the HealthCheck has the same declaration, and the scheduling repeats
+    /// parts of the workloads.
+    /// </summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
         Digest().Replace(
-            ManifestYaml.WriteCompact(request.Inputs.Remove("declaration"), script => s_scripts[script]), "(digest)"),
+            ManifestYaml.WriteCompact(
+                request.Inputs.RemoveRange(["declaration", "scheduling"]), script => s_scripts[script]),
+            "(digest)"),
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
 
     /// <summary>They change with every script, and would show that again in all variants.</summary>

@@ -1,0 +1,4 @@
+namespace RedisInfra.Model.Preflight;
+
+/// <summary>A pod that takes room on a node.</summary>
+public sealed record PodOnNode(string Node, Room Requests);
