@@ -1,13 +1,25 @@
-# Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use.
-# A production unit has 108 shards: change the one number. See docs/reference/twemproxy.md.
-#   cp examples/stacks/Pulumi.twemproxy-on-nfs.yaml .
-#   ./redisinfra up --stack twemproxy-on-nfs
+# Single Redis servers on one NFS export, a folder each, behind two proxies that any client may use. A production unit
+# has 108 shards: change the one number. See docs/reference/twemproxy.md.
+#
+# It runs on the lab as it is. To create it and to remove it, run these commands in the root of the clone:
+#   ./redisinfra up --cwd examples/stacks --stack twemproxy-on-nfs --yes
+#   ./redisinfra destroy --cwd examples/stacks --stack twemproxy-on-nfs --yes
+#
+# In another Kubernetes cluster (see docs/reference/example-stacks.md):
+# - Replace 10.250.0.2, the lab's NFS server, with your server, and export /export/redis to the nodes. User 999 must be
+#   able to write to it:
+#     mkdir -p /export/redis && chown 999:999 /export/redis
+# - Only the lab has the image in proxy.image. Build infra/images/twemproxy/Dockerfile, push the image to your registry,
+#   and name it there.
+# - up creates the namespace "twemproxy-on-nfs". If you may not create namespaces, name an existing namespace, and
+#   remove createNamespace.
 config:
   redis-infra:redis:
     sessions:
       topology: twemproxy
-      # Made of infra/images/twemproxy/Dockerfile; in the lab, docker.io/lab/twemproxy:0.5-debian12.
-      proxy: { replicas: 2, image: registry.example/twemproxy:0.5.0-debian12, resources: { cpu: 50m, memory: 64Mi } }
+      namespace: twemproxy-on-nfs
+      createNamespace: true
+      proxy: { replicas: 2, image: docker.io/lab/twemproxy:0.5-debian12, resources: { cpu: 50m, memory: 64Mi } }
       pools:
         alpha:
           port: 22121
@@ -16,5 +28,5 @@ config:
           hashTag: "{}"
           distribution: ketama
           timeout: 400ms
-          storage: { nfs: { server: nfs.example, path: /export/redis, size: 2Gi } }
+          storage: { nfs: { server: 10.250.0.2, path: /export/redis, size: 2Gi } }
           resources: { cpu: 50m, memory: 256Mi }

@@ -114,6 +114,8 @@ start_controllers() {
 start_nfs() {
   mkdir -p nfs/export nfs/state
   chmod 777 nfs/export
+  # The folders of examples/stacks, for the user of the pods. cluster-on-nfs has enough of them for a fourth shard.
+  install -d -o 999 -g 999 nfs/export/{redis,zookeeper} nfs/export/redis/orders-{0,1,2,3}-{0,1}
   start_in_hub rpcbind rpcbind -f -h $HUB_IP
   wait_for 30 rpcbind listens $HUB_IP 111
   start_in_hub ganesha ganesha.nfsd -F -f etc/ganesha.conf -L "$L/log/ganesha-server.log" \

@@ -151,7 +151,7 @@ public sealed class StackFileTests
         var args = await Stack.ScenarioAsync<RedisClusterArgs>("cluster-on-nfs");
 
         Assert.Equal(
-            (3, 1, RedisWorkload.Single, RedisSpread.Preferred),
+            (3, 1, RedisWorkload.PerShard, RedisSpread.Preferred),
             (args.Shards, args.ReplicasPerShard, args.Workload, args.Spread));
         Assert.True(Assert.IsType<RedisStorage.Nfs>(args.Storage).ExportPerMember);
         Assert.Equal(AofSync.EverySecond, args.Persistence.AppendOnly);

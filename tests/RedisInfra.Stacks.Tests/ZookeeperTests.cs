@@ -42,7 +42,7 @@ public sealed class ZookeeperTests
         Assert.Equal(3, args.Servers);
         Assert.IsType<RedisStorage.Nfs>(args.Storage);
         Assert.Equal(RedisServiceType.NodePort, args.ServerServices);
-        Assert.Equal([32181, 32182, 32183], args.ServerNodePorts);
+        Assert.Equal([30081, 30082, 30083], args.ServerNodePorts);
     }
 
     private static Task<ZookeeperEnsembleArgs> Args(string redis) => Stack.ArgsAsync<ZookeeperEnsembleArgs>(redis);

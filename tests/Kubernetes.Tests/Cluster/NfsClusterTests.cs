@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace Kubernetes.Tests.Cluster;
 
-/// <summary>The example cluster-on-nfs: a Redis Cluster on static NFS volumes, one for each pod.</summary>
+/// <summary>
+/// The example cluster-on-nfs, with the original's single StatefulSet: a Redis Cluster on static NFS volumes, one for
+/// each pod.
+/// </summary>
 public sealed class NfsClusterTests : ProjectFixture
 {
     private const int Keys = 100;

@@ -115,11 +115,12 @@ internal sealed partial class CliProject : IAsyncDisposable
             {lines.Replace("\n", "\n    ")}
         """ + "\n");
 
-    /// <summary>Writes a scenario's stack file as it is, but small, and changed as a test wants.</summary>
+    /// <summary>Writes a scenario's stack file as it is, but small, in this namespace, and with changes.</summary>
     public void WriteScenario(string id, params (string Text, string Other)[] changes)
     {
         var file = Path.Combine(ExampleFolder(), $"Pulumi.{id}.yaml");
         var text = SizeOfClaims().Replace(File.ReadAllText(file), "size: 100Mi");
+        text = OwnNamespace().Replace(text, "");
         foreach (var (old, other) in changes.Append(("cpu: 50m, memory: 256Mi", "cpu: 20m, memory: 128Mi")))
         {
             Assert.Contains(old, text, StringComparison.Ordinal);
@@ -234,6 +235,9 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     [GeneratedRegex("topology: (?:cluster|sentinel|twemproxy|zookeeper),")]
     private static partial Regex FlowWithSeveralPods();
+
+    [GeneratedRegex(@"^ +(?:namespace|createNamespace): .*\n", RegexOptions.Multiline)]
+    private static partial Regex OwnNamespace();
 
     [GeneratedRegex(@"size: \d+Gi")]
     private static partial Regex SizeOfClaims();

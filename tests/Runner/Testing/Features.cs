@@ -32,7 +32,7 @@ internal static class Features
         new("engine", "the command line, the Pulumi engine and its stand-ins",
             ["Engine", "Deploy", "Provider", "RedisInfra.Cli", "stacks", "stand-ins"]),
         new("packages", "the release, the examples, and other languages",
-            ["Packages", "Construction", "Languages", "examples"]),
+            ["Packages", "Construction", "Languages", "Examples", "examples"]),
         new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
             ["Api", "Infrastructure", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
     ];
