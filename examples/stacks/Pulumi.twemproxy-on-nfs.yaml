@@ -19,7 +19,7 @@ config:
       topology: twemproxy
       namespace: twemproxy-on-nfs
       createNamespace: true
-      proxy: { replicas: 2, image: docker.io/lab/twemproxy:0.5-debian12, resources: { cpu: 50m, memory: 64Mi } }
+      proxy: { replicas: 2, image: docker.io/lab/twemproxy:0.5-debian12, resources: { cpu: 50m, memory: 256Mi } }
       pools:
         alpha:
           port: 22121
