@@ -12,8 +12,7 @@ internal static class NfsExport
     /// <summary>Declares the volume and its PVC. When both are deleted, the files stay on the server.</summary>
     public static IReadOnlyList<Resource> Create(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
     {
-        // PersistentVolumes have no namespace, so the component's namespace is part of their names.
-        var name = scope.Namespace.Apply(ns => $"{ns}-{pair.Volume}");
+        var name = VolumeName(scope, nfs, pair);
         var volume = new PersistentVolume(
             scope.ChildName(pair.VolumeRole),
             new PersistentVolumeArgs
@@ -24,9 +23,7 @@ internal static class NfsExport
             scope.Child());
         // With an empty class, the provisioner of the default class ignores the PVC.
         var spec = VolumeBuilder.PvcSpec(AccessMode, nfs.Size, "");
-        // A volume with another server or path is replaced, and Kubernetes only deletes it after its PVC. Pulumi
-        // replaces the PVC, too, and deletes it first, if an input of the PVC depends on the volume.
-        spec.VolumeName = Output.Tuple(name, volume.Urn).Apply(values => values.Item1);
+        spec.VolumeName = name;
         var options = scope.Child(volume);
         // The size of a bound PVC without a class can't change. Only the volume shows the new size; NFS doesn't
         // enforce it.
@@ -58,6 +55,20 @@ internal static class NfsExport
         Location(nfs).Apply(export => Below(export, member));
 
     private const string AccessMode = "ReadWriteMany";
+    private const int DigestLength = 8;
+
+    /// <summary>
+    /// PersistentVolumes have no namespace, so the component's namespace is part of their names. A volume on another
+    /// export gets another name, so Pulumi replaces the PVC, too, and deletes the old volume last. With the same name,
+    /// Pulumi would delete the volume first, and wait forever, because Kubernetes keeps a volume that has a PVC.
+    /// </summary>
+    private static Output<string> VolumeName(ComponentScope scope, RedisStorage.Nfs nfs, NfsPair pair)
+    {
+        var location = nfs.ExportPerMember && pair.Member is { } member ? Location(nfs, member) : Location(nfs);
+        return Output.Format($"{scope.Namespace}-{pair.Volume}-{location.Apply(Digest)}");
+
+        static string Digest(string location) => Naming.Digest(location, DigestLength);
+    }
 
     private static string Below(string path, string folder) => $"{path.TrimEnd('/')}/{folder}";
 

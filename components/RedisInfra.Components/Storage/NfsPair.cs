@@ -3,7 +3,7 @@ namespace RedisInfra.Components;
 /// <summary>The names of a static volume and of its PVC.</summary>
 /// <param name="VolumeRole">The role of the volume's resource among the component's children.</param>
 /// <param name="PvcRole">The role of the PVC's resource.</param>
-/// <param name="Volume">The volume's name without the namespace, which is put in front of it.</param>
+/// <param name="Volume">The volume's name without the namespace and the digest of the export.</param>
 /// <param name="Pvc">The PVC's name.</param>
 /// <param name="VolumeLabels">The labels of the volume.</param>
 /// <param name="PvcLabels">The labels of the PVC.</param>

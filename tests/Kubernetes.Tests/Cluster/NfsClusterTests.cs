@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 
 namespace Kubernetes.Tests.Cluster;
 
@@ -17,12 +16,11 @@ public sealed class NfsClusterTests : ProjectFixture
 
     private string Export => Path.Combine(Lab.NfsExport, _folder);
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        var volumes = Enumerable.Range(0, 8).Select(Volume);
-        await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
         if (Directory.Exists(Export))
             Directory.Delete(Export, recursive: true);
+        return Task.CompletedTask;
     }
 
     [LabFact]
@@ -57,11 +55,9 @@ public sealed class NfsClusterTests : ProjectFixture
         (await Project.RunAsync("destroy", "--yes")).Succeeded().Says(
             $"10.250.0.2:/export/{_folder}/orders-0", $"10.250.0.2:/export/{_folder}/orders-7");
         Assert.Empty(await Project.ObjectsAsync());
-        Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", Volume(0))).Exit);
+        Assert.Empty(await Project.NfsVolumesAsync());
         Assert.True(File.Exists(Path.Combine(Export, "orders-0", "nodes.conf")), "the files stay on the server");
     }
-
-    private string Volume(int number) => $"{Project.Namespace}-orders-{number}";
 
     /// <summary>As an administrator makes them at the server: nobody else may read them.</summary>
     private void MakeFolders(int from, int to)
@@ -90,19 +86,20 @@ public sealed class NfsClusterTests : ProjectFixture
     /// <summary>Each pod's claim is bound to the volume that is its own, and no volume is left over.</summary>
     private async Task HaveTheirVolumesAsync(int members)
     {
-        var claims = JsonNode.Parse(await Project.KubectlAsync("get", "pvc", "-o", "json"))!["items"]!.AsArray();
+        var pvcs = await Project.ListAsync("PersistentVolumeClaim");
+        List<(string Pvc, string Path)> bound = [];
+        foreach (var pvc in pvcs)
+        {
+            Assert.Equal("Bound", (string?)pvc["status"]!["phase"]);
+            var path = await Lab.KubectlAsync(
+                "get", "pv", (string)pvc["spec"]!["volumeName"]!, "-o", "jsonpath={.spec.nfs.path}");
+            bound.Add(((string)pvc["metadata"]!["name"]!, path));
+        }
+
         Assert.Equal(
-            Enumerable.Range(0, members).Select(i => ($"data-orders-{i}", Volume(i), "Bound")),
-            claims.Select(c => (
-                (string)c!["metadata"]!["name"]!, (string)c["spec"]!["volumeName"]!, (string)c["status"]!["phase"]!))
-                .Order());
-        var volumes = JsonNode.Parse(await Lab.KubectlAsync("get", "pv", "-o", "json"))!["items"]!.AsArray();
-        Assert.Equal(
-            Enumerable.Range(0, members).Select(i => (Volume(i), $"/export/{_folder}/orders-{i}", $"data-orders-{i}")),
-            volumes.Where(v => ((string)v!["metadata"]!["name"]!).StartsWith(
-                $"{Project.Namespace}-", StringComparison.Ordinal)).Select(v => (
-                (string)v!["metadata"]!["name"]!, (string)v["spec"]!["nfs"]!["path"]!,
-                (string)v["spec"]!["claimRef"]!["name"]!)).Order());
+            Enumerable.Range(0, members).Select(i => ($"data-orders-{i}", $"/export/{_folder}/orders-{i}")),
+            bound.Order());
+        Assert.Equal(members, (await Project.NfsVolumesAsync()).Length);
     }
 
     /// <summary>A node's id is in its files: every pod has its own again, at another address.</summary>

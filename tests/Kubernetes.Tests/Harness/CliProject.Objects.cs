@@ -16,6 +16,9 @@ internal sealed partial class CliProject
 
     public Task ApplyAsync(string manifest) => _namespace.ApplyAsync(manifest);
 
+    /// <inheritdoc cref="LabNamespace.NfsVolumesAsync"/>
+    public Task<string[]> NfsVolumesAsync() => _namespace.NfsVolumesAsync();
+
     /// <summary>Runs a script in the container of a Redis server.</summary>
     public Task<string> ShellAsync(string pod, string script) =>
         KubectlAsync("exec", pod, "-c", "redis", "--", "sh", "-c", script);

@@ -41,7 +41,16 @@ public sealed class LabNamespace : IAsyncLifetime
             await Lab.TryKubectlAsync(
                 "-n", Name, "delete", "statefulset,deployment,job,pod", "--all", "--grace-period=0", "--force");
             await Lab.TryKubectlAsync("delete", "namespace", Name, "--wait=false");
+            if (await NfsVolumesAsync() is [_, ..] volumes)
+                await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
         }
+    }
+
+    /// <summary>The PersistentVolumes that deployments have declared. Their names begin with the namespace.</summary>
+    public async Task<string[]> NfsVolumesAsync()
+    {
+        var names = await Lab.KubectlAsync("get", "pv", "-o", "jsonpath={.items[*].metadata.name}");
+        return [.. names.Split(' ').Where(name => name.StartsWith($"{Name}-", StringComparison.Ordinal))];
     }
 
     /// <summary>Applies the objects of a YAML text in this namespace.</summary>

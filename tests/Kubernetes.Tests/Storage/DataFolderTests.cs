@@ -41,9 +41,7 @@ public sealed class DataFolderTests
         }
         finally
         {
-            var volumes = new[] { first, twin }.Select(project => $"{project.Namespace}-{name}-data");
             await twin.RunAsync("destroy", "--yes", "--skip-preview");
-            await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
             var folder = Path.Combine(Lab.NfsExport, $"{name}-0");
             if (Directory.Exists(folder))
                 Directory.Delete(folder, recursive: true);

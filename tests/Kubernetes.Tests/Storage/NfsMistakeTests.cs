@@ -16,11 +16,10 @@ public sealed class NfsMistakeTests : ProjectFixture
             "label", "--overwrite", "namespace", Project.Namespace, "pod-security.kubernetes.io/enforce=restricted");
     }
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        foreach (var volume in await VolumesAsync())
-            await Lab.TryKubectlAsync("delete", volume, "--wait=false");
         Directory.Delete(Export, recursive: true);
+        return Task.CompletedTask;
     }
 
     [LabFact]
@@ -55,7 +54,7 @@ public sealed class NfsMistakeTests : ProjectFixture
             Declare(storage);
             (await Project.UpAsync()).Failed(says);
             Assert.Empty(await Project.ObjectsAsync());
-            Assert.Empty(await VolumesAsync());
+            Assert.Empty(await Project.NfsVolumesAsync());
         }
     }
 
@@ -102,7 +101,7 @@ public sealed class NfsMistakeTests : ProjectFixture
         (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
 
         await Project.WaitUntilOnlyAsync();
-        Assert.Empty(await VolumesAsync());
+        Assert.Empty(await Project.NfsVolumesAsync());
     }
 
     [LabFact]
@@ -133,11 +132,5 @@ public sealed class NfsMistakeTests : ProjectFixture
         var folder = Directory.CreateDirectory(Path.Combine(Export, name));
         folder.UnixFileMode = WritableByAll;
         return folder.FullName;
-    }
-
-    private async Task<string[]> VolumesAsync()
-    {
-        var names = (await Lab.KubectlAsync("get", "pv", "-o", "name")).Split('\n');
-        return [.. names.Where(name => name.Contains($"/{Project.Namespace}-", StringComparison.Ordinal))];
     }
 }

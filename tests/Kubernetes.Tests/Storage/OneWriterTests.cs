@@ -46,10 +46,10 @@ public sealed class OneWriterTests : ProjectFixture
         }
     }
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        await Lab.TryKubectlAsync("delete", "pv", $"{Project.Namespace}-on-nfs-data", "--wait=false");
         Directory.Delete(Export, recursive: true);
+        return Task.CompletedTask;
     }
 
     protected override Task SetUpAsync()

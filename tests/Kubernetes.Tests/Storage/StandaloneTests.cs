@@ -27,19 +27,16 @@ public sealed class StandaloneTests : ProjectFixture
 
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Empty(await Project.ObjectsAsync());
+        Assert.Empty(await Project.NfsVolumesAsync());
         foreach (var server in _servers)
-        {
-            Assert.NotEqual(0, (await Lab.TryKubectlAsync("get", "pv", VolumeName(server))).Exit);
             Assert.True(Directory.Exists(Path.Combine(server.Folder, "appendonlydir")), "the files stay on the server");
-        }
     }
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        await Lab.TryKubectlAsync(
-            ["delete", "pv", .. _servers.Select(VolumeName), "--wait=false", "--ignore-not-found"]);
         foreach (var folder in _servers.Select(server => server.Folder).Where(Directory.Exists))
             Directory.Delete(folder, recursive: true);
+        return Task.CompletedTask;
     }
 
     private void Declare(string memory) => Project.WriteDeployments(_servers.Select(server => (server.Name, $$"""
@@ -63,7 +60,7 @@ public sealed class StandaloneTests : ProjectFixture
         Assert.Equal(10800, (int)service["sessionAffinityConfig"]!["clientIP"]!["timeoutSeconds"]!);
         var pvc = (await Project.GetAsync("PersistentVolumeClaim", $"{server.Name}-data"))!;
         Assert.Equal("Bound", (string?)pvc["status"]!["phase"]);
-        Assert.Equal(VolumeName(server), (string?)pvc["spec"]!["volumeName"]);
+        Assert.StartsWith($"{Project.Namespace}-{server.Name}-data-", (string?)pvc["spec"]!["volumeName"]);
     }
 
     private async Task KeepsKeysWhenItsPodIsDeletedAsync(Server server)
@@ -88,8 +85,6 @@ public sealed class StandaloneTests : ProjectFixture
         foreach (var prefix in prefixes)
             await client.HasAllAsync(prefix, Keys);
     }
-
-    private string VolumeName(Server server) => $"{Project.Namespace}-{server.Name}-data";
 
     private sealed record Server(string Workload)
     {

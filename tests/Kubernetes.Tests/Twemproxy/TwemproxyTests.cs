@@ -29,12 +29,11 @@ public sealed class TwemproxyTests : ProjectFixture
                 resources: { cpu: 20m, memory: 64Mi }
             """);
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        var volume = $"{Project.Namespace}-{_name}-alpha-data";
-        await Lab.TryKubectlAsync("delete", "pv", volume, "--wait=false");
         foreach (var folder in Directory.GetDirectories(Lab.NfsExport, $"{_name}-*"))
             Directory.Delete(folder, recursive: true);
+        return Task.CompletedTask;
     }
 
     [LabFact]

@@ -34,12 +34,11 @@ public abstract class NfsEnsemble : ProjectFixture
         return Task.CompletedTask;
     }
 
-    protected override async Task CleanUpAsync()
+    protected override Task CleanUpAsync()
     {
-        var volumes = AllPods.Append($"{Name}-log").Select(name => $"{Project.Namespace}-{name}");
-        await Lab.TryKubectlAsync(["delete", "pv", .. volumes, "--wait=false", "--ignore-not-found"]);
         foreach (var folder in Directory.GetDirectories(Export, $"{Name}-*"))
             Directory.Delete(folder, recursive: true);
+        return Task.CompletedTask;
     }
 
     protected string Pod(int ordinal) => $"{Name}-{ordinal}";

@@ -36,7 +36,7 @@ public sealed class DeclaredObjectsTests
         { "a-0", () => Both(() => Cluster("a"), () => Standalone("a-0")) },
         { "kv-alpha-0", () => Both(() => Pool("kv"), () => Standalone("kv-alpha-0")) },
         // Volumes have no namespace, so their names hold it.
-        { "b-c-d-data", () => Both(() => Standalone("c-d", "b"), () => Standalone("d", "b-c")) },
+        { "b-c-d-data-4434388b", () => Both(() => Standalone("c-d", "b"), () => Standalone("d", "b-c")) },
         // So have the objects of monitoring in a namespace of others.
         { "b-c-d", () => Both(() => Watched("c-d", "b"), () => Watched("d", "b-c")) },
     };

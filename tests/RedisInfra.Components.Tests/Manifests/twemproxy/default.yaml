@@ -285,6 +285,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
+maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main
@@ -438,8 +439,8 @@ files:
 
     # Memory: the parts of the limit of 512Mi.
     maxmemory 188543951
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
+    maxmemory-clients 107374182
+    client-output-buffer-limit normal 107374182 0 0 replica 53687091 0 0 pubsub 107374182 0 0
     proto-max-bulk-len 188543951
     repl-backlog-size 16777216
 
@@ -752,12 +753,14 @@ spec:
 ---
 # Topology cache-main-topology
 kind: twemproxy
+changeId: 0123abcd
 domain: default.svc.cluster.local
 kubernetes:
   namespace: default
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
+maxMemory: 188543951
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main
