@@ -16,6 +16,10 @@ internal sealed class NfsCheck(string name, NfsCheck.Args args, CustomResourceOp
     [Output("folders")]
     public Output<ImmutableArray<string>> Folders { get; private set; } = null!;
 
+    /// <summary>The folders in which a test pod has found the files of somebody else.</summary>
+    [Output("foreignFolders")]
+    public Output<ImmutableArray<string>> ForeignFolders { get; private set; } = null!;
+
     /// <summary>The inputs.</summary>
     internal sealed class Args(Input<NfsCheckSpec> spec) : SpecArgs<NfsCheckSpec>(spec)
     {

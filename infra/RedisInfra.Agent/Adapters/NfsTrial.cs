@@ -13,7 +13,7 @@ internal static class NfsTrial
     private const string TerminationLog = "/dev/termination-log";
 
     /// <summary>The most characters of each list in the findings, so that they fit a termination message.</summary>
-    private const int MaxListLength = 3000;
+    private const int MaxListLength = 1800;
 
     /// <param name="json">An <see cref="ExportTrial"/>.</param>
     /// <returns>The exit code. It is 0 with any findings, so that they can't be mistaken for a crash.</returns>
@@ -29,7 +29,8 @@ internal static class NfsTrial
     public static ExportFindings Try(ExportTrial trial, string root)
     {
         List<string> faults = [];
-        List<string> found = [];
+        List<string> own = [];
+        List<string> foreign = [];
         foreach (var (index, export) in trial.Exports.Index())
         {
             var mount = root + ExportTrial.MountOf(index);
@@ -41,13 +42,23 @@ internal static class NfsTrial
                     faults.Add($"{export.LocationOf(folder)}: {reason}");
             }
 
-            if (export.Folders.Length > 0)
-                found.AddRange(FindOwnFolders(trial, export, mount).Select(export.LocationOf));
+            if (export.Folders.IsEmpty)
+                continue;
+            foreach (var (folder, record) in FindUsedFolders(mount, trial.Owner.Deployment))
+            {
+                if (record?.Owner == trial.Owner)
+                    own.AddRange(FoldersKnownTo(record, folder, export).Select(export.LocationOf));
+                else
+                    foreign.Add(export.LocationOf(folder));
+            }
         }
 
-        return faults.Count > 0
-            ? new(Fitting(faults.Take(Excerpt.MaxRows)), faults.Count, Folders: [])
-            : new(Faults: [], FaultCount: 0, Fitting(NameRanges.Join(found)));
+        if (faults.Count > 0)
+            return new(Fitting(faults.Take(Excerpt.MaxRows)), faults.Count, Folders: []);
+        return new(Faults: [], FaultCount: 0, Fitting(NameRanges.Join(own)))
+        {
+            ForeignFolders = Fitting(NameRanges.Join(foreign)),
+        };
     }
 
     private static string? WhyNotWritable(string folder)
@@ -68,24 +79,29 @@ internal static class NfsTrial
         }
     }
 
-    private static IEnumerable<string> FindOwnFolders(ExportTrial trial, DeclaredExport export, string mount)
+    /// <summary>The folders that may be meant for members and aren't empty, each with its owner's record.</summary>
+    private static IEnumerable<(string Folder, FolderRecord? Record)> FindUsedFolders(string mount, string deployment)
     {
-        foreach (var path in ReadOrNull(() => Directory.GetDirectories(mount, $"{trial.Deployment}*")) ?? [])
+        foreach (var path in ReadOrNull(() => Directory.GetDirectories(mount, $"{deployment}*")) ?? [])
         {
+            if (ReadOrNull(() => Directory.GetFileSystemEntries(path)) is [])
+                continue;
             var record = ReadOrNull(() => JsonSerializer.Deserialize(
                 File.ReadAllText($"{path}/.redisinfra/owner.json"), FolderJson.Default.FolderRecord));
-            if (record?.Owner.Namespace != trial.Namespace || record.Owner.Deployment != trial.Deployment)
-                continue;
-
-            var folder = Path.GetFileName(path);
-            yield return folder;
-            if (!export.IsPerMember || !folder.StartsWith(record.Member, StringComparison.Ordinal))
-                continue;
-
-            // The folders of members that aren't declared aren't mounted, so only the record tells of them.
-            foreach (var member in record.Members ?? [])
-                yield return member + folder[record.Member.Length..];
+            yield return (Path.GetFileName(path), record);
         }
+    }
+
+    /// <summary>
+    /// With an export for each member, the folders of members that aren't declared aren't mounted, so only the record
+    /// tells of them.
+    /// </summary>
+    private static IEnumerable<string> FoldersKnownTo(FolderRecord record, string folder, DeclaredExport export)
+    {
+        if (!export.IsPerMember || !folder.StartsWith(record.Member, StringComparison.Ordinal))
+            return [folder];
+        var suffix = folder[record.Member.Length..];
+        return [folder, .. (record.Members ?? []).Select(member => member + suffix)];
     }
 
     /// <summary>An export may also have the folders of other users, which can't be read.</summary>

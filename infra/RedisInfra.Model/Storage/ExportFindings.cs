@@ -9,4 +9,8 @@ namespace RedisInfra.Model.Storage;
 /// <param name="Folders">
 /// The locations of the folders that the deployment already has on the exports, as ranges: "nfs:/x/a-{0..9}".
 /// </param>
-public sealed record ExportFindings(IReadOnlyList<string> Faults, int FaultCount, IReadOnlyList<string> Folders);
+public sealed record ExportFindings(IReadOnlyList<string> Faults, int FaultCount, IReadOnlyList<string> Folders)
+{
+    /// <summary>The folders with the names of its members that have the files of somebody else, as ranges.</summary>
+    public IReadOnlyList<string> ForeignFolders { get; init; } = [];
+}

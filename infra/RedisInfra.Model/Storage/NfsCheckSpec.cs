@@ -13,6 +13,15 @@ public sealed record NfsCheckSpec(string Subject, ImmutableArray<DeclaredExport>
     /// <summary>The folders of all members: "server:/path/folder".</summary>
     public IEnumerable<string> Locations => Exports.SelectMany(export => export.Folders.Select(export.LocationOf));
 
+    /// <summary>
+    /// The folders on the exports that this declaration corrects. An export can only be corrected while no server has
+    /// used it, so the deployment has no files in these folders.
+    /// </summary>
+    /// <param name="old">The previous declaration; null if there was none.</param>
+    public IEnumerable<string> CorrectedSince(NfsCheckSpec? old) => (old?.Exports ?? [])
+        .Where(was => Exports.Any(now => now.Argument == was.Argument && now.LocationOf("") != was.LocationOf("")))
+        .SelectMany(was => was.Folders.Select(was.LocationOf));
+
     /// <summary>The exports for each test pod. Exports that were tried before are left out.</summary>
     /// <param name="tried">The declaration of the last check that has passed; null if there was none.</param>
     public IReadOnlyList<IReadOnlyList<DeclaredExport>> TrialsSince(NfsCheckSpec? tried)

@@ -38,16 +38,16 @@ internal sealed class NfsProbe(
     private ContentSecret Program =>
         new(settings.Namespace, $"{settings.Deployment}-{PodLayout.NfsCheckCommand}", Labels, AgentProgram.Files);
 
-    /// <returns>The locations of the folders that the deployment already has on these exports.</returns>
+    /// <returns>The findings, which have no faults.</returns>
     /// <exception cref="DiagnosticException">An export can't be used, or the pod can't run.</exception>
-    public async Task<IEnumerable<string>> TryAsync(
+    public async Task<ExportFindings> TryAsync(
         DeclaredPod template, IReadOnlyList<DeclaredExport> exports, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
         await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
         // With new names, neither the events nor the terminating objects of an earlier run get in the way.
         var name = $"{Program.Name}-{$"{Guid.NewGuid():N}"[..IdLength]}";
-        var trial = new ExportTrial(settings.Namespace, settings.Deployment ?? "", exports);
+        var trial = new ExportTrial(await environment.ReadOwnerAsync(settings, cancellationToken), exports);
         var probe = NfsProbeObjects.Create(template, name, Labels, trial);
         try
         {
@@ -62,7 +62,7 @@ internal sealed class NfsProbe(
                 throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
                 throw new DiagnosticException(NotWritable(findings));
-            return findings.Folders.SelectMany(NameRanges.Expand);
+            return findings;
         }
         catch (KubeException exception)
         {

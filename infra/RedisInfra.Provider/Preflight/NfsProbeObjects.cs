@@ -22,7 +22,7 @@ internal sealed record NfsProbeObjects(IReadOnlyList<JsonObject> Volumes, JsonOb
     public static NfsProbeObjects Create(
         DeclaredPod template, string name, IReadOnlyDictionary<string, string> labels, ExportTrial trial)
     {
-        var pod = template.AsPod(trial.Namespace, name);
+        var pod = template.AsPod(trial.Owner.Namespace, name);
         DeclaredPod.MakeShortLived(pod, $"{template.Labels["app.kubernetes.io/instance"]}", PodLayout.NfsCheckCommand);
         foreach (var (key, value) in labels)
             pod["metadata"]!["labels"]![key] = value;
@@ -40,7 +40,8 @@ internal sealed record NfsProbeObjects(IReadOnlyList<JsonObject> Volumes, JsonOb
             foreach (var folder in export.IsPerMember ? export.Folders : [""])
             {
                 var mount = $"export-{pvcs.Count}";
-                var pvc = new KubeObjectRef("v1", "PersistentVolumeClaim", trial.Namespace, $"{name}-{pvcs.Count}", "");
+                var pvc = new KubeObjectRef(
+                    "v1", "PersistentVolumeClaim", trial.Owner.Namespace, $"{name}-{pvcs.Count}", "");
                 volumes.Add(Volume(pvc, labels, export, folder));
                 pvcs.Add(pvc.With(JsonSerializer.SerializeToNode(labels)!, "spec", PvcSpec(pvc, export)));
                 var source = new JsonObject { ["claimName"] = pvc.Name };

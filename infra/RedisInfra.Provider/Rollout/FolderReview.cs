@@ -78,9 +78,7 @@ internal sealed class FolderReview(
         List<FolderReport> folders =
             [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
 
-        var cluster = environment.ReadIdentity is null ? null
-            : (await environment.ReadIdentity(inputs.Kubernetes.Target, cancellationToken)).Uid;
-        var owner = new FolderOwner(cluster ?? "", Namespace, inputs.Kubernetes.Deployment ?? "");
+        var owner = await environment.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
         var survey = new FolderSurvey(owner, folders, NewInstallation())
         {
             Members = inputs.Spec.Members,

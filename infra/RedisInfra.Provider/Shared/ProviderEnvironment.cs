@@ -1,5 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Shared;
+using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -35,6 +36,13 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>The folder to which previews write their plans; null for none.</summary>
     public string? PlanFolder { get; init; }
+
+    /// <summary>A deployment, as the records in its data folders name it.</summary>
+    public async Task<FolderOwner> ReadOwnerAsync(KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var cluster = ReadIdentity is null ? null : (await ReadIdentity(settings.Target, cancellationToken)).Uid;
+        return new FolderOwner(cluster ?? "", settings.Namespace, settings.Deployment ?? "");
+    }
 
     /// <summary>Runs a query that a check can do without. A refusal is still thrown.</summary>
     /// <param name="onUnreachable">Receives the reason if there is no answer.</param>

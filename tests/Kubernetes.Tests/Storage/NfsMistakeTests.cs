@@ -42,7 +42,9 @@ public sealed class NfsMistakeTests : ProjectFixture
 
         Declare(Nfs("/moved"));
         (await Project.RunAsync("up", "--yes")).Refused("RI4607 ", "nfs.md#moving-to-another-export");
-        (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded().Says(Location("good/q-0"));
+        var destroyed = (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        destroyed.Says(Location("good/q-0"));
+        Assert.DoesNotContain(Location("taken/q-0"), destroyed.Output);
         Directory.Move(Path.Combine(Export, "good"), Path.Combine(Export, "moved"));
         (await Project.UpAsync()).Succeeded();
         Assert.Equal("value", await Project.RedisAsync("q-0", "GET key"));

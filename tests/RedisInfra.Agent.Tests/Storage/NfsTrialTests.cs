@@ -42,9 +42,14 @@ public sealed class NfsTrialTests : IDisposable
         Keep("a-2", "a-2", "prod");
         Keep("a-3", "a-3", "prod");
         Keep("a-4", "a-4", "staging");
-        Directory.CreateDirectory($"{Mount}/a-5");
+        Keep("a-5", "a-5", "prod", cluster: "another");
+        Directory.CreateDirectory($"{Mount}/a-6/appendonlydir");
+        Directory.CreateDirectory($"{Mount}/a-7");
 
-        Assert.Equal(["nfs:/export/a-{2..3}"], Try(isPerMember: false, "a-0").Folders);
+        var findings = Try(isPerMember: false, "a-0");
+
+        Assert.Equal(["nfs:/export/a-{2..3}"], findings.Folders);
+        Assert.Equal(["nfs:/export/a-{4..6}"], findings.ForeignFolders);
     }
 
     [Fact]
@@ -55,9 +60,9 @@ public sealed class NfsTrialTests : IDisposable
         Assert.Equal(["nfs:/export/a-{0..2}-log"], Try(isPerMember: true, "a-0-log").Folders);
     }
 
-    private void Keep(string folder, string member, string @namespace)
+    private void Keep(string folder, string member, string @namespace, string cluster = "cluster")
     {
-        var record = new FolderRecord("id", new("cluster", @namespace, "a"), member, "first")
+        var record = new FolderRecord("id", new(cluster, @namespace, "a"), member, "first")
         {
             Members = ["a-0", "a-1", "a-2"],
         };
@@ -72,7 +77,8 @@ public sealed class NfsTrialTests : IDisposable
             IsPerMember = isPerMember,
             Folders = [.. folders],
         };
-        var json = JsonSerializer.Serialize(new ExportTrial("prod", "a", [export]), FolderJson.Default.ExportTrial);
+        var trial = new ExportTrial(new("cluster", "prod", "a"), [export]);
+        var json = JsonSerializer.Serialize(trial, FolderJson.Default.ExportTrial);
         return NfsTrial.Try(JsonSerializer.Deserialize(json, FolderJson.Default.ExportTrial)!, _root);
     }
 }

@@ -132,11 +132,36 @@ public sealed class NfsCheckTests
         Assert.EndsWith("nfs:/export/cache-98, nfs:/export/cache-99", _engine.Lines[^1].Message);
         await UpAsync(export: null);
 
-        await _cluster.Provider(_engine).Delete(
-            new DeleteRequest(s_urn, "prod/cache", _state, TimeSpan.Zero, _state), default);
+        await DeleteAsync();
 
         Assert.Contains("in 108 folders: nfs:/export/cache-{0..107}. ", _engine.Lines[^1].Message);
     }
+
+    [Fact]
+    public async Task Delete_FolderOfSomebodyElse_IsNotCalledTheDeploymentsOwn()
+    {
+        _findings = new([], 0, []) { ForeignFolders = ["nfs:/export/cache-{1..5}"] };
+        await UpAsync(Export(members: 2));
+
+        await DeleteAsync();
+
+        Assert.Contains("in 1 folder: nfs:/export/cache-0. ", _engine.Lines[^2].Message);
+        Assert.Contains("may still be in use: nfs:/export/cache-1. ", _engine.Lines[^1].Message);
+    }
+
+    [Fact]
+    public async Task Delete_AfterACorrection_OnlyNamesTheNewExport()
+    {
+        await UpAsync(Export(members: 1) with { Path = "/wrong" });
+        await UpAsync(Export(members: 1));
+
+        await DeleteAsync();
+
+        Assert.DoesNotContain(_engine.Lines, line => line.Message.Contains("/wrong", StringComparison.Ordinal));
+    }
+
+    private Task DeleteAsync() => _cluster.Provider(_engine).Delete(
+        new DeleteRequest(s_urn, "prod/cache", _state, TimeSpan.Zero, _state), default);
 
     private static DeclaredExport Export(int members) => new("Storage", "nfs", "/export", "1Gi")
     {
@@ -147,7 +172,7 @@ public sealed class NfsCheckTests
     {
         var inputs = Bags.Declare(new NfsCheckSpec("cache", export is null ? [] : [export]), Bags.Deployment())
             .SetItem("template", InputValues.Write(JsonNode.Parse(Template)));
-        var oldInputs = _state.Remove("folders");
+        var oldInputs = _state.RemoveRange(["folders", "foreignFolders"]);
         var response = await _cluster.Provider(_engine).Update(
             new UpdateRequest(s_urn, "prod/cache", _state, inputs, TimeSpan.Zero, [], preview, oldInputs), default);
         _state = response.Outputs!.ToImmutableDictionary();
