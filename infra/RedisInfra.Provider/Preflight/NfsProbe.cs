@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
@@ -21,6 +22,7 @@ internal sealed class NfsProbe(
     private const int IdLength = 6;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_findingsInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Kubernetes only deletes an object of these kinds when the objects before it are gone.</summary>
     private static readonly string[] s_kinds = ["Pod", "PersistentVolumeClaim", "PersistentVolume"];
@@ -55,9 +57,7 @@ internal sealed class NfsProbe(
             await Program.WriteAsync(objects, cancellationToken);
             foreach (var volume in probe.Volumes)
                 await objects.ApplyAsync(volume, cancellationToken);
-            var (findings, failure) = await new TestPod(environment, objects, pods).CallAsync(
-                probe.Pod, deadline => ReadFindingsAsync(objects, name, deadline),
-                text => log.Progress(urn, $"test pod: {text}"), cancellationToken);
+            var (findings, failure) = await RunPodAsync(objects, pods, probe.Pod, cancellationToken);
             if (findings is null)
                 throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
@@ -86,6 +86,34 @@ internal sealed class NfsProbe(
             spec.Subject, $"The objects of a test pod, with the labels {Selector}, weren't deleted: {why.Text}.",
             remedy: "They hold no data, and the next test pod or destroy cleans them up."))),
         cancellationToken);
+
+    /// <summary>
+    /// An injected sidecar keeps the pod from completing, so the findings are also read while the pod still runs.
+    /// </summary>
+    private async Task<(ExportFindings? Findings, string? Failure)> RunPodAsync(
+        IKubernetesObjects objects, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var run = new TestPod(environment, objects, pods).CallAsync(
+            pod, ReadAsync, text => log.Progress(urn, $"test pod: {text}"), stop.Token);
+        try
+        {
+            while (await Task.WhenAny(run, Task.Delay(s_findingsInterval, environment.Time, stop.Token)) != run)
+            {
+                if (await ReadAsync(cancellationToken) is { } findings)
+                    return (findings, null);
+            }
+
+            return await run;
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await Task.WhenAny(run);
+        }
+
+        Task<ExportFindings?> ReadAsync(CancellationToken deadline) => ReadFindingsAsync(objects, pod.Name(), deadline);
+    }
 
     /// <summary>Deletes the objects, and waits until they are gone, because they count against quotas.</summary>
     private async Task DeleteAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
