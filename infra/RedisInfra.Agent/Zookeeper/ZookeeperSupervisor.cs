@@ -33,6 +33,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     public override AgentStatus Status => _state.Status with
     {
         Damage = _state.Damage,
+        ReadableZxid = _state.ReadableZxid,
         CheckObstacle = _state.CheckObstacle,
         FailedToLoad = _state.FailedToLoad,
     };
@@ -57,7 +58,8 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private Task<PeerMessage> AnswerPeerAsync(PeerMessage question)
     {
         _directory.Learn(question);
-        var saved = _files.Read(Ordinal + 1) with { Damage = _state.Damage };
+        var state = _state;
+        var saved = _files.Read(Ordinal + 1) with { Damage = state.Damage, ReadableZxid = state.ReadableZxid };
         return Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = saved });
     }
 
@@ -163,6 +165,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
             {
                 FilesBeforeStart = saved,
                 Damage = damage?.Text ?? _state.Damage,
+                LastZxid = damage?.LastZxid,
                 CheckObstacle = null,
                 FailedToLoad = _state.IsLoading && damage is null,
             };
@@ -180,13 +183,19 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     private async Task<AgentReply> RepairAsync(bool discard)
     {
         if (_state.Damage is not { } knownDamage)
-            return new(AgentOutcome.Refused, "no damage is known, so nothing was changed");
+        {
+            var isIntact = _state is { CheckObstacle: null, FailedToLoad: false };
+            var outcome = isIntact ? AgentOutcome.Done : AgentOutcome.Refused;
+            return new(outcome, "no damage is known, so nothing was changed");
+        }
 
         // Somebody may have replaced the files since they were checked.
         var (saved, damage) = CheckFiles();
         var input = await ObserveAsync(saved);
         if (JoinPlanner.Next(input) is { Starts: true } or { Damage: null })
             return new(AgentOutcome.Done, "the server needs no repair any more, so nothing was changed");
+        if (!discard && DamagePlanner.HealsByItself(input))
+            return new(AgentOutcome.Done, "needs no repair: it copies the data when the intact servers have a leader");
         if (!discard && DamagePlanner.RefuseRepair(input, damage, Pod.Name) is { } refusal)
             return new(AgentOutcome.Refused, $"nothing was changed: {refusal}");
 
@@ -310,6 +319,12 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
 
         /// <summary>The damage because of which the server waits; null if there is none.</summary>
         public string? Damage { get; init; }
+
+        /// <summary>The <see cref="FileDamage.LastZxid"/> of the last check; null if it found no damage.</summary>
+        public long? LastZxid { get; init; }
+
+        /// <inheritdoc cref="AgentStatus.ReadableZxid"/>
+        public long? ReadableZxid => Damage is null ? null : LastZxid;
 
         /// <inheritdoc cref="AgentStatus.CheckObstacle"/>
         public string? CheckObstacle { get; init; }

@@ -31,8 +31,8 @@ internal static class DamagedServers
                 agents, agent => location.CallAsync(client, agent, QuestionFor(agent), cancellationToken));
             foreach (var (agent, reply) in agents.Zip(replies))
             {
-                if (reply.Status?.Damage is { } damage)
-                    damaged.Add(new DamagedServer(location, agent, damage));
+                if (reply.Status is { Damage: { } damage } status)
+                    damaged.Add(new DamagedServer(location, agent, damage, status.ReadableZxid));
                 else if (Finding(location, agent.Pod, reply) is { } finding)
                     others.Add(finding);
                 if (reply.Health?.FoldersSetAside is { } folders)

@@ -72,7 +72,8 @@ internal static class RepairCommands
         }
 
         var isDone = !hasErrors;
-        foreach (var server in damaged)
+        // A ZooKeeper server refuses to be repaired before a server whose files have later writes.
+        foreach (var server in damaged.OrderByDescending(server => server.ReadableZxid))
         {
             var reply = await DamagedServers.RepairAsync(server, discard is not null, cancellationToken);
             console.WriteLine($"{server.Pod}: {reply.Message}");

@@ -22,7 +22,8 @@ public sealed class DamagedFilesTests
         pod.Run();
 
         Assert.False(pod.IsAtGate);
-        Assert.Null(pod.Status.Damage);
+        Assert.True(pod.Status is { Damage: null, ReadableZxid: null });
+        Assert.Equal(AgentOutcome.Done, pod.Repair(discard: false).Outcome);
         Assert.Equal(new SavedState(1, HasData: false, SampleFiles.ServerList(3)), pod.Files.Read(1));
         Assert.False(File.Exists(pod.PathOf("/log/initialize")));
         Assert.Single(Directory.GetFiles(pod.PathOf("/log"), "log.200000001", SearchOption.AllDirectories));
@@ -123,6 +124,7 @@ public sealed class DamagedFilesTests
         using var pod = new DamagedPod(size: 1);
         pod.Put(DamagedPod.LogFile, damaged);
         pod.Run();
+        Assert.Equal(0x200000001, pod.Status.ReadableZxid);
 
         Assert.Equal(AgentOutcome.Done, pod.Repair(discard: false).Outcome);
 
@@ -138,7 +140,9 @@ public sealed class DamagedFilesTests
         using var pod = new DamagedPod(size: 3);
         pod.Put(DamagedPod.LogFile, "garbage");
         pod.Run();
-        Assert.Equal(AgentOutcome.Refused, pod.Repair(discard: false).Outcome);
+        // The other servers are intact, so this server would copy their data.
+        Assert.Equal(AgentOutcome.Done, pod.Repair(discard: false).Outcome);
+        Assert.Null(pod.Files.ListFoldersSetAside());
 
         Assert.Equal(AgentOutcome.Done, pod.Repair(discard: true).Outcome);
 

@@ -32,24 +32,46 @@ public static class DamagePlanner
                 + JoinPlanner.NoAnswer(missing);
         }
 
-        // No more servers lose transactions than a majority needs, so every intact server takes part in the election.
-        var intact = input.Peers.Count(peer => peer is { HasData: true, Damage: null } && JoinPlanner.Votes(peer));
-        var voters = input.Peers.Append(input.OwnState).Max(server => JoinPlanner.Voters(server).Count);
+        // No more servers are repaired than a majority needs. So no leader is elected without any one of them, however
+        // long that server takes to start. They are repaired from the newest to the oldest, so the leader has every
+        // transaction that can still be read.
+        if (HasIntactMajority(input))
+            return "a majority of the servers has intact files, so wait until they have a leader";
         var isOnlyServer = input is { DeclaredServerCount: 1, OwnState.Id: 1 };
         var isRepairable = !damage.LacksSnapshot && (!damage.LacksServers || isOnlyServer);
-        if (intact > voters / 2 && (damage.LosesWrites || !isRepairable))
-            return "a majority of the servers has intact files. This server copies their data when they have a leader";
-        return isRepairable ? null : $"these files can't be repaired: see {Guide}. {discard}";
+        if (!isRepairable)
+            return $"these files can't be repaired: see {Guide}. {discard}";
+
+        var newer = input.Peers.Where(peer => peer.Damage is not null && peer.ReadableZxid > damage.LastZxid);
+        return newer.MaxBy(peer => peer.ReadableZxid) is { } newest
+            ? $"the damaged files of server {newest.Id} have later writes, so repair that server first: see {Guide}"
+            : null;
     }
+
+    /// <summary>Whether a waiting server needs no repair, because it will copy the data of the others.</summary>
+    public static bool HealsByItself(JoinInput input) =>
+        HasIntactMajority(input) && !JoinPlanner.Next(input).IsAhead && FindDiskObstacle(input) is null;
 
     /// <summary>Why a member of the serving ensemble keeps its damaged files; null if it may set them aside.</summary>
     internal static string? FindObstacle(JoinInput input, string serving)
     {
         if (!HasQuorumWithoutThisServer(input, serving))
             return "it waits until a majority of the servers has confirmed that it follows one leader";
+        return FindDiskObstacle(input);
+    }
+
+    private static string? FindDiskObstacle(JoinInput input)
+    {
         if (input.DamagedCopies >= MaxDamagedCopies)
             return $"it has already set damaged files aside {input.DamagedCopies} times, so its disk may be faulty";
         return input.HasRoomForCopy ? null : "its volumes have no room for another copy of the data";
+    }
+
+    private static bool HasIntactMajority(JoinInput input)
+    {
+        var intact = input.Peers.Count(peer => peer is { HasData: true, Damage: null } && JoinPlanner.Votes(peer));
+        var voters = input.Peers.Append(input.OwnState).Max(server => JoinPlanner.Voters(server).Count);
+        return intact > voters / 2;
     }
 
     /// <summary>

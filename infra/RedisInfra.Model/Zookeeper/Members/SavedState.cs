@@ -13,4 +13,7 @@ public sealed record SavedState(int Id, bool HasData = false, string Servers = "
 
     /// <summary>What is damaged in the files; null if no damage is known.</summary>
     public string? Damage { get; init; }
+
+    /// <summary>The last transaction that can be read in damaged ZooKeeper files; null for all other files.</summary>
+    public long? ReadableZxid { get; init; }
 }

@@ -42,6 +42,7 @@ public static class DamageFinder
         var epoch = Math.Max(Zxid.EpochOf(newestZxid), trustedEpoch ?? 0);
         return new FileDamage(string.Join("; ", faults.OfType<string>()), epoch)
         {
+            LastZxid = replay.LastZxid,
             LacksSnapshot = lacksSnapshot,
             LacksServers = lacksServers,
             LosesWrites = replay.Fault is not null,

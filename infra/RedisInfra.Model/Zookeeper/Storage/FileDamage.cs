@@ -5,6 +5,9 @@ namespace RedisInfra.Model.Zookeeper.Storage;
 /// <param name="Epoch">The newest epoch from which the files may have writes.</param>
 public sealed record FileDamage(string Text, long Epoch)
 {
+    /// <summary>The last transaction that can be read, and that a repair keeps; -1 if there is none.</summary>
+    public long LastZxid { get; init; }
+
     /// <summary>Whether no snapshot can be read, so that nothing can be repaired.</summary>
     public bool LacksSnapshot { get; init; }
 

@@ -58,6 +58,7 @@ public sealed class DamagePlannerTests
             [healing with { HasRoomForCopy = false }, healing with { DamagedCopies = DamagePlanner.MaxDamagedCopies }];
 
         Assert.All(inputs, input => Assert.False(JoinPlanner.Next(input).Starts));
+        Assert.All(inputs, input => Assert.False(DamagePlanner.HealsByItself(input)));
         Assert.All(inputs, input => Assert.EndsWith("--discard zk-0", Refusal(input, s_log)));
     }
 
@@ -68,6 +69,7 @@ public sealed class DamagePlannerTests
         input = input with { OwnState = input.OwnState with { Epoch = 3 } };
 
         Assert.True(JoinPlanner.Next(input) is { Starts: false, IsAhead: true, Damage: not null });
+        Assert.False(DamagePlanner.HealsByItself(input));
         Assert.Contains("servers-with-old-files", Refusal(input, s_log));
     }
 
@@ -88,7 +90,7 @@ public sealed class DamagePlannerTests
     [InlineData(3, 2, false)]
     [InlineData(5, 2, true)]
     [InlineData(5, 3, false)]
-    public void RefuseRepair_ThatLosesWrites_IsOnlyAllowedIfTheIntactServersAreNoMajority(
+    public void RefuseRepair_AnyDamage_IsOnlyAllowedIfTheIntactServersAreNoMajority(
         int size, int intact, bool isAllowed)
     {
         var input = Input(size);
@@ -96,7 +98,27 @@ public sealed class DamagePlannerTests
         input = input with { Peers = [.. peers] };
 
         Assert.Equal(isAllowed, Refusal(input, s_log) is null);
-        Assert.Null(Refusal(input, s_epochs));
+        Assert.Equal(isAllowed, Refusal(input, s_epochs) is null);
+        Assert.Equal(!isAllowed, DamagePlanner.HealsByItself(input));
+    }
+
+    [Theory]
+    [InlineData(100, false)]
+    [InlineData(900, true)]
+    [InlineData(901, true)]
+    public void RefuseRepair_DamagedPeerHasLaterWrites_WaitsForThatPeer(long ownZxid, bool isAllowed)
+    {
+        var input = Input(3) with { Peers = [Damaged(2, zxid: 100), Damaged(3, zxid: 900)] };
+
+        foreach (var damage in new[] { s_log, s_epochs })
+        {
+            var refusal = Refusal(input, damage with { LastZxid = ownZxid });
+            Assert.Equal(isAllowed, refusal is null);
+            Assert.True(refusal is null || refusal.Contains("server 3 have later writes", StringComparison.Ordinal));
+        }
+
+        static SavedState Damaged(int id, long zxid) =>
+            Intact(id, size: 3) with { Damage = Damage, ReadableZxid = zxid };
     }
 
     [Fact]
