@@ -206,7 +206,7 @@ public sealed class RingMover(
         if (begun.Phase == RingMovePhase.None)
             return new RingMoveOutcome(RingMoveResult.Undone);
         if (doubt is not null)
-            await new RingPreflight(context, UsesNewRing).RefuseMisplacedKeysAsync(doubt, cancellationToken);
+            await new RingPreflight(context, UsesNewRing).RefuseDoubtfulUndoAsync(doubt, cancellationToken);
 
         run.HasBegun = true;
         await EndCopiesAsync(run, cancellationToken);
@@ -223,7 +223,12 @@ public sealed class RingMover(
         var markers = await RingMarkers.ReadAsync(run.Lock, change.Members, cancellationToken);
         var begun = RingMoveStart.Decide(Fingerprint, markers, isUndo, Receivers());
         if (begun.IsDoubtful && TrustedPhase(isUndo) is { } trusted)
-            begun = new RingMoveBegun(trusted, run.Id);
+        {
+            var load = await RingReader.ReadAsync(run.Context.Nodes, change, cancellationToken);
+            if (RingMoveStart.HasDoubtfulCopies(load, isUndo))
+                begun = new RingMoveBegun(trusted, run.Id);
+        }
+
         if (begun.Id is { } id)
         {
             run.Id = id;

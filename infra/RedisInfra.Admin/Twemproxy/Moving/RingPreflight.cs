@@ -22,7 +22,7 @@ internal sealed class RingPreflight(RingContext context, bool? usesNewRing)
             return true;
         if (context.Options.Mode == RingMoveMode.Cache)
             return false;
-        if (doubt is not null && load.MisplacedKeys.Sum() > 0)
+        if (doubt is not null && RingMoveStart.HasDoubtfulCopies(load, isUndo: false))
             throw new DiagnosticException(RefusalOf(doubt));
 
         var servers = context.Members.Zip(infos, RingMoveServer.From);
@@ -38,11 +38,12 @@ internal sealed class RingPreflight(RingContext context, bool? usesNewRing)
     }
 
     /// <exception cref="DiagnosticException">There are keys where the old ring doesn't place them.</exception>
-    public async Task RefuseMisplacedKeysAsync(Diagnostic doubt, CancellationToken cancellationToken)
+    public async Task RefuseDoubtfulUndoAsync(Diagnostic doubt, CancellationToken cancellationToken)
     {
         var load = await RingReader.ReadAsync(context.Nodes, context.Change, cancellationToken);
-        if (load.MisplacedKeys.Sum() > 0)
-            throw new DiagnosticException(RefusalOf(doubt));
+        var refusal = usesNewRing is true ? RingMoveStart.TooLateToCancel(doubt) : RefusalOf(doubt);
+        if (RingMoveStart.HasDoubtfulCopies(load, isUndo: true))
+            throw new DiagnosticException(refusal);
     }
 
     /// <summary>Adds the consent code, if it is known which copies the consent would keep.</summary>

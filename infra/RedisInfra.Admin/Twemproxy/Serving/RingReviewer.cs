@@ -44,7 +44,7 @@ public sealed class RingReviewer(INodes nodes, string where, RingView view)
             // Copies distort the numbers of a later step, which is only checked when it begins.
             if (step != view.Steps[0])
                 return review;
-            return review with { Losses = await LossesOfBegunAsync(change, load, cancellationToken) };
+            return await ReviewBegunAsync(review, change, load, cancellationToken);
         }
 
         ImmutableArray<Member> existing =
@@ -57,25 +57,28 @@ public sealed class RingReviewer(INodes nodes, string where, RingView view)
         };
     }
 
-    private async Task<ImmutableArray<Risk>> LossesOfBegunAsync(
-        RingChange change, RingLoad load, CancellationToken cancellationToken)
+    private async Task<RingReview> ReviewBegunAsync(
+        RingReview review, RingChange change, RingLoad load, CancellationToken cancellationToken)
     {
         var losses = ImmutableArray.CreateBuilder<Risk>();
         var (from, to) = (change.OldRing.Pool, change.NewRing.Pool);
         var markers = await RingMarkers.ReadAsync(nodes, change.Members, cancellationToken);
         var receivers = change.Shares().Select(share => share.Desired);
         var begun = RingMoveStart.Decide(RingMover.FingerprintOf(from, to), markers, isUndo: false, receivers);
-        var hasDoubtfulCopies = begun.IsDoubtful && load.MisplacedKeys.Sum() > 0;
+        var isUndo = view.Steps[0] is RingChangeStep.GiveUp;
+        var hasDoubtfulCopies = begun.IsDoubtful && RingMoveStart.HasDoubtfulCopies(load, isUndo);
         if (hasDoubtfulCopies && RingMoveStart.UsesNewRing(view.StoredRing, from, to) is { } usesNewRing)
         {
-            var isDone = usesNewRing && load.IsMoved;
-            if (!isDone)
-                losses.Add(RingLosses.DoubtfulCopies(RingMoveStart.Doubt(markers), usesNewRing));
+            var doubt = RingMoveStart.Doubt(markers);
+            if (isUndo && usesNewRing)
+                review = review with { Refusals = [RingMoveStart.TooLateToCancel(doubt)] };
+            else
+                losses.Add(RingLosses.DoubtfulCopies(doubt, usesNewRing));
         }
 
         // A cancellation leaves misplaced keys where they are.
         if (view.Steps.OfType<RingChangeStep.Move>().Any() && RingLosses.Strays(where, change, load) is { } strays)
             losses.Add(strays);
-        return losses.ToImmutable();
+        return review with { Losses = losses.ToImmutable() };
     }
 }

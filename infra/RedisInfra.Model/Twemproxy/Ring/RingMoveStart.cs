@@ -59,6 +59,23 @@ public static class RingMoveStart
             $"servers {string.Join(", ", servers)}", remedy: $"{DestructiveAdvice.DeleteKeysOfRing()}.");
     }
 
+    /// <summary>
+    /// Whether the keys leave a <see cref="Doubt"/> open, so that a run can't go on without deleting copies. Otherwise
+    /// the keys show what is done, and a consent must not be used: the ring in use may point to a shard that has lost
+    /// its keys, while their old shards still have them.
+    /// </summary>
+    public static bool HasDoubtfulCopies(RingLoad load, bool isUndo) =>
+        load.MisplacedKeys.Sum() > 0 && (isUndo || !load.IsMoved);
+
+    /// <summary>
+    /// The <see cref="Doubt"/> of a cancellation while proxies use the new ring. No consent allows that cancellation.
+    /// </summary>
+    public static Diagnostic TooLateToCancel(Diagnostic doubt) => doubt with
+    {
+        Cause = $"{doubt.Cause} The shards tell the proxies to use the new ring, so the move can't be cancelled.",
+        Remedy = "Declare the new ring again, and run up to finish the move. Then you can change the ring back.",
+    };
+
     /// <summary>Whether the stored ring is a move's new ring, and not its old ring; null if it is neither.</summary>
     public static bool? UsesNewRing(RingPool? stored, RingPool from, RingPool to)
     {
