@@ -120,7 +120,7 @@ internal sealed class RingDrainStrategy(ProviderEnvironment environment, EngineL
                 await using var session = await RingSession.OpenAsync(
                     environment, inputs, old, inputs.Access, Timeouts.Preview, deadline);
                 var view = await _work.ObserveAsync(session, inputs, old, deadline);
-                return view is { Phase: not RingMovePhase.None };
+                return view is { IsInterrupted: true };
             },
             _ => Task.CompletedTask, cancellationToken);
 

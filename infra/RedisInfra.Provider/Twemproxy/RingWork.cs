@@ -75,7 +75,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     public async Task RefuseBeforeNewShardsAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
-        if (view.Phase != RingMovePhase.None || ModeOf(change.Inputs) == RingMoveMode.Cache)
+        if (view.IsInterrupted || ModeOf(change.Inputs) == RingMoveMode.Cache)
             return;
         foreach (var move in view.Steps.OfType<RingChangeStep.Move>())
         {
@@ -145,8 +145,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             var review = await ReviewAsync(inputs, session, view, step, cancellationToken);
             var consent = ConsentOf(inputs);
             var refusals = review.RefusalsWith(consent);
-            // A move that has begun must get to run, because only a run lets stopped proxies serve again.
-            if (!refusals.IsEmpty && view.Phase == RingMovePhase.None)
+            if (!refusals.IsEmpty && !view.IsInterrupted)
                 throw new DiagnosticException(refusals);
 
             await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {Describe(inputs, step, review)}");

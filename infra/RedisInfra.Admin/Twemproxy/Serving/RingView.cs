@@ -28,6 +28,12 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
         return $"{step.GetType().Name}:{RingMover.FingerprintOf(rings[0], rings[^1])}";
     }));
 
+    /// <summary>
+    /// Whether a move or its cancellation was interrupted. The steps must then get to run, even if a later step would
+    /// be refused, because only a run lets stopped proxies serve again.
+    /// </summary>
+    public bool IsInterrupted => Phase != RingMovePhase.None || Steps is [RingChangeStep.Serve, RingChangeStep.Move];
+
     /// <summary>Whether all servers exist that the steps need.</summary>
     public bool CanBegin => Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
         .All(server => ExistingServerNames.Contains(server.Name));
