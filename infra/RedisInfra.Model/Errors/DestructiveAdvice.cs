@@ -172,6 +172,10 @@ public static class DestructiveAdvice
     public static string RemapRing(string shards) =>
         $"To accept the loss of all keys of {shards}, set onRingChange to remap";
 
+    /// <summary>Offers to give up the keys that a change of a twemproxy ring would move.</summary>
+    public static string RemapMovingKeys() =>
+        "To accept the loss of all keys that would move to another shard, set onRingChange to remap";
+
     /// <summary>Offers to give up a node. The command refuses unless the machine is confirmed to be off.</summary>
     /// <param name="node">The name of the node.</param>
     /// <param name="deletesNode">Whether the Node object has to go, too.</param>

@@ -28,7 +28,7 @@ public static class RingMoveChecks
             var sources = pairs.Where(pair => pair.Desired == i).Select(pair => servers[pair.Old]);
             refusals.AddRange(CheckVersions(servers[i], sources));
             if (load is not null)
-                refusals.AddRange(CheckMemory(servers[i], i, load));
+                refusals.AddRange(CheckMemory(change, servers[i], i, load));
         }
         refusals.AddRange(load?.OversizedKeyRefusals ?? []);
         return refusals.ToImmutable();
@@ -94,7 +94,8 @@ public static class RingMoveChecks
     }
 
     /// <summary>Keys that the server gives away aren't subtracted, because they stay until the switch.</summary>
-    private static IEnumerable<Diagnostic> CheckMemory(RingMoveServer server, int index, RingLoad load)
+    private static IEnumerable<Diagnostic> CheckMemory(
+        RingChange change, RingMoveServer server, int index, RingLoad load)
     {
         var incoming = IncomingBytes(index, load);
         if (incoming == 0)
@@ -102,12 +103,19 @@ public static class RingMoveChecks
         var memory = new MemoryUse(server.UsedMemory, server.MaxMemory, server.Policy);
         if (memory.RefusalToReceive(Where(server), "This server", incoming, MemoryUse.UsualLimitPercent) is { } refusal)
         {
-            // Without new shards, keys move before the servers restart with other memory.
-            yield return refusal with
-            {
-                Remedy = "Declare more shards, or give the shards more memory in a separate up before this change.",
-            };
+            var isNew = change.OldRing.Servers.All(old => old.Name != server.Server.Name);
+            yield return refusal with { Remedy = RemedyForMemory(isNew, memory.Evicts) };
         }
+    }
+
+    /// <summary>More shards only help a new shard: an existing shard keeps all its keys until the switch.</summary>
+    private static string RemedyForMemory(bool isNewShard, bool evicts)
+    {
+        // Without new shards, keys move before the servers restart with other memory.
+        var remedy = isNewShard
+            ? "Declare more shards, or give the shards more memory in a separate up before this change."
+            : "Give the shards more memory in a separate up before this change.";
+        return evicts ? $"{remedy} {DestructiveAdvice.RemapMovingKeys()}." : remedy;
     }
 
     /// <summary>Checks a server that restarts with a lower maxmemory after it has received its keys.</summary>

@@ -74,6 +74,21 @@ public sealed class RingMoveChecksTests
         Assert.Equal(["RI3206", "RI3206"], refusals.Select(found => found.Code));
     }
 
+    [Theory]
+    [InlineData(1, "allkeys-lru", false, true)]
+    [InlineData(1, "noeviction", false, false)]
+    [InlineData(2, "noeviction", true, false)]
+    public void Refusals_NoRoom_OnlyOffersWhatHelps(int receiver, string policy, bool offersShards, bool offersRemap)
+    {
+        var servers = Used(s_change, 1000, 990, 990, 990).Select(server => server with { Policy = policy });
+        var load = Load() with { Moves = Moves((0, receiver)) };
+
+        var refusal = $"{Assert.Single(RingMoveChecks.Refusals(s_change, [.. servers], load))}";
+
+        Assert.Equal(offersShards, refusal.Contains("more shards", StringComparison.Ordinal));
+        Assert.Equal(offersRemap, refusal.Contains("onRingChange to remap", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Text_AnotherAddress_IsTheSameMove()
     {
