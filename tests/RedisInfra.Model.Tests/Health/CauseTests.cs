@@ -75,6 +75,18 @@ public sealed class CauseTests
     }
 
     [Fact]
+    public void Evaluate_ShardHasDisconnectedItsReplica_DoesNotBlameProxies()
+    {
+        var report = new HealthReport { RecentBufferDisconnections = 1, RecentFullSyncs = 1 };
+        ReportPool(s_fence, new ShardAnswer("cache-2") { Fence = s_fence });
+
+        _cache.ChangePod(0, pod => pod with { Agent = TestDeployment.Reply(report) });
+
+        _cache.AssertFindings();
+        AssertReport(report with { RecentClientEvictions = 1 }, "RI4959 AtRisk", "closed 1 connection");
+    }
+
+    [Fact]
     public void Evaluate_SentinelHasRenamedCommands_IsAtRisk() =>
         AssertReport(new HealthReport { RenamedCommands = "SLAVEOF" }, "RI4954 AtRisk", "SLAVEOF");
 

@@ -127,7 +127,9 @@ internal static class ServerRules
         foreach (var pod in pods)
         {
             var health = pod.Agent?.Health ?? new();
-            var closed = health.RecentBufferDisconnections + health.RecentClientEvictions;
+            // Redis also counts a replica that it disconnects, which then needs a full sync. It never evicts a replica.
+            var atBufferLimit = Math.Max(0, health.RecentBufferDisconnections - health.RecentFullSyncs);
+            var closed = atBufferLimit + health.RecentClientEvictions;
             if (closed == 0)
                 continue;
             var text = $"The shard has closed {Amounts.Count(closed, "connection")} within "
