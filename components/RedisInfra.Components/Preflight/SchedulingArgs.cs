@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Preflight.Scheduling;
 using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,5 @@
 using k8s.Models;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Preflight.Scheduling;
 
 namespace RedisInfra.Kubernetes.Placement;
 

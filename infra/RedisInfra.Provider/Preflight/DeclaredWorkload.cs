@@ -4,7 +4,7 @@ using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Preflight.Scheduling;
 
 namespace RedisInfra.Provider.Preflight;
 

@@ -6,7 +6,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Preflight.Scheduling;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement;
-using RedisInfra.Model.Preflight;
+using RedisInfra.Model.Preflight.Scheduling;
 
 namespace RedisInfra.Model.Tests.Placement;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace RedisInfra.Model.Preflight;
+namespace RedisInfra.Model.Preflight.Scheduling;
 
 /// <summary>What the declared pods of a StatefulSet or a Deployment need of the nodes.</summary>
 /// <param name="Requests">What each new pod requests, with all its containers.</param>

@@ -3,7 +3,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Preflight;
+namespace RedisInfra.Model.Preflight.Scheduling;
 
 /// <summary>
 /// Predicts whether the scheduler finds room for the pods that an update creates or replaces. It places them in the

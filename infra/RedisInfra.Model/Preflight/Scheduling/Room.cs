@@ -1,7 +1,7 @@
 using System.Globalization;
 using RedisInfra.Redis.Diagnostics;
 
-namespace RedisInfra.Model.Preflight;
+namespace RedisInfra.Model.Preflight.Scheduling;
 
 /// <summary>The resources that the scheduler counts: what pods request, or what a node has left.</summary>
 public readonly record struct Room(long Millicores, long MemoryBytes, long Pods)

@@ -1,4 +1,4 @@
-namespace RedisInfra.Model.Preflight;
+namespace RedisInfra.Model.Preflight.Scheduling;
 
 /// <summary>A rule with which the scheduler must spread the pods of a workload.</summary>
 /// <param name="Key">The node label whose values are the topology domains.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace RedisInfra.Model.Preflight;
+namespace RedisInfra.Model.Preflight.Scheduling;
 
 /// <summary>A declared pod of a workload.</summary>
 public sealed record PodDemand(string Name)
