@@ -43,15 +43,24 @@ internal sealed class FolderSupervisor : Supervisor
     /// <summary>Ends when a lease is lost, or when the kubelet stops the agent.</summary>
     public override async Task RunAsync()
     {
-        var terminated = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var signal = Pod.Processes.OnTermination(() => terminated.TrySetResult(), preventsExit: true);
+        var isTerminated = false;
+        using var signal = Pod.Processes.OnTermination(Terminate, preventsExit: true);
         // The loops get threads of their own, because a volume that hangs blocks the thread that uses it.
-        await await Task.WhenAny(Task.Run(base.RunAsync), SuperviseAsync(), _ended.Task, terminated.Task);
-        if (terminated.Task.IsCompleted)
+        await await Task.WhenAny(Pod.RunInBackground(base.RunAsync), SuperviseAsync(), WaitForEndAsync());
+        if (isTerminated)
         {
-            await ReleaseAsync().WaitAsync(s_releaseTimeout, Pod.Time)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ReleaseAsync().WaitAsync(s_releaseTimeout, Pod.Time).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         }
+
+        void Terminate()
+        {
+            isTerminated = true;
+            _ended.TrySetResult();
+        }
+
+        // WhenAny would learn of the end on the thread pool, and so leave the one thread of a simulation.
+        async Task WaitForEndAsync() => await _ended.Task;
     }
 
     /// <summary>
@@ -201,7 +210,8 @@ internal sealed class FolderSupervisor : Supervisor
     {
         await _accepted.Task;
         var server = _state.Server!;
-        await await Task.WhenAny(server.RunAsync(), Task.Run(new RecordKeeper(Pod, _folders, server).RunAsync));
+        var recordKeeper = new RecordKeeper(Pod, _folders, server);
+        await await Task.WhenAny(server.RunAsync(), Pod.RunInBackground(recordKeeper.RunAsync));
     }
 
     private void RenewLeases()
@@ -220,9 +230,8 @@ internal sealed class FolderSupervisor : Supervisor
     /// Releases the leases if no server runs. The kubelet normally stops the agent after the server. But a failed
     /// liveness probe stops only the agent, and then the leases must stay.
     /// </summary>
-    private Task ReleaseAsync() => Task.Run(() => ChangeAsync(() =>
+    private Task ReleaseAsync() => Pod.RunInBackground(() => ChangeAsync(() =>
     {
-        _ended.TrySetResult();
         if (FindServerProcesses().Count == 0)
             ReleaseLeases();
         return Task.FromResult(true);

@@ -12,9 +12,10 @@ internal sealed class RecordKeeper(Pod pod, IReadOnlyList<OwnedFolder> folders, 
 
     public async Task RunAsync()
     {
-        using var timer = new PeriodicTimer(s_interval, pod.Time);
-        while (await timer.WaitForNextTickAsync())
+        var pause = new Pause(pod.Time);
+        while (true)
         {
+            await pause.WaitAsync(s_interval);
             try
             {
                 var needs = server is ServerSupervisor redis ? await redis.MeasureNeedsAsync() : null;

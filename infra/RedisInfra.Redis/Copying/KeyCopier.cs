@@ -31,14 +31,15 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
         var listing = ListAsync(ready.Writer, stop.Token);
         try
         {
-            await foreach (var part in ready.Reader.ReadAllAsync(stop.Token))
-                await copy(part, stop.Token);
+            // ReadAllAsync would continue on the thread pool, and so leave the one thread of a simulation.
+            while (await ready.Reader.WaitToReadAsync(stop.Token))
+                await copy(await ready.Reader.ReadAsync(stop.Token), stop.Token);
         }
         finally
         {
             // Listing is only cancelled if copying has failed, because cancelling closes the connection.
             if (!listing.IsCompleted)
-                await stop.CancelAsync();
+                stop.Cancel();
             await listing;
         }
     }

@@ -129,7 +129,7 @@ internal sealed class RingKeyMover
         // parts don't queue: even if all servers send one, they are together no bigger than one batch.
         var mustQueue = isFirstCopy || bytes > _context.Options.MaxBatchBytes / _context.Members.Length;
         if (mustQueue)
-            await _context.Sending.WaitAsync(cancellationToken);
+            await EnterAsync(_context.Sending);
         try
         {
             var isCopied = CanMigrateTo(owner) && await TryMigrateLockedAsync(owner, keys, bytes, cancellationToken);
@@ -152,13 +152,19 @@ internal sealed class RingKeyMover
         return _failures.GetValueOrDefault(owner) < MaxFailures;
     }
 
+    /// <summary>
+    /// A holder leaves when the run is cancelled, so the wait needs no token. With a token, it would continue on the
+    /// thread pool, and so leave the one thread of a simulation.
+    /// </summary>
+    private static Task EnterAsync(SemaphoreSlim semaphore) => semaphore.WaitAsync(CancellationToken.None);
+
     private async Task<bool> TryMigrateLockedAsync(
         int owner, List<ReadOnlyMemory<byte>> keys, long bytes, CancellationToken cancellationToken)
     {
         var low = _context.ServerLocks[Math.Min(owner, _source)];
         var high = _context.ServerLocks[Math.Max(owner, _source)];
-        await low.WaitAsync(cancellationToken);
-        await high.WaitAsync(cancellationToken);
+        await EnterAsync(low);
+        await EnterAsync(high);
         try
         {
             return await TryMigrateAsync(owner, keys, bytes, cancellationToken);
