@@ -27,7 +27,7 @@ public static class ZookeeperPlanner
         var steps = Steps(current, desired);
         if (steps.IsEmpty)
             return new ZookeeperPlan.Balanced();
-        return Obstacle(current, roles, steps[0]) is { } reason
+        return Obstacle(current, roles, steps) is { } reason
             ? new ZookeeperPlan.NotReady(reason)
             : new ZookeeperPlan.Steps(steps);
     }
@@ -115,16 +115,26 @@ public static class ZookeeperPlanner
         return refusals.ToImmutable();
     }
 
-    /// <summary>Returns why a step can't be taken yet; null if it can.</summary>
+    /// <summary>Returns why the first step can't be taken yet; null if it can.</summary>
     private static string? Obstacle(
-        ZookeeperConfiguration current, IReadOnlyDictionary<int, ZookeeperRole> roles, ZookeeperStep step)
+        ZookeeperConfiguration current,
+        IReadOnlyDictionary<int, ZookeeperRole> roles,
+        ImmutableArray<ZookeeperStep> steps)
     {
-        var needed = step.Apply(current).Servers.Where(server => server.Votes);
-        var missing = needed.Where(server => roles.GetValueOrDefault(server.Id) == ZookeeperRole.None).ToList();
+        var step = steps[0];
+        var needed = step.Apply(current).Voters;
+        // If all servers that leave are gone, as after a destroy, each vote that is removed makes the majority safer.
+        var leaving = steps.OfType<ZookeeperStep.Leave>().Select(leave => leave.Server).ToList();
+        if (leaving.TrueForAll(IsDown))
+            needed = needed.Except(leaving);
+
+        var missing = needed.Where(IsDown).ToList();
         if (missing.Count == 0)
             return null;
 
         var names = Amounts.List(missing.Select(server => $"server {server.Id} ({server.Pod})"));
         return $"{step}, which waits until {names} {(missing.Count == 1 ? "is up" : "are up")}";
+
+        bool IsDown(ZookeeperServer server) => roles.GetValueOrDefault(server.Id) == ZookeeperRole.None;
     }
 }

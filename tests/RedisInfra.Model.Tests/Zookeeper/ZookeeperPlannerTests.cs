@@ -94,6 +94,11 @@ public sealed class ZookeeperPlannerTests
         Assert.IsType<ZookeeperPlan.Steps>(Plan(5, 3, roles));
     }
 
+    /// <summary>A destroyed ensemble of five servers is declared again with three.</summary>
+    [Fact]
+    public void Plan_AllServersThatLeaveAreGone_GoesOn() =>
+        Assert.IsType<ZookeeperPlan.Steps>(Plan(5, 3, Serving(3, 3)));
+
     [Fact]
     public void Plan_JoinerWithoutTheData_Waits() => Assert.Equal(
         "server 4 (zk-3) joins, which waits until server 4 (zk-3) is up",
