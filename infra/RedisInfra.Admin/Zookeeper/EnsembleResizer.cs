@@ -87,11 +87,15 @@ public sealed class EnsembleResizer(EnsembleAccess access, string where)
             await nextStep.TryPauseAsync(cancellationToken);
         }
 
+        // Votes are removed before any pod is created or repaired, so that update would stop here again and again.
+        var rollBack = joins
+            ? ""
+            : " If they need an update to start, declare the previous number of servers until all of them are ready.";
         throw new DiagnosticException(ServerErrors.ChangeStopped.At(
             where,
             $"There was no progress for {Amounts.About(limit)}. {StoppedException.Explain(waiting)}",
             cause: "Votes only change while all servers that stay are up.",
-            remedy: "Check these servers, and run up again: it continues."));
+            remedy: $"Check these servers, and run up again: it continues.{rollBack}"));
     }
 
     /// <exception cref="DiagnosticException">The servers keep reporting several leaders or configurations.</exception>
