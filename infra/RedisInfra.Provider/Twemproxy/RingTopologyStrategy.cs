@@ -17,8 +17,8 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
     private readonly RingWork _work = new(environment, log, isDrain: false);
 
     /// <summary>
-    /// Reports work when another ring is served than the declared one. A shard that lost its disk needs nothing: its
-    /// keys are lost.
+    /// Reports work when another ring is served than the declared one, or when a shard has lost its record of the ring
+    /// with its disk.
     /// </summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         RingInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -36,7 +36,7 @@ internal sealed class RingTopologyStrategy(ProviderEnvironment environment, Engi
         try
         {
             var view = await _work.ObserveAsync(session, inputs, inputs, cancellationToken);
-            return view is { Steps.IsEmpty: false } ? Drift.Work : Drift.None;
+            return view is { HasWork: true } ? Drift.Work : Drift.None;
         }
         catch (DiagnosticException refused) when (refused is not UnreachableException)
         {

@@ -56,8 +56,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         // A move has a marker at all servers of both rings, so they existed when it started.
         if (marker is not null && fence?.Other is { } other)
             existing = existing.Union(other.Servers.Select(server => server.Name));
+        var declared = shards.IntersectBy(target.Servers.Select(server => server.Name), shard => shard.Name);
         return new RingView(marker?.Phase ?? RingMovePhase.None, steps)
         {
+            LacksFences = !HaveSameFence(declared.Select(shard => shard.Fence)),
             ExistingServerNames = existing,
             KnownServers = [.. known],
             StoredRing = fence is { Generation: > 0 } ? fence.Ring : null,
@@ -144,11 +146,15 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         var members = Members(target.Servers);
         var fences = await Task.WhenAll(members.Select(
             member => RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken)));
-        var newest = fences.MaxBy(fence => fence?.Generation ?? 0);
-        if (newest is not null && fences.All(fence => fence?.Generation == newest.Generation))
+        if (HaveSameFence(fences))
             return;
+
+        var newest = fences.MaxBy(fence => fence?.Generation ?? 0);
         await RingFences.WriteAsync(nodes, members, newest, isClosed: false, target, null, cancellationToken);
     }
+
+    private static bool HaveSameFence(IEnumerable<RingFence?> fences) =>
+        fences.Select(fence => fence?.Generation).Distinct().ToList() is [not null];
 
     /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
     private async Task RefuseUnknownRingAsync(ImmutableHashSet<string> existing, CancellationToken cancellationToken)

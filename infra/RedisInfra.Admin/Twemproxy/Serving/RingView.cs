@@ -34,6 +34,12 @@ public sealed record RingView(RingMovePhase Phase, ImmutableArray<RingChangeStep
     /// </summary>
     public bool IsInterrupted => Phase != RingMovePhase.None || Steps is [RingChangeStep.Serve, RingChangeStep.Move];
 
+    /// <summary>Whether a declared server lacks the newest fence, for example after it has lost its disk.</summary>
+    public bool LacksFences { get; init; }
+
+    /// <summary>Whether a run would change anything.</summary>
+    public bool HasWork => !Steps.IsEmpty || LacksFences;
+
     /// <summary>Whether all servers exist that the steps need.</summary>
     public bool CanBegin => Steps.SelectMany(RingChangePlanner.Rings).SelectMany(ring => ring.Servers)
         .All(server => ExistingServerNames.Contains(server.Name));
