@@ -53,9 +53,10 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             await RefuseDisputedRingAsync(fence.Ring, existing, cancellationToken);
         var steps = RingChangePlanner.Plan(
             where, fence, marker?.Fingerprint, marker?.Phase ?? RingMovePhase.None, target, RingMover.FingerprintOf);
-        // A move has a marker at all servers of both rings, so they existed when it started.
+        // A move has a marker at all servers of both rings, so they existed when it started. After a destroy, only the
+        // declared servers are created again.
         if (marker is not null && fence?.Other is { } other)
-            existing = existing.Union(other.Servers.Select(server => server.Name));
+            existing = existing.Union(other.Servers.Where(exists ?? (_ => true)).Select(server => server.Name));
         var declared = shards.IntersectBy(target.Servers.Select(server => server.Name), shard => shard.Name);
         return new RingView(marker?.Phase ?? RingMovePhase.None, steps)
         {
