@@ -1,9 +1,9 @@
+using System.Text;
 using RedisInfra.Admin.Tests.Simulation.Engine;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Twemproxy.Proxies;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent.Tests.Harness;
 
@@ -16,6 +16,7 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
     private readonly World _world;
     private readonly SimulatedPod _pod;
     private bool _isAlive = true;
+    private Action? _onTermination;
 
     public AgentProcess(World world, SimulatedPod pod)
     {
@@ -30,6 +31,7 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
             Processes = this,
             Network = Network,
             Log = this,
+            RunInBackground = work => work(),
         };
         Supervisor = Supervisors.Create(agentsPod, pod.Kind);
         _ = RunAsync();
@@ -41,15 +43,13 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public void Kill() => _isAlive = false;
 
+    /// <summary>Sends SIGTERM. The agent does all that needs no time, even if it is killed next.</summary>
+    public void Terminate() => _onTermination?.Invoke();
+
     public void Write(string decision, string reason, IReadOnlyList<Diagnostic>? diagnostics = null) =>
         _world.Log($"agent of {_pod.Host}: {decision}, {reason}");
 
-    public IEnumerable<ProcessEntry> List()
-    {
-        // A Sentinel's start script waits at the gate, and only then runs the Sentinel.
-        var isServerAtGate = _pod.IsAtGate && _pod.Kind != ServerKind.Sentinel;
-        return isServerAtGate ? [new(_pod.Process!.Id, ["redis-server", PodLayout.Config])] : [];
-    }
+    public IEnumerable<ProcessEntry> List() => _pod.ListProcesses();
 
     public ServerProcess? Find(int id) => _pod.Process?.Id == id ? _pod.Process : null;
 
@@ -60,20 +60,21 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public ProcessEnd? ReadEnd(int id) => null;
 
-    public void Kill(int id)
-    {
-        if (Find(id) is not null)
-            _pod.KillServer();
-    }
+    public void Kill(int id) => _pod.KillProcess(id);
 
     public bool WaitForExit(ServerProcess? process, TimeSpan timeout) => process != _pod.Process;
 
     public Stream? OpenGate() => _pod.IsAtGate ? new GateStream(_pod) : null;
 
-    public IDisposable OnTermination(Action handler, bool preventsExit) =>
-        throw _world.Fail($"the agent of {_pod.Host} prepares to empty its disk");
+    public IDisposable OnTermination(Action handler, bool preventsExit)
+    {
+        if (!preventsExit)
+            throw _world.Fail($"the agent of {_pod.Host} prepares to empty its disk");
+        _onTermination = handler;
+        return Stream.Null;
+    }
 
-    private string? ReadVariable(string name) => name switch
+    private string? ReadVariable(string name) => _pod.Variable(name) ?? name switch
     {
         "POD_NAME" or PodLayout.Host => _pod.Host,
         PodLayout.PodIp => _pod.Ip,
@@ -87,6 +88,8 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
         try
         {
             await Supervisor.RunAsync();
+            if (_isAlive)
+                _pod.KillAgent(downFor: 1_000);
         }
         catch (Exception exception)
         {
@@ -96,6 +99,6 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     private sealed class GateStream(SimulatedPod pod) : MemoryStream
     {
-        protected override void Dispose(bool disposing) => pod.PassGate();
+        protected override void Dispose(bool disposing) => pod.ReadFromGate(Encoding.ASCII.GetString(ToArray()));
     }
 }

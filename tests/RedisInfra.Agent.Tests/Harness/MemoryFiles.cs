@@ -8,27 +8,30 @@ internal sealed class MemoryFiles(World world) : IFiles
 {
     private readonly Dictionary<string, MemoryFile> _files = [];
 
+    /// <summary>The files in /data and /log, if they are on an export that other pods can mount too.</summary>
+    public MemoryFiles? Export { get; set; }
+
     /// <summary>Until then, the agent can't write to the data volume.</summary>
     public long FullUntil { get; set; }
 
     public bool IsFull => world.Now < FullUntil;
 
-    public MemoryFile? Find(string path) => _files.GetValueOrDefault(path);
+    public MemoryFile? Find(string path) => At(path).GetValueOrDefault(path);
 
     /// <summary>Writes a file as the server or the kubelet, for which the volume is never full.</summary>
-    public void Put(string path, MemoryFile file) => _files[path] = file with { ModifiedMs = world.Now };
+    public void Put(string path, MemoryFile file) => At(path)[path] = file with { ModifiedMs = world.Now };
 
     public void Put(string path, string text) => Put(path, new MemoryFile(text));
 
     public bool Exists(string path)
     {
-        var isAofFolder = path.EndsWith("/appendonlydir", StringComparison.Ordinal);
-        return isAofFolder ? PathsIn(path).Count > 0 : EntryOf(path) is not null;
+        var isFolder = Path.GetFileName(path.AsSpan()) is "appendonlydir" or "conf" or "version-2";
+        return isFolder ? PathsIn(path).Count > 0 : EntryOf(path) is not null;
     }
 
-    public string? Read(string path) => EntryOf(path) is null ? null : _files[path].Text;
+    public string? Read(string path) => EntryOf(path) is null ? null : At(path)[path].Text;
 
-    public Stream OpenRead(string path) => new MemoryStream(Encoding.Latin1.GetBytes(_files[path].Text));
+    public Stream OpenRead(string path) => new MemoryStream(Encoding.Latin1.GetBytes(At(path)[path].Text));
 
     public string? ReadLink(string path) => Read(path);
 
@@ -67,7 +70,7 @@ internal sealed class MemoryFiles(World world) : IFiles
     {
     }
 
-    public void Copy(string source, string destination) => Put(destination, _files[source]);
+    public void Copy(string source, string destination) => Put(destination, At(source)[source]);
 
     public void Truncate(string path, long length) => throw world.Fail($"the agent has truncated {path} by itself");
 
@@ -75,12 +78,12 @@ internal sealed class MemoryFiles(World world) : IFiles
     {
         foreach (var path in PathsIn(source).Append(source))
         {
-            if (_files.Remove(path, out var file))
-                _files[destination + path[source.Length..]] = file;
+            if (At(path).Remove(path, out var file))
+                At(path)[destination + path[source.Length..]] = file;
         }
     }
 
-    public void Delete(string path) => _files.Remove(path);
+    public void Delete(string path) => At(path).Remove(path);
 
     public void CreateFolder(string path)
     {
@@ -88,10 +91,17 @@ internal sealed class MemoryFiles(World world) : IFiles
 
     public void DeleteFolder(string path, bool recursive) => PathsIn(path).ForEach(Delete);
 
+    private Dictionary<string, MemoryFile> At(string path) =>
+        Export is not null && IsOnVolume(path) ? Export._files : _files;
+
+    private static bool IsOnVolume(string path) =>
+        path.StartsWith(PodLayout.DataFolder, StringComparison.Ordinal)
+        || path.StartsWith("/log", StringComparison.Ordinal);
+
     private List<string> PathsIn(string folder)
     {
         var prefix = $"{folder}/";
-        return [.. _files.Keys.Where(path => path.StartsWith(prefix, StringComparison.Ordinal))];
+        return [.. At(folder).Keys.Where(path => path.StartsWith(prefix, StringComparison.Ordinal))];
     }
 
     private FileEntry? EntryOf(string path) => Find(path) is { } file

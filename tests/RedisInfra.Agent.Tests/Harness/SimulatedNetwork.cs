@@ -28,12 +28,18 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
     }
 
     /// <summary>
-    /// Used to list clients, and to make a replica confirm its offset, which simulated masters always know.
+    /// Used to reach ZooKeeper and nutcracker, to list clients, and to make a replica confirm its offset, which
+    /// simulated masters always know.
     /// </summary>
-    public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken) =>
-        pod.ClientList is { } clients
-            ? Task.FromResult<Stream>(new CannedReplies($"+OK\r\n${clients.Length}\r\n{clients}\r\n+OK\r\n"))
+    public Task<Stream> ConnectAsync(EndPoint endPoint, CancellationToken cancellationToken)
+    {
+        if (pod.ClientList is { } clients)
+            return Task.FromResult<Stream>(new CannedReplies($"+OK\r\n${clients.Length}\r\n{clients}\r\n+OK\r\n"));
+
+        return PodAt(endPoint) is { } target && pod.Hears(target) && target.AcceptStream() is { } stream
+            ? Task.FromResult(stream)
             : Task.FromException<Stream>(Refused);
+    }
 
     public async Task<IRedisConnection> ConnectToRedisAsync(
         EndPoint endPoint, string name, Login login, TlsSettings? tls, CancellationToken cancellationToken)
@@ -41,7 +47,7 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
         var target = PodAt(endPoint);
         if (endPoint is not UnixDomainSocketEndPoint)
             await SendAsync(target, cancellationToken);
-        if (!target.IsStarted)
+        if (!target.Listens)
             throw new RedisConnectionException(ConnectionFailure.Connect, $"no connection to {name}", Refused);
         return new SimulatedConnection(world, pod, target, time);
     }
@@ -69,6 +75,8 @@ internal sealed class SimulatedNetwork(World world, SimulatedPod pod, TimeProvid
 
     private SimulatedPod PodAt(EndPoint endPoint) => endPoint switch
     {
+        IPEndPoint ip when IPAddress.IsLoopback(ip.Address) => pod,
+        DnsEndPoint { Host: "127.0.0.1" } => pod,
         IPEndPoint ip => world.FindPod(ip.Address),
         DnsEndPoint dns => world.FindPod(dns.Host)!,
         _ => pod,

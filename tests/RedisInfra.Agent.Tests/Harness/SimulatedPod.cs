@@ -72,6 +72,9 @@ internal abstract class SimulatedPod
     /// <summary>The server's reply to CLIENT LIST; null if it refuses connections for raw commands.</summary>
     public virtual string? ClientList => null;
 
+    /// <summary>Whether the pod accepts connections for Redis commands.</summary>
+    public virtual bool Listens => IsStarted;
+
     protected long Now => _world.Now;
 
     protected Dictionary<string, string> Settings { get; private set; } = [];
@@ -81,11 +84,36 @@ internal abstract class SimulatedPod
 
     protected virtual string ConfigFiles => Files.Read(PodLayout.Config) + "\n" + Files.Read(PodLayout.NodeConfig);
 
+    /// <summary>The section "server" of INFO.</summary>
+    protected virtual string ServerInfo => $"process_id:{Process!.Id}\n";
+
     private bool ReachesApiServer => _world.Datacenter.Reaches(this, Traffic.ApiServer);
 
     public bool Hears(SimulatedPod other) => _world.Connects(this, other);
 
     public bool Reaches(SimulatedPod other) => Hears(other) && !other.IsFrozen;
+
+    /// <summary>An environment variable that only this kind of pod has.</summary>
+    public virtual string? Variable(string name) => null;
+
+    public virtual IEnumerable<ProcessEntry> ListProcesses()
+    {
+        // A Sentinel's start script waits at the gate, and only then runs the Sentinel.
+        var isServerAtGate = IsAtGate && Kind != ServerKind.Sentinel;
+        return isServerAtGate ? [new(Process!.Id, ["redis-server", PodLayout.Config])] : [];
+    }
+
+    public virtual void KillProcess(int id)
+    {
+        if (Process?.Id == id)
+            KillServer();
+    }
+
+    /// <summary>The agent has opened the gate, written the text, and closed the gate again.</summary>
+    public virtual void ReadFromGate(string text) => PassGate();
+
+    /// <summary>A connection for another protocol than Redis commands; null if it is refused.</summary>
+    public virtual Stream? AcceptStream() => null;
 
     /// <summary>Mounts the redis.conf for the next server.</summary>
     public void Declare(Persistence persistence, string moreConfig = "") => Files.Put(PodLayout.Config, $"""
@@ -189,6 +217,9 @@ internal abstract class SimulatedPod
         return Replies.Ok;
     }
 
+    /// <summary>Sets the time at which a pod that is absent is created.</summary>
+    protected void Schedule(long startsAt) => _podStartsAt = startsAt;
+
     protected abstract void OnStart();
 
     /// <summary>Called whenever a started server ends, also after a crash.</summary>
@@ -205,7 +236,7 @@ internal abstract class SimulatedPod
 
     protected virtual void Set(string name, string value) => Settings[name] = value;
 
-    private string InfoOf(string section) => section == "server" ? $"process_id:{Process!.Id}\n" : Info(section);
+    private string InfoOf(string section) => section == "server" ? ServerInfo : Info(section);
 
     private RespValue GetSettings(string[] names)
     {
@@ -225,7 +256,7 @@ internal abstract class SimulatedPod
         Files.Put($"{PodLayout.AccessFolder}/..data", AccessVersion);
         Mount("users", $"user {PodLayout.SentinelUser} reset on >secret +@all");
         Mount("ports", "plain");
-        foreach (var password in new[] { PodLayout.Credential, "replica", "sentinel" })
+        foreach (var password in new[] { PodLayout.Credential, "replica", "sentinel", "proxy", "password" })
             Mount(password, "secret");
         foreach (var unused in new[] { "revision", "settings", "internal", "external", "tls.crt" })
             Mount(unused, "");

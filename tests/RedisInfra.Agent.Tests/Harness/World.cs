@@ -87,6 +87,20 @@ internal abstract class World
         if (_failure is not null)
             throw _failure;
     }
+
+    /// <summary>Lets time pass until a story, which only awaits the simulation, has ended.</summary>
+    /// <exception cref="SimulationFailure">A rule was broken.</exception>
+    public void Run(Func<Task> story, int limitMs)
+    {
+        using var context = Pump.Enter();
+        var running = story();
+        if (!Pump.Until(() => _failure is not null || running.IsCompleted, Agenda.NowUs + (limitMs * 1_000L)))
+            Fail("the run doesn't end");
+        if (running.Exception is { InnerException: { } exception })
+            Fail($"{exception}");
+        if (_failure is not null)
+            throw _failure;
+    }
 }
 
 /// <summary>A simulation has lost data, or doesn't recover.</summary>

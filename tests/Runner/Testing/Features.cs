@@ -21,7 +21,7 @@ internal static class Features
             ["Versions", "Client", "Clients", "Connection", "Info", "Resp"]),
         new("monitoring", "exporters, alerts and dashboards", ["Monitoring"]),
         new("storage", "volumes, data folders and persistence, and standalone servers",
-            ["Storage", "Files", "Persistence", "Standalone"]),
+            ["Storage", "Files", "Lifecycle", "Persistence", "Standalone"]),
         new("changes", "restarts in order, checks of the data, and drift", ["Changes", "Previews", "Rollout"]),
         new("health", "status, and changes that were made without Pulumi", ["Health", "Status"]),
         new("nodes", "placement over nodes and zones, and their failures", ["Placement"]) { IsLong = true },

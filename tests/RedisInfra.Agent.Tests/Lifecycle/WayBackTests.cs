@@ -1,0 +1,66 @@
+namespace RedisInfra.Agent.Tests.Lifecycle;
+
+/// <summary>States from which the advice of <c>up</c> and <c>status</c> once led nowhere.</summary>
+public sealed class WayBackTests
+{
+    private const int LimitMs = 600_000;
+
+    [Fact]
+    public void Up_AfterAShardHasLostItsDisk_RestoresItsRecordOfTheRing() => Run(Pool(1), 2, async (world, person) =>
+    {
+        await person.ReturnToOkAsync();
+        var shard = world.Own.Members[1];
+        shard.End();
+        world.Oracle.AllowLoss(shard.SavedKeys!.Keys);
+        shard.Folder.Empty();
+    });
+
+    /// <summary>The seed is the number of requests after which the scale-in is killed.</summary>
+    [Fact]
+    public void Up_AfterAKilledScaleInAndADestroy_AsksForTheShardThatWasLeaving()
+    {
+        for (var steps = 20; steps < 100; steps += 8)
+        {
+            Run(Pool(steps), 2, async (world, person) =>
+            {
+                await person.ReturnToOkAsync();
+                person.Size = 1;
+                await person.UpAsync(world.Seed);
+                await person.DestroyAsync(world.Own);
+            });
+        }
+    }
+
+    [Fact]
+    public void Up_WithThreeServersOnTheFoldersOfFive_RemovesTwoVotes() => Run(Ensemble(), 5, async (world, person) =>
+    {
+        await person.ReturnToOkAsync();
+        await person.DestroyAsync(world.Own);
+        person.Size = 3;
+        Assert.True(await person.UpAsync(steps: null));
+    });
+
+    [Fact]
+    public void Up_WithFewerServersBeforeAnyPodExists_AdvisesToRollBack() => Run(Ensemble(), 5, async (_, person) =>
+    {
+        await person.UpAsync(steps: 2);
+        person.Size = 3;
+    });
+
+    private static LifecycleWorld Pool(int seed) => new(seed, (world, name) => new PoolDeployment(world, name));
+
+    private static LifecycleWorld Ensemble() => new(1, (world, name) => new EnsembleDeployment(world, name));
+
+    private static void Run(LifecycleWorld world, int size, Func<LifecycleWorld, Person, Task> mishap)
+    {
+        world.HasLatePods = false;
+        var person = new Person(world) { Size = size };
+        world.Run(StoryAsync, LimitMs);
+
+        async Task StoryAsync()
+        {
+            await mishap(world, person);
+            await person.ReturnToOkAsync();
+        }
+    }
+}
