@@ -67,7 +67,8 @@ internal sealed class OwnedFolder
             Folders = await Task.WhenAll(folders.Select(async folder =>
             {
                 var isInUse = await folder.Lease.IsRenewedByOtherAsync();
-                return folder.Read() with { IsInUse = isInUse, IsAccepted = areAccepted };
+                var voters = folder.ReadVoters();
+                return folder.Read() with { IsInUse = isInUse, IsAccepted = areAccepted, Voters = voters };
             })),
         };
 
@@ -120,6 +121,9 @@ internal sealed class OwnedFolder
         var paths = Entries([.. s_data, .. s_metadata]).ConvertAll(entry => entry.Path);
         return AsideFolder.Move(_pod, _path, "discarded", paths);
     }
+
+    private IReadOnlyList<int>? ReadVoters() =>
+        _mountPath == PodLayout.DataFolder ? new ZookeeperFiles(_pod).ReadVoters() : null;
 
     /// <summary>The matching files and folders, in the order of the patterns.</summary>
     private List<FileEntry> Entries(string[] patterns)

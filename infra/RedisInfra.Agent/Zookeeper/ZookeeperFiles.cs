@@ -97,6 +97,16 @@ internal sealed class ZookeeperFiles(Pod pod)
         };
     }
 
+    /// <summary>The ids of the voters in the list of servers; null if the list is missing or damaged.</summary>
+    public IReadOnlyList<int>? ReadVoters()
+    {
+        var list = ReadServers(ServerListFile);
+        if (!DamageFinder.IsListOfServers(list))
+            return null;
+        var servers = list.Split('\n', StringSplitOptions.TrimEntries).Select(ZookeeperServer.Read);
+        return [.. servers.OfType<ZookeeperServer>().Where(server => server.Votes).Select(server => server.Id)];
+    }
+
     /// <summary>Reads all files that the server would load; returns null if no damage is found.</summary>
     public FileDamage? FindDamage()
     {

@@ -213,8 +213,15 @@ public static class DestructiveAdvice
     /// <param name="adoptCode">The code that lets the servers load the files.</param>
     /// <param name="discardCode">The code that lets the servers start without the files.</param>
     public static string AdoptOrDiscard(string loss, string adoptCode, string discardCode) =>
-        $"To start on these files anyway, which changes them, add {adoptCode} to allowDataLoss. To start without "
-        + $"{loss}, add {discardCode}: the files are then moved into a subfolder. See docs/how-to/existing-data.md";
+        $"To start on these files anyway, which changes them, add {adoptCode} to allowDataLoss. "
+        + Discard(loss, discardCode);
+
+    /// <summary>Offers to start without the files in a data folder. No file is deleted.</summary>
+    /// <param name="loss">What the servers then lack, as a noun phrase.</param>
+    /// <param name="code">The code that lets the servers start without the files.</param>
+    public static string Discard(string loss, string code) =>
+        $"To start without {loss}, add {code} to allowDataLoss: the files are then moved into a subfolder. See "
+        + "docs/how-to/existing-data.md";
 
     private static string Choose(Evidence evidence, string step, string otherwise) =>
         evidence.Observation is { } observation ? $"{step}. That is safe, because {observation}" : otherwise;

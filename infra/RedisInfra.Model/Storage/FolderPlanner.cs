@@ -129,7 +129,9 @@ public static class FolderPlanner
     private static (FolderAction Action, string Code)? Decision(
         MisfitGroup group, string[] words, DeclaredServers declared)
     {
-        foreach (var action in (FolderAction[])[FolderAction.Discard, FolderAction.Adopt])
+        FolderAction[] actions =
+            group.ListsOtherHosts ? [FolderAction.Discard] : [FolderAction.Discard, FolderAction.Adopt];
+        foreach (var action in actions)
         {
             if (words.Contains(group.CodeFor(action)))
                 return (action, group.CodeFor(action));
@@ -158,6 +160,10 @@ public static class FolderPlanner
         {
             MisfitKind.OtherOwner when group.Folders[0].Record!.Owner == group.Owner =>
                 "If the folders or volumes of members were swapped, move each back to its own member.",
+            MisfitKind.OtherOwner when group.ListsOtherHosts =>
+                "The files list the hosts of that ensemble, so they can't be adopted. To use their data, declare the "
+                + "ensemble with that name and namespace. If it still exists, give this one another name, or other "
+                + "storage.",
             MisfitKind.OtherOwner => "If that deployment still exists, give this one another name, or other storage.",
             MisfitKind.OtherInstallation => "The old data doesn't belong together with the data of the other members.",
             MisfitKind.NoRecord => "If another server may still use the files, give this deployment other storage.",
@@ -167,8 +173,10 @@ public static class FolderPlanner
         var error = needsMore ? StorageErrors.FolderNeedsMore : StorageErrors.ForeignFolder;
         // Replicas would count the same keys again.
         var data = group.Keys is { } keys && !declared.HasReplicas ? Amounts.Count(keys, "key") : "data";
-        var choice = DestructiveAdvice.AdoptOrDiscard(
-            $"their {data}", group.CodeFor(FolderAction.Adopt), group.CodeFor(FolderAction.Discard));
+        var discardCode = group.CodeFor(FolderAction.Discard);
+        var choice = group.ListsOtherHosts
+            ? DestructiveAdvice.Discard($"their {data}", discardCode)
+            : DestructiveAdvice.AdoptOrDiscard($"their {data}", group.CodeFor(FolderAction.Adopt), discardCode);
         return error.At(subject, group.Text, remedy: $"No server was started on that folder. {remedy} {choice}.");
     }
 
@@ -182,6 +190,14 @@ public static class FolderPlanner
         /// </summary>
         public bool IsInUse =>
             Misfit.Kind is MisfitKind.OtherOwner or MisfitKind.NoRecord && Folders.Any(folder => folder.IsInUse);
+
+        /// <summary>
+        /// Whether the folders have the files of an ensemble with another name or namespace. Servers that started on
+        /// these files would contact that ensemble's hosts instead of each other.
+        /// </summary>
+        public bool ListsOtherHosts => Folders.Any(folder =>
+            folder is { Voters: not null, Record.Owner: { } former }
+            && (former.Namespace != Owner.Namespace || former.Deployment != Owner.Deployment));
 
         public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct());
 

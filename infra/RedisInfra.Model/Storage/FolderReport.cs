@@ -11,6 +11,9 @@ public sealed record FolderReport(string Member, string Path)
     /// <summary>The names and sizes of the files that a server would load; null if there are none.</summary>
     public string? DataFiles { get; init; }
 
+    /// <summary>The ids of the voters in ZooKeeper's list of servers; null if the folder has no such list.</summary>
+    public IReadOnlyList<int>? Voters { get; init; }
+
     /// <summary>Whether another pod was seen to renew the folder's lease.</summary>
     public bool IsInUse { get; init; }
 

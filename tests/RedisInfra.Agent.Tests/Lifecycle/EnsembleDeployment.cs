@@ -74,9 +74,6 @@ internal sealed class EnsembleDeployment : Deployment
         return new ObservedTopology.Ensemble(spec, view.Configuration, [.. answers], view.Split);
     }
 
-    /// <summary>The files of the twin list the twin's hosts, so they can't be adopted.</summary>
-    public override bool MayAdopt(Diagnostic refusal) => !refusal.Text.Contains("twin/", StringComparison.Ordinal);
-
     public override int? FollowAdvice(Diagnostic? finding, int size)
     {
         if (finding is not null && !finding.Is(ServerErrors.ChangeStopped))

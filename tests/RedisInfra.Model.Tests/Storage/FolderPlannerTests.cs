@@ -192,6 +192,20 @@ public sealed class FolderPlannerTests
         Assert.Empty(Plan([Folder(0, before)], current: new(before, Old)).Refusals);
     }
 
+    [Theory]
+    [MemberData(nameof(Strangers))]
+    public void Plan_FilesOfAnotherEnsemble_AreOnlyAdoptedWithTheSameNameAndNamespace(FolderOwner stranger)
+    {
+        var hasSameHosts = stranger.Cluster != s_owner.Cluster;
+        var adoptCode = CodeIn(Plan([Folder(0, stranger)]), "adopt");
+        FolderReport[] folders = [Folder(0, stranger) with { Voters = [1] }];
+        var refused = Plan(folders);
+
+        Assert.Equal(hasSameHosts ? adoptCode : "", CodeIn(refused, "adopt"));
+        Assert.Equal(hasSameHosts, Plan(folders, adoptCode).Refusals.Count == 0);
+        Assert.Empty(Plan(folders, CodeIn(refused, "discard")).Refusals);
+    }
+
     [Fact]
     public void Decide_LessMemoryAfterTheRunningServerWasChecked_Starts()
     {
@@ -218,7 +232,10 @@ public sealed class FolderPlannerTests
     private static FolderPlan Plan(
         FolderReport[] folders, string allowed = "", DeclaredServers? declared = null,
         FolderAssignment? current = null) =>
-        FolderPlanner.Plan("orders", new(s_owner, folders, New) { Current = current }, declared ?? s_declared, allowed);
+        FolderPlanner.Plan(
+            "orders",
+            new(s_owner, folders, New) { Current = current, Members = [.. folders.Select(folder => folder.Member)] },
+            declared ?? s_declared, allowed);
 
     private static string CodeIn(FolderPlan plan, string word) =>
         Regex.Match(plan.Refusals[0].Remedy, $"{word}-[0-9a-f]{{8}}").Value;
