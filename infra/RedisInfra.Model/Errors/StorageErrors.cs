@@ -46,4 +46,10 @@ public static class StorageErrors
         Text: "The data folder of a shard without replicas is missing, while the other shards' folders exist.",
         Cause: "The other members would continue with the data on their volumes.",
         Remedy: "Put the folder back, or see docs/how-to/existing-data.md.");
+
+    public static readonly DiagnosticDescriptor TooFewFormerVoters = new(
+        "RI4837",
+        Text: "A ZooKeeper ensemble is declared with too few of the servers that its existing volumes list.",
+        Cause: "Only a majority of the former servers can elect a leader.",
+        Remedy: "Declare the former number of servers, and run up. Scale in when the ensemble serves.");
 }

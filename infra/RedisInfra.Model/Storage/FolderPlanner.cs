@@ -53,7 +53,10 @@ public static class FolderPlanner
         }
 
         var checkedMaxMemory = survey.Current?.CheckedMaxMemory ?? [];
-        return new(assignment with { Permits = permits, CheckedMaxMemory = checkedMaxMemory }, refusals, effects);
+        assignment = assignment with { Permits = permits, CheckedMaxMemory = checkedMaxMemory };
+        if (FindNeededServers(survey, assignment, declared) is { } needed)
+            refusals.Add(TooFewServers(subject, survey.Members.Count, needed));
+        return new(assignment, refusals, effects);
     }
 
     /// <summary>The assignment before any new permit. Permits stay, so that an interrupted update continues.</summary>
@@ -106,6 +109,36 @@ public static class FolderPlanner
             subject, $"The data folders of {members} are missing or empty, and no replica has their keys.",
             remedy: "No server was started. Check that these volumes or folders are in their place. "
                 + $"{DestructiveAdvice.AllowLoss($"the keys that {members} had", code)}.");
+
+    /// <summary>
+    /// The former size of a destroyed ensemble, if the declared servers are no majority in any list of voters that they
+    /// would start with; otherwise null.
+    /// </summary>
+    private static int? FindNeededServers(FolderSurvey survey, FolderAssignment assignment, DeclaredServers declared)
+    {
+        if (survey.Current is not null || survey.Folders.Any(folder => folder.IsAccepted))
+            return null;
+        var lists = survey.Folders
+            .Where(folder => folder is { DataFiles: not null, Voters.Count: > 0 })
+            .Where(folder => FolderRules.Decide(folder, assignment, declared) is FolderAction.Use or FolderAction.Adopt)
+            .Select(folder => folder.Voters!)
+            .ToList();
+        var hasMajority = lists.Exists(voters => 2 * voters.Count(id => id <= survey.Members.Count) > voters.Count);
+        if (lists.Count == 0 || hasMajority)
+            return null;
+
+        // An interrupted resize leaves an even number of voters, which can't be declared.
+        var highestId = lists.Max(voters => voters.Max());
+        return int.IsOddInteger(highestId) ? highestId : highestId + 1;
+    }
+
+    private static Diagnostic TooFewServers(string subject, int declared, int needed) =>
+        StorageErrors.TooFewFormerVoters.At(
+            subject,
+            "The existing volumes have the files of a larger ensemble, which can't elect a leader with only "
+                + $"{Amounts.Count(declared, "server")}.",
+            remedy: $"No server was started. Declare {needed} servers, and run up. Scale in when the ensemble serves. "
+                + "If the other servers' volumes are gone, see docs/how-to/repair-data.md#lost-volumes.");
 
     /// <summary>Folders with the same origin and the same kind of misfit get one message and one decision.</summary>
     private static List<MisfitGroup> GroupMisfits(

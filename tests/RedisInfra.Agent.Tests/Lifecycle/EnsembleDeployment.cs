@@ -76,6 +76,12 @@ internal sealed class EnsembleDeployment : Deployment
 
     public override int? FollowAdvice(Diagnostic? finding, int size)
     {
+        if (finding?.Is(StorageErrors.TooFewFormerVoters) is true)
+        {
+            World.Log("the person declares the former number of servers");
+            return Sizes.First(former => finding.Remedy.Contains($"Declare {former} ", StringComparison.Ordinal));
+        }
+
         if (finding is not null && !finding.Is(ServerErrors.ChangeStopped))
             return null;
         if (finding?.Remedy.Contains("declare the previous number", StringComparison.Ordinal) is true)

@@ -47,6 +47,16 @@ public sealed class WayBackTests
         person.Size = 3;
     });
 
+    [Fact]
+    public void Up_WithOneServerOnTheFoldersOfThree_CreatesNoPod() => Run(Ensemble(), 3, async (world, person) =>
+    {
+        await person.ReturnToOkAsync();
+        await person.DestroyAsync(world.Own);
+        person.Size = 1;
+        Assert.False(await person.UpAsync(steps: null));
+        Assert.DoesNotContain(world.Own.Members, member => member.IsDeclared);
+    });
+
     private static LifecycleWorld Pool(int seed) => new(seed, (world, name) => new PoolDeployment(world, name));
 
     private static LifecycleWorld Ensemble() => new(1, (world, name) => new EnsembleDeployment(world, name));

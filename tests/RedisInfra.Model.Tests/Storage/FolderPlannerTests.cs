@@ -206,6 +206,26 @@ public sealed class FolderPlannerTests
         Assert.Empty(Plan(folders, CodeIn(refused, "discard")).Refusals);
     }
 
+    [Theory]
+    [InlineData(3, 1, "Declare 3 servers")]
+    [InlineData(4, 1, "Declare 5 servers")]
+    [InlineData(7, 3, "Declare 7 servers")]
+    public void Plan_MinorityOfADestroyedEnsemble_IsRefused(int voters, int declared, string advice)
+    {
+        var refusal = Assert.Single(Plan(Ensemble(voters, declared)).Refusals);
+
+        Assert.Equal("RI4837", refusal.Code);
+        Assert.Contains(advice, refusal.Remedy);
+    }
+
+    [Fact]
+    public void Plan_MajorityOfAnEnsemble_OrServersThatRunOrJoin_AreAccepted()
+    {
+        Assert.Empty(Plan(Ensemble(voters: 5, declared: 3)).Refusals);
+        Assert.Empty(Plan(Ensemble(voters: 7, declared: 3), current: new(s_owner, Old)).Refusals);
+        Assert.Empty(Plan([Folder(0) with { Voters = [1, 2, 3], IsAccepted = true }]).Refusals);
+    }
+
     [Fact]
     public void Decide_LessMemoryAfterTheRunningServerWasChecked_Starts()
     {
@@ -228,6 +248,9 @@ public sealed class FolderPlannerTests
             },
             DataFiles = "dump.rdb 100",
         };
+
+    private static FolderReport[] Ensemble(int voters, int declared) =>
+        [.. Enumerable.Range(0, declared).Select(i => Folder(i) with { Voters = [.. Enumerable.Range(1, voters)] })];
 
     private static FolderPlan Plan(
         FolderReport[] folders, string allowed = "", DeclaredServers? declared = null,
