@@ -103,11 +103,6 @@ internal sealed partial class Person(LifecycleWorld world)
         if (failure is TimeoutException)
             Follow(null);
 
-        // "The number of members only changes while the members run": docs/how-to/existing-data.md.
-        var hasUnreadyMember = _own.Members.Any(member => member is { IsDeclared: true, IsReady: false });
-        if (failure is RedisConnectionException && hasUnreadyMember && _own.DrainSize is { } previous)
-            Size = previous;
-
         foreach (var finding in FindingsOf(failure))
         {
             // Another name for either deployment separates them, and so does the end of the twin.

@@ -114,6 +114,10 @@ internal sealed class PoolDeployment : Deployment
 
     public override int? FollowAdvice(Diagnostic? finding, int size)
     {
+        var hasUnreadyShard = _shards.Any(shard => shard is { IsDeclared: true, IsReady: false });
+        if (hasUnreadyShard && finding?.Remedy.Contains("with the previous ring", StringComparison.Ordinal) is true)
+            return DrainSize;
+
         DiagnosticDescriptor[] transient =
         [
             TwemproxyErrors.MoveStopped, TwemproxyErrors.ProxyNotStopped, TwemproxyErrors.NoProxyServes,

@@ -57,6 +57,21 @@ public sealed class WayBackTests
         Assert.DoesNotContain(world.Own.Members, member => member.IsDeclared);
     });
 
+    [Fact]
+    public void Up_WithMoreShardsWhileOneWaitsForACode_AdvisesTheOldRing() => Run(Pool(1), 2, async (world, person) =>
+    {
+        await person.ReturnToOkAsync();
+        var shard = world.Own.Members[1];
+        shard.End();
+        world.Oracle.AllowLoss(shard.SavedKeys!.Keys);
+        shard.Folder.Empty();
+        shard.WriteForeignFiles(MemberPod.NoKeys);
+        await world.PassAsync(20_000, 21_000);
+        person.Size = 3;
+        await person.ReturnToOkAsync();
+        Assert.Equal(2, person.Size);
+    });
+
     private static LifecycleWorld Pool(int seed) => new(seed, (world, name) => new PoolDeployment(world, name));
 
     private static LifecycleWorld Ensemble() => new(1, (world, name) => new EnsembleDeployment(world, name));

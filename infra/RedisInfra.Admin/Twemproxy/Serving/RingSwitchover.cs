@@ -35,11 +35,13 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         IReadOnlyCollection<RingServer> known, RingPool? assumed, CancellationToken cancellationToken,
         Func<RingServer, bool>? exists = null)
     {
-        var shards = await ReadShardsAsync(known, cancellationToken);
+        var shards = await Task.WhenAll(
+            Members(known).Select(member => ReadKnownAsync(member, assumed, cancellationToken)));
         var named = new RingMembership(shards, assumed, target).Fence?.Ring.Servers ?? [];
         var others = named.ExceptBy(known.Select(server => server.Name), server => server.Name)
             .Where(exists ?? (_ => true));
-        shards = [.. shards, .. await ReadShardsAsync(others, cancellationToken)];
+        var otherShards = await Task.WhenAll(Members(others).Select(member => ReadAsync(member, cancellationToken)));
+        shards = [.. shards, .. otherShards];
         var existing = shards.Select(shard => shard.Name).ToImmutableHashSet();
 
         var membership = new RingMembership(shards, assumed, target);
@@ -129,17 +131,42 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             cause: $"That ring doesn't find {Amounts.Count(misplaced, "key")}."));
     }
 
-    private async Task<ShardState[]> ReadShardsAsync(
-        IEnumerable<RingServer> servers, CancellationToken cancellationToken) =>
-        await Task.WhenAll(Members(servers).Select(async member =>
+    /// <summary>
+    /// Reads a shard. A change of the ring begins before any pod is updated, so it would stop again and again at a
+    /// shard that needs the update to start.
+    /// </summary>
+    private async Task<ShardState> ReadKnownAsync(
+        Member member, RingPool? previous, CancellationToken cancellationToken)
+    {
+        var blocksChange = previous is not null && !RingChangePlanner.Same(previous, target)
+            && previous.Servers.Any(former => former.Name == member.Name);
+        try
         {
-            // Keys are counted first: a move that starts meanwhile writes its fence before it copies keys.
-            var keyspace = await nodes.ExecuteAsync(
-                member, [RespCommand.Create("INFO", "keyspace")], cancellationToken);
-            var markers = await RingMarkers.ReadAsync(nodes, [member], cancellationToken);
-            var fence = await RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken);
-            return new ShardState(member.Name, fence, markers[0].Marker, InfoText.Parse(keyspace[0].Text).KeyCount);
-        }));
+            return await ReadAsync(member, cancellationToken);
+        }
+        catch (Exception exception) when (blocksChange && exception.IsUnreachable())
+        {
+            var reason = exception is DiagnosticException { Diagnostics: [var first, ..] }
+                ? first.Text
+                : exception.Message;
+            throw new UnreachableException(ServerErrors.Unreachable.At(
+                where,
+                $"{member.Name} can't be reached: {reason.TrimEnd('.')}.",
+                cause: "The ring only changes while all shards are up.",
+                remedy: "Check its pod and the log of its agent, and run up again. If it needs an update to start, "
+                    + "such as a code for its data folder, first make that update with the previous ring of "
+                    + $"{Amounts.Count(previous!.Servers.Length, "shard")}."));
+        }
+    }
+
+    private async Task<ShardState> ReadAsync(Member member, CancellationToken cancellationToken)
+    {
+        // Keys are counted first: a move that starts meanwhile writes its fence before it copies keys.
+        var keyspace = await nodes.ExecuteAsync(member, [RespCommand.Create("INFO", "keyspace")], cancellationToken);
+        var markers = await RingMarkers.ReadAsync(nodes, [member], cancellationToken);
+        var fence = await RingFences.ReadAsync(target.Name, nodes, [member], cancellationToken);
+        return new ShardState(member.Name, fence, markers[0].Marker, InfoText.Parse(keyspace[0].Text).KeyCount);
+    }
 
     /// <summary>Writes the fence at servers that are new or have lost their data.</summary>
     private async Task RestoreMissingFencesAsync(CancellationToken cancellationToken)
