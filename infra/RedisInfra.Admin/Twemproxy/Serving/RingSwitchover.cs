@@ -206,7 +206,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             where,
             "The shards don't all record the same ring.",
             cause: "The newest record can't be trusted, because its ring doesn't find "
-                + $"{Amounts.Count(misplaced, "key")}."));
+                + $"{Amounts.Count(misplaced, "key")}.",
+            remedy: "Declare the ring that the proxies use, which redisinfra status shows, and run up. If this error "
+                + $"remains, find out which shards have old files: see {RingMembership.Guide}."));
     }
 
     /// <summary>Counts the keys on the servers of both pools that <paramref name="ring"/> places elsewhere.</summary>

@@ -13,6 +13,8 @@ public sealed class RingMembership
     /// <summary>The page that explains how to find and repair shards with old files.</summary>
     public const string Guide = "docs/reference/twemproxy.md#shards-with-old-files";
 
+    private const string RollBack = "To roll back, declare the previous number of shards, and run up.";
+
     private readonly IReadOnlyList<ShardState> _shards;
     private readonly RingPool? _previous;
     private readonly RingPool _target;
@@ -52,7 +54,7 @@ public sealed class RingMembership
             var isContradicted = members.Any(shard => shard.Fence is { } stored && !HaveCommonRing(stored, fence));
             var wasDeclared = _previous is not null && RingChangePlanner.Same(fence.Ring, _previous);
             if (!wasDeclared)
-                return isContradicted || members.Any(shard => shard.Fence is null);
+                return isContradicted || (members.Any(shard => shard.Fence is null) && !RollsBackUnusedGrowth(fence));
 
             // A shard that has restarted from an old snapshot must not block updates that move no keys.
             return isContradicted && !RingChangePlanner.Same(fence.Ring, _target);
@@ -76,6 +78,18 @@ public sealed class RingMembership
         }
 
         return refusals.ToImmutable();
+    }
+
+    /// <summary>
+    /// Whether the fence's ring is declared again, and the shards that were to join it have neither keys nor a newer
+    /// fence. Then no key moves, and none is removed with a shard.
+    /// </summary>
+    private bool RollsBackUnusedGrowth(RingFence fence)
+    {
+        var wasToGrow = _previous?.Servers.Length > fence.Ring.Servers.Length;
+        var areUnused = _shards.Where(shard => !Includes(fence.Ring, shard))
+            .All(shard => shard.Keys == 0 && (shard.Fence?.Generation ?? 0) <= fence.Generation);
+        return wasToGrow && areUnused && RingChangePlanner.Same(fence.Ring, _target);
     }
 
     /// <summary>
@@ -143,12 +157,13 @@ public sealed class RingMembership
     private static Diagnostic HasKeys(string where, ShardState shard) => TwemproxyErrors.NewShardHasKeys.At(
         where,
         $"{shard.Name} isn't in the ring that the other shards record, and has {Amounts.Count(shard.Keys, "key")}.",
-        remedy: $"Find out where these keys come from: see {Guide}. "
+        remedy: $"{RollBack} To go on instead, find out where these keys come from: see {Guide}. "
             + $"{DestructiveAdvice.EmptyServer(shard.Name, Evidence.None)}.");
 
     private static Diagnostic HasRecords(string where, ShardState shard) => TwemproxyErrors.ConflictingRecords.At(
         where,
         $"{shard.Name} is about to join, and has the record of another ring or of an unfinished move.",
         cause: "Only the shards that serve the pool may say where its keys are.",
-        remedy: $"Find out where its files come from, and remove the record: see {Guide}.");
+        remedy: $"{RollBack} To go on instead, find out where its files come from, and remove the record: see "
+            + $"{Guide}.");
 }

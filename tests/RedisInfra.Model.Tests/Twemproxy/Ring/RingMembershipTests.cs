@@ -51,6 +51,18 @@ public sealed class RingMembershipTests
         Assert.Empty(membership.Refusals("pool"));
     }
 
+    [Theory]
+    [InlineData(false, 0, false)]
+    [InlineData(false, 5, true)]
+    [InlineData(true, 0, true)]
+    public void Growth_RolledBackWhileAShardLacksItsFence_IsOnlyDisputedIfTheNewShardWasUsed(
+        bool hasNewerFence, int keys, bool isDisputed)
+    {
+        var shards = Shards(s_serving, null, Third(hasNewerFence ? s_foreign : null, keys));
+
+        Assert.Equal(isDisputed, new RingMembership(shards, s_three, s_two).IsDisputed);
+    }
+
     [Fact]
     public void ShardThatLeftEarlier_JoinsAgain()
     {
