@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Agent.Tests.Lifecycle;
 
 /// <summary>States from which the advice of <c>up</c> and <c>status</c> once led nowhere.</summary>
@@ -71,6 +73,23 @@ public sealed class WayBackTests
         await person.ReturnToOkAsync();
         Assert.Equal(2, person.Size);
     });
+
+    [Theory]
+    [InlineData(2, 3)]
+    [InlineData(3, 2)]
+    public void Up_WithTheFormerRingAfterAWrongOneOnShardsWithoutRecords_FindsAllKeys(int former, int wrong) =>
+        Run(Pool(1), former, async (world, person) =>
+        {
+            await person.ReturnToOkAsync();
+            await world.PassAsync(20_000, 21_000);
+            foreach (var shard in world.Own.Members.Take(former).Cast<RedisMember>())
+                shard.Execute(RedisStream.Decode(ServerMarker.Fence.Delete.Encoded).Single());
+            await person.DestroyAsync(world.Own);
+            person.Size = wrong;
+            Assert.False(await person.UpAsync(steps: null));
+            person.Size = former;
+            Assert.True(await person.UpAsync(steps: null));
+        });
 
     private static LifecycleWorld Pool(int seed) => new(seed, (world, name) => new PoolDeployment(world, name));
 

@@ -49,7 +49,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             throw new DiagnosticException(refusals);
         var fence = membership.Fence;
         var marker = membership.Mark;
-        if (fence is null)
+        if (fence is { Generation: 0 } && await WereKeysPlacedByTargetAsync(fence.Ring, existing, cancellationToken))
+            fence = null;
+        else if (fence is null)
             await RefuseUnknownRingAsync(existing, cancellationToken);
         else if (membership.IsDisputed)
             await RefuseDisputedRingAsync(fence.Ring, existing, cancellationToken);
@@ -184,6 +186,19 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     private static bool HaveSameFence(IEnumerable<RingFence?> fences) =>
         fences.Select(fence => fence?.Generation).Distinct().ToList() is [not null];
 
+    /// <summary>
+    /// Whether the keys show that the assumed ring was never in use, and that the declared ring was. The state also has
+    /// a ring that <see cref="RefuseUnknownRingAsync"/> has refused, and a move from it would give up valid keys.
+    /// </summary>
+    private async Task<bool> WereKeysPlacedByTargetAsync(
+        RingPool assumed, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
+    {
+        if (!target.IsCertain || RingChangePlanner.Same(assumed, target))
+            return false;
+        return await CountMisplacedAsync(assumed, target, existing, cancellationToken) > 0
+            && await CountMisplacedAsync(target, assumed, existing, cancellationToken) == 0;
+    }
+
     /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
     private async Task RefuseUnknownRingAsync(ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
@@ -193,7 +208,9 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         throw new DiagnosticException(TwemproxyErrors.KeysOfAnotherRing.At(
             where,
             $"The declared ring doesn't find {Amounts.Count(misplaced, "key")} that the shards have.",
-            cause: "No shard has a record of the ring with which they were written."));
+            cause: "No shard has a record of the ring with which they were written.",
+            remedy: $"{TwemproxyErrors.KeysOfAnotherRing.Remedy} If the pool had the declared ring, these keys are "
+                + "misplaced: see docs/how-to/delete-data.md#delete-misplaced-keys-of-a-pool."));
     }
 
     private async Task RefuseDisputedRingAsync(
