@@ -13,7 +13,7 @@ public sealed class RoomForecast
 {
     private readonly Dictionary<string, ObservedNode> _nodes;
     private readonly Dictionary<string, Room> _free;
-    private readonly List<Slot> _slots = [];
+    private readonly List<PodEntry> _entries = [];
     private readonly List<Unplaced> _unplaced = [];
 
     /// <summary>What the nodes have left for the pods that need room, once the replaced pods are gone.</summary>
@@ -27,28 +27,28 @@ public sealed class RoomForecast
         _free = _nodes.ToDictionary(node => node.Key, node => AllocatableOf(node.Value));
         foreach (var workload in workloads)
         {
-            List<Slot> siblings = [];
-            siblings.AddRange(workload.Pods.Select(pod => new Slot(workload, pod, siblings)));
-            _slots.AddRange(siblings);
+            List<PodEntry> siblings = [];
+            siblings.AddRange(workload.Pods.Select(pod => new PodEntry(workload, pod, siblings)));
+            _entries.AddRange(siblings);
         }
 
-        var staying = _slots.Where(slot => !slot.Pod.NeedsRoom).Select(slot => slot.Place);
+        var staying = _entries.Where(entry => !entry.Pod.NeedsRoom).Select(entry => entry.Place);
         foreach (var pod in others.Concat(staying))
             Take(pod);
         _offered = new(_free);
-        foreach (var slot in _slots.Where(slot => slot.Pod.NeedsRoom))
-            Take(slot.Place);
+        foreach (var entry in _entries.Where(entry => entry.Pod.NeedsRoom))
+            Take(entry.Place);
 
         // Large pods come first, so that the forecast doesn't fail because of an order that it has chosen itself.
-        var queue = _slots.Where(slot => slot.Pod.NeedsRoom).OrderBy(slot => slot.Pod.Current is not null)
-            .ThenByDescending(slot => slot.Workload.Requests.MemoryBytes)
-            .ThenByDescending(slot => slot.Workload.Requests.Millicores);
-        foreach (var slot in queue)
-            Schedule(slot);
+        var queue = _entries.Where(entry => entry.Pod.NeedsRoom).OrderBy(entry => entry.Pod.Current is not null)
+            .ThenByDescending(entry => entry.Workload.Requests.MemoryBytes)
+            .ThenByDescending(entry => entry.Workload.Requests.Millicores);
+        foreach (var entry in queue)
+            Schedule(entry);
     }
 
     /// <summary>The pods of the workloads that have a node after the update.</summary>
-    public ImmutableArray<PodOnNode> Pods => [.. _slots.Select(slot => slot.Place).OfType<PodOnNode>()];
+    public ImmutableArray<PodOnNode> Pods => [.. _entries.Select(entry => entry.Place).OfType<PodOnNode>()];
 
     /// <summary>The warning about the pods that get no node; null if all of them fit.</summary>
     public Diagnostic? Warning(string subject)
@@ -56,23 +56,23 @@ public sealed class RoomForecast
         if (_unplaced.Count == 0)
             return null;
 
-        var names = _unplaced.Select(unplaced => unplaced.Slot.Pod.Name).Distinct();
+        var names = _unplaced.Select(unplaced => unplaced.Entry.Pod.Name).Distinct();
         var text = $"The nodes have no room for {Amounts.Count(_unplaced.Count, "pod")}: {Amounts.List(names)}.";
         var cause = $"{Totals()} {_unplaced[0].Reason}";
-        if (_unplaced.Any(unplaced => unplaced.Slot is { Pod.Current: not null, Workload.Surges: false }))
+        if (_unplaced.Any(unplaced => unplaced.Entry is { Pod.Current: not null, Workload.Surges: false }))
             cause += " A running pod is deleted before its replacement is scheduled, so its server would stay down.";
         return KubernetesErrors.NoRoom.At(subject, text, cause);
     }
 
-    private void Schedule(Slot slot)
+    private void Schedule(PodEntry entry)
     {
-        var workload = slot.Workload;
-        var old = slot.Place;
+        var workload = entry.Workload;
+        var old = entry.Place;
         if (!workload.Surges)
-            Release(slot);
+            Release(entry);
 
-        var allowed = AllowedNodes(slot);
-        var neighbors = slot.Neighbors.ToLookup(neighbor => neighbor.Node);
+        var allowed = AllowedNodes(entry);
+        var neighbors = entry.Neighbors.ToLookup(neighbor => neighbor.Node);
         var node = allowed.Where(name => !workload.Requests.Exceeds(_free[name]))
             .OrderBy(name => neighbors[name].Count())
             .ThenByDescending(FreeShare).ThenBy(name => name, StringComparer.Ordinal).FirstOrDefault();
@@ -81,25 +81,25 @@ public sealed class RoomForecast
             // A pod that waits for the node of its volume, or for a further zone, doesn't lack room. Other checks
             // report these pods.
             if (allowed.Count > 0 || workload.Nodes.IsEmpty)
-                _unplaced.Add(new Unplaced(slot, Reason(slot, allowed)));
+                _unplaced.Add(new Unplaced(entry, Reason(entry, allowed)));
 
             // Otherwise the next replacements would fit into the room of this pod, which still needs it.
-            if (slot.Place is null)
-                Occupy(slot, old);
+            if (entry.Place is null)
+                Occupy(entry, old);
             return;
         }
 
-        Release(slot);
-        Occupy(slot, new PodOnNode(node, workload.Requests));
-        slot.IsScheduled = true;
+        Release(entry);
+        Occupy(entry, new PodOnNode(node, workload.Requests));
+        entry.IsScheduled = true;
     }
 
-    private List<string> AllowedNodes(Slot slot)
+    private List<string> AllowedNodes(PodEntry entry)
     {
-        var nodes = slot.Workload.Nodes.Where(name => slot.Pod.VolumeNodes?.Contains(name) ?? true);
-        foreach (var rule in slot.Workload.Spreads)
+        var nodes = entry.Workload.Nodes.Where(name => entry.Pod.VolumeNodes?.Contains(name) ?? true);
+        foreach (var rule in entry.Workload.Spreads)
         {
-            var open = OpenDomains(slot, rule);
+            var open = OpenDomains(entry, rule);
             nodes = nodes.Where(name => DomainOf(name, rule) is { } domain && open.Contains(domain));
         }
 
@@ -107,10 +107,10 @@ public sealed class RoomForecast
     }
 
     /// <summary>The topology domains in which the rule allows one more pod.</summary>
-    private HashSet<string> OpenDomains(Slot slot, SpreadRule rule)
+    private HashSet<string> OpenDomains(PodEntry entry, SpreadRule rule)
     {
-        var taken = slot.Neighbors.ToLookup(neighbor => DomainOf(neighbor.Node, rule));
-        var counts = slot.Workload.Nodes.Select(name => DomainOf(name, rule)).OfType<string>().Distinct()
+        var taken = entry.Neighbors.ToLookup(neighbor => DomainOf(neighbor.Node, rule));
+        var counts = entry.Workload.Nodes.Select(name => DomainOf(name, rule)).OfType<string>().Distinct()
             .ToDictionary(domain => domain, domain => taken[domain].Count());
         var limit = rule.MaxSkew is { } skew ? counts.Values.DefaultIfEmpty().Min() + skew : 1;
         return [.. counts.Where(domain => domain.Value < limit).Select(domain => domain.Key)];
@@ -129,22 +129,22 @@ public sealed class RoomForecast
 
     private string Totals()
     {
-        var waiting = _slots.Where(slot => slot.Pod.NeedsRoom).ToList();
-        var needed = Room.Sum(waiting.Select(slot => slot.Workload.Requests));
-        var nodes = waiting.SelectMany(slot => slot.Workload.Nodes).Distinct().ToList();
+        var waiting = _entries.Where(entry => entry.Pod.NeedsRoom).ToList();
+        var needed = Room.Sum(waiting.Select(entry => entry.Workload.Requests));
+        var nodes = waiting.SelectMany(entry => entry.Workload.Nodes).Distinct().ToList();
         var free = Room.Sum(nodes.Select(name => _offered[name].Max(default)));
         var demand = $"The update needs {needed} for {Amounts.Count(waiting.Count, "new pod")}";
         var supply = nodes.Count == 0 ? "" : $", and {free} are free on {Amounts.Count(nodes.Count, "node")}";
         return $"{demand}{supply}.";
     }
 
-    private string Reason(Slot slot, List<string> allowed)
+    private string Reason(PodEntry entry, List<string> allowed)
     {
-        var name = slot.Pod.Name;
+        var name = entry.Pod.Name;
         if (allowed.Count == 0)
             return $"No node accepts {name}: each node is cordoned or not ready, or has the wrong labels or taints.";
 
-        var requests = slot.Workload.Requests;
+        var requests = entry.Workload.Requests;
         (string Lack, int Nodes)[] lacks =
         [
             ("too little CPU", allowed.Count(node => _free[node].Millicores < requests.Millicores)),
@@ -153,24 +153,24 @@ public sealed class RoomForecast
         ];
         var found = lacks.Where(lack => lack.Nodes > 0)
             .Select(lack => $"{lack.Lack} on {Amounts.Count(lack.Nodes, "node")}");
-        var surge = slot is { Workload.Surges: true, Pod.Current: not null } ? " while the old pod still runs" : "";
-        var limit = allowed.Count < slot.Workload.Nodes.Count
+        var surge = entry is { Workload.Surges: true, Pod.Current: not null } ? " while the old pod still runs" : "";
+        var limit = allowed.Count < entry.Workload.Nodes.Count
             ? $" Its volume or its required spread only allows {Amounts.List(allowed.Order(StringComparer.Ordinal))}."
             : "";
         return $"{name} requests {requests}{surge}, and would find {string.Join(" and ", found)}.{limit}";
     }
 
-    private void Occupy(Slot slot, PodOnNode? place)
+    private void Occupy(PodEntry entry, PodOnNode? place)
     {
-        slot.Place = place;
+        entry.Place = place;
         Take(place);
     }
 
-    private void Release(Slot slot)
+    private void Release(PodEntry entry)
     {
-        if (slot.Place is { } pod && _free.TryGetValue(pod.Node, out var free))
+        if (entry.Place is { } pod && _free.TryGetValue(pod.Node, out var free))
             _free[pod.Node] = free.Plus(pod.Requests);
-        slot.Place = null;
+        entry.Place = null;
     }
 
     /// <summary>A pod may still name a node that was deleted.</summary>
@@ -186,7 +186,7 @@ public sealed class RoomForecast
 
     /// <summary>A declared pod, and where it is at the current step of the forecast.</summary>
     /// <param name="siblings">All pods of the same workload.</param>
-    private sealed class Slot(WorkloadDemand workload, PodDemand pod, List<Slot> siblings)
+    private sealed class PodEntry(WorkloadDemand workload, PodDemand pod, List<PodEntry> siblings)
     {
         public WorkloadDemand Workload => workload;
 
@@ -203,5 +203,5 @@ public sealed class RoomForecast
             .Select(other => other.Place).OfType<PodOnNode>();
     }
 
-    private sealed record Unplaced(Slot Slot, string Reason);
+    private sealed record Unplaced(PodEntry Entry, string Reason);
 }
