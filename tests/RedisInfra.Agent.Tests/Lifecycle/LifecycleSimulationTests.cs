@@ -27,7 +27,7 @@ public sealed class LifecycleSimulationTests(ITestOutputHelper output)
     public void Lifecycle_AFewSeeds_LosesNothingAndReturnsToOk() => Seeds.AllPass(0, 50, seed => Run(seed));
 
     [Fact]
-    [Trait("Category", "Slow")]
+    [Trait("Category", "Soak")]
     public void Lifecycle_ManySeeds_LosesNothingAndReturnsToOk() => Seeds.ManyPass(seed => Run(seed));
 
     [Fact]
