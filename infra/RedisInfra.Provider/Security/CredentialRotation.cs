@@ -160,7 +160,9 @@ internal sealed class CredentialRotation(
     public async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken)
     {
         var selected = await pods.PodsAsync(inputs.Spec.Pods, cancellationToken);
-        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name)).ToList();
+        var files = inputs.Content.Files;
+        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name))
+            .Where(pod => !IsOfRemovedPool(pod)).ToList();
         Absent = [];
         if (mounting.Any(pod => !pod.IsReady))
         {
@@ -169,5 +171,9 @@ internal sealed class CredentialRotation(
         }
 
         return [.. mounting.ExceptBy(_unreachable.Concat(Absent.Select(pod => pod.Name)), pod => pod.Name)];
+
+        // The kubelet never updates a volume that lacks a key. The same update deletes these pods later.
+        bool IsOfRemovedPool(PodState pod) =>
+            pod.AccessKeys.Any(key => CredentialsContent.IsSettings(key) && !files.ContainsKey(key));
     }
 }

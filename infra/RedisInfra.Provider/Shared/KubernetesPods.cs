@@ -125,6 +125,7 @@ internal sealed class KubernetesPods : IKubernetesPods
             AgentSecret = agent.Secret,
             IsReady = agent.Container != "" && PodDiagnosis.IsReady(pod),
             Secrets = [.. plainSecrets.Concat(projectedSecrets).OfType<string>()],
+            AccessKeys = [.. PodAgent.AccessSecrets(pod).SelectMany(secret => secret.Files, (_, file) => file.Key)],
         };
     }
 }

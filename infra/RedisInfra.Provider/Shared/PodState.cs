@@ -21,4 +21,7 @@ internal sealed record PodState(string Name, bool IsRunning, bool HasEnded)
 
     /// <summary>The Secrets that it mounts.</summary>
     public ImmutableArray<string> Secrets { get; init; } = [];
+
+    /// <summary>The keys that it mounts from the Secrets with its users, certificates and settings.</summary>
+    public ImmutableArray<string> AccessKeys { get; init; } = [];
 }

@@ -35,6 +35,18 @@ public sealed partial class CredentialsTests
     }
 
     [Fact]
+    public async Task Update_PoolIsRemoved_DoesNotWaitForItsPods()
+    {
+        await CreateAsync("1");
+        Run("cache-0", "removed-0");
+        _pods.Running[1] = _pods.Running[1] with { AccessKeys = ["users", "removed-settings"] };
+
+        await UpdateAsync("1", "2");
+
+        Assert.Equal(s_steps.Select(step => $"cache-0: {step}"), _asked);
+    }
+
+    [Fact]
     public async Task Update_NothingToDo_AsksOnce()
     {
         await CreateAsync("1");
