@@ -22,7 +22,7 @@ internal sealed class NfsProbe(
     private const int IdLength = 6;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_findingsInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_findingsInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Kubernetes only deletes an object of these kinds when the objects before it are gone.</summary>
     private static readonly string[] s_kinds = ["Pod", "PersistentVolumeClaim", "PersistentVolume"];
@@ -57,7 +57,7 @@ internal sealed class NfsProbe(
             await Program.WriteAsync(objects, cancellationToken);
             foreach (var volume in probe.Volumes)
                 await objects.ApplyAsync(volume, cancellationToken);
-            var (findings, failure) = await RunPodAsync(objects, pods, probe.Pod, cancellationToken);
+            var (findings, failure) = await RunPodAsync(objects, pods, probe.Pod, Report, cancellationToken);
             if (findings is null)
                 throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
@@ -71,6 +71,13 @@ internal sealed class NfsProbe(
         finally
         {
             await CleanUpAsync(CancellationToken.None);
+        }
+
+        void Report(string state)
+        {
+            var locations = Amounts.List(exports.Select(export => export.LocationOf("")).Distinct());
+            log.Progress(
+                urn, $"a test pod mounts {locations}, which fails after some minutes if no server answers: {state}");
         }
     }
 
@@ -91,14 +98,15 @@ internal sealed class NfsProbe(
     /// An injected sidecar keeps the pod from completing, so the findings are also read while the pod still runs.
     /// </summary>
     private async Task<(ExportFindings? Findings, string? Failure)> RunPodAsync(
-        IKubernetesObjects objects, IKubernetesPods pods, JsonObject pod, CancellationToken cancellationToken)
+        IKubernetesObjects objects, IKubernetesPods pods, JsonObject pod, Action<string> report,
+        CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var run = new TestPod(environment, objects, pods).CallAsync(
-            pod, ReadAsync, text => log.Progress(urn, $"test pod: {text}"), stop.Token);
+        var run = new TestPod(environment, objects, pods).CallAsync(pod, ReadAsync, report, stop.Token);
         try
         {
-            while (await Task.WhenAny(run, Task.Delay(s_findingsInterval, environment.Time, stop.Token)) != run)
+            var wait = new Wait("the test pod's findings", TestPod.ReadyTimeout, s_findingsInterval, environment.Time);
+            while (!run.IsCompleted && await wait.TryPauseAsync(cancellationToken))
             {
                 if (await ReadAsync(cancellationToken) is { } findings)
                     return (findings, null);

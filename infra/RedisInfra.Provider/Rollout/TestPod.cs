@@ -13,7 +13,8 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
 internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
-    private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan ReadyTimeout = TimeSpan.FromMinutes(10);
+
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
@@ -47,7 +48,7 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         {
             await objects.ApplyAsync(pod, cancellationToken);
             await objects.WaitAsync(
-                await objects.GetAsync(address, cancellationToken) ?? pod, s_readyTimeout, report, cancellationToken);
+                await objects.GetAsync(address, cancellationToken) ?? pod, ReadyTimeout, report, cancellationToken);
             return (await call(cancellationToken), null);
         }
         catch (KubeException exception)
