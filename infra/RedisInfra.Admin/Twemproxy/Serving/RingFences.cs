@@ -36,22 +36,29 @@ internal static class RingFences
         // The generation is at least the current Unix time, so it also exceeds any generation that a destroyed pool has
         // left on a volume.
         var generation = Math.Max((previous?.Generation ?? 0) + 1, nodes.Time.GetUtcNow().ToUnixTimeSeconds());
-        var write = ServerMarker.Fence.Write(RingFenceText.Format(new(generation, isClosed, ring, other)));
-        var replies = await Task.WhenAll(members.Select(async member =>
-        {
-            var reply = (await nodes.SendAsync(member, [write], default, cancellationToken))[0];
-            if (reply.IsError && !reply.Text.StartsWith("OOM", StringComparison.Ordinal))
-                throw new RedisErrorException($"{write.Name} at {member.Name}", reply.Text);
-            return reply;
-        }));
+        var replies = await CopyAsync(nodes, members, new(generation, isClosed, ring, other), cancellationToken);
 
         // A proxy starts if half of the servers answer, so more than half must have the fence.
         var refused = replies.Count(reply => reply.IsError);
         if (refused * 2 >= members.Length)
         {
             throw new RedisErrorException(
-                string.Create(CultureInfo.InvariantCulture, $"{write.Name} at {refused} of {members.Length} servers"),
+                string.Create(CultureInfo.InvariantCulture, $"FUNCTION at {refused} of {members.Length} servers"),
                 replies.First(reply => reply.IsError).Text);
         }
+    }
+
+    /// <summary>Writes a fence as it is. Only a server that has no memory left may answer with an error.</summary>
+    public static Task<RespValue[]> CopyAsync(
+        INodes nodes, IEnumerable<Member> members, RingFence fence, CancellationToken cancellationToken)
+    {
+        var write = ServerMarker.Fence.Write(RingFenceText.Format(fence));
+        return Task.WhenAll(members.Select(async member =>
+        {
+            var reply = (await nodes.SendAsync(member, [write], default, cancellationToken))[0];
+            if (reply.IsError && !reply.Text.StartsWith("OOM", StringComparison.Ordinal))
+                throw new RedisErrorException($"{write.Name} at {member.Name}", reply.Text);
+            return reply;
+        }));
     }
 }

@@ -180,6 +180,14 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             return;
 
         var newest = fences.MaxBy(fence => fence?.Generation ?? 0);
+        if (newest is { IsClosed: false, Other: null } && RingChangePlanner.Same(newest.Ring, target))
+        {
+            // A new generation would have to be written at all servers, and full servers refuse that.
+            var lagging = members.Where((_, index) => fences[index]?.Generation != newest.Generation);
+            await RingFences.CopyAsync(nodes, lagging, newest, cancellationToken);
+            return;
+        }
+
         await RingFences.WriteAsync(nodes, members, newest, isClosed: false, target, null, cancellationToken);
     }
 
