@@ -59,7 +59,12 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
     {
         _directory.Learn(question);
         var state = _state;
-        var saved = _files.Read(Ordinal + 1) with { Damage = state.Damage, ReadableZxid = state.ReadableZxid };
+        var saved = _files.Read(Ordinal + 1) with
+        {
+            Damage = state.Damage,
+            ReadableZxid = state.ReadableZxid,
+            FailedToLoad = state.FailedToLoad,
+        };
         return Task.FromResult(new PeerMessage(Pod.Host) { Zookeeper = saved });
     }
 
@@ -194,7 +199,7 @@ internal sealed class ZookeeperSupervisor(Pod pod, TimeSpan hangTimeout) : Super
         var input = await ObserveAsync(saved);
         if (JoinPlanner.Next(input) is { Starts: true } or { Damage: null })
             return new(AgentOutcome.Done, "the server needs no repair any more, so nothing was changed");
-        if (!discard && DamagePlanner.HealsByItself(input))
+        if (!discard && DamagePlanner.HealsByItself(input, damage))
             return new(AgentOutcome.Done, "needs no repair: it copies the data when the intact servers have a leader");
         if (!discard && DamagePlanner.RefuseRepair(input, damage, Pod.Name) is { } refusal)
             return new(AgentOutcome.Refused, $"nothing was changed: {refusal}");

@@ -35,7 +35,7 @@ public static class DamagePlanner
         // No more servers are repaired than a majority needs. So no leader is elected without any one of them, however
         // long that server takes to start. They are repaired from the newest to the oldest, so the leader has every
         // transaction that can still be read.
-        if (HasIntactMajority(input))
+        if (HasIntactMajority(input, damage))
             return "a majority of the servers has intact files, so wait until they have a leader";
         var isOnlyServer = input is { DeclaredServerCount: 1, OwnState.Id: 1 };
         var isRepairable = !damage.LacksSnapshot && (!damage.LacksServers || isOnlyServer);
@@ -49,8 +49,8 @@ public static class DamagePlanner
     }
 
     /// <summary>Whether a waiting server needs no repair, because it will copy the data of the others.</summary>
-    public static bool HealsByItself(JoinInput input) =>
-        HasIntactMajority(input) && !JoinPlanner.Next(input).IsAhead && FindDiskObstacle(input) is null;
+    public static bool HealsByItself(JoinInput input, FileDamage? damage = null) =>
+        HasIntactMajority(input, damage) && !JoinPlanner.Next(input).IsAhead && FindDiskObstacle(input) is null;
 
     /// <summary>Why a member of the serving ensemble keeps its damaged files; null if it may set them aside.</summary>
     internal static string? FindObstacle(JoinInput input, string serving)
@@ -67,9 +67,12 @@ public static class DamagePlanner
         return input.HasRoomForCopy ? null : "its volumes have no room for another copy of the data";
     }
 
-    private static bool HasIntactMajority(JoinInput input)
+    private static bool HasIntactMajority(JoinInput input, FileDamage? damage)
     {
-        var intact = input.Peers.Count(peer => peer is { HasData: true, Damage: null } && JoinPlanner.Votes(peer));
+        // A repair that loses nothing needn't wait for a server that keeps failing to load its files.
+        var isLossless = damage is { LosesWrites: false };
+        var intact = input.Peers.Where(peer => !(isLossless && peer.FailedToLoad))
+            .Count(peer => peer is { HasData: true, Damage: null } && JoinPlanner.Votes(peer));
         var voters = input.Peers.Append(input.OwnState).Max(server => JoinPlanner.Voters(server).Count);
         return intact > voters / 2;
     }

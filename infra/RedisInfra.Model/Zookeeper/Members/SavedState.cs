@@ -16,4 +16,7 @@ public sealed record SavedState(int Id, bool HasData = false, string Servers = "
 
     /// <summary>The last transaction that can be read in damaged ZooKeeper files; null for all other files.</summary>
     public long? ReadableZxid { get; init; }
+
+    /// <summary>Whether the server has ended while it was loading these files, although they aren't damaged.</summary>
+    public bool FailedToLoad { get; init; }
 }

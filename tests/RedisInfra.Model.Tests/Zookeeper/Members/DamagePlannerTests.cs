@@ -140,6 +140,16 @@ public sealed class DamagePlannerTests
         Assert.Null(Refusal(Input(1), s_epochs with { LacksServers = true }));
     }
 
+    [Fact]
+    public void RefuseRepair_PeerKeepsFailingToLoad_OnlyAllowsARepairWithoutLoss()
+    {
+        var input = Input(3) with { Peers = [Intact(2, size: 3) with { FailedToLoad = true }, Intact(3, size: 3)] };
+
+        Assert.False(DamagePlanner.HealsByItself(input, s_epochs));
+        Assert.Null(Refusal(input, s_epochs));
+        Assert.NotNull(Refusal(input, s_log));
+    }
+
     private static string? Refusal(JoinInput input, FileDamage damage) =>
         DamagePlanner.RefuseRepair(input, damage, "zk-0");
 
