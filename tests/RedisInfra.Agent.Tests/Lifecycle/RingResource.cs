@@ -155,7 +155,7 @@ internal sealed class RingResource(PoolDeployment pool, UpRun run, int size, int
 
     private DiagnosticException Refusal(DiagnosticDescriptor error, string text) => new(error.At(_spec.Where, text));
 
-    /// <summary>Without a date, fences count from 1, so those of a destroyed pool have higher generations.</summary>
+    /// <summary>Without a date, fences count from 1, so a destroyed pool's fences have higher generations.</summary>
     private sealed class StoppedCalendar(TimeProvider time) : TimeProvider
     {
         public override long TimestampFrequency => time.TimestampFrequency;
