@@ -70,6 +70,8 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
             settings.IsEncrypted, described)
         {
             Ring = ConsistentSnapshotPlanner.RingOf(masters) is { } ring ? RingFenceText.Lines(ring) : null,
+            ClusterIdentity = settings.ClusterIdentity,
+            KeyFingerprint = settings.KeyFingerprint,
         };
 
         async Task<SnapshotShard> CatchUpAsync(SnapshotShard shard)

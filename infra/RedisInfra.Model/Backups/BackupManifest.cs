@@ -27,6 +27,19 @@ public sealed record BackupManifest(
     /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
     public string? Ring { get; init; }
 
+    /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021).</summary>
+    public string ClusterIdentity { get; init; } = "";
+
+    /// <summary>The fingerprint of the key that has encrypted the snapshots; null if they aren't encrypted.</summary>
+    public string? KeyFingerprint { get; init; }
+
+    /// <summary>
+    /// Who has taken the backup, for messages and for telling deployments apart: deployments in different Kubernetes
+    /// clusters can have the same namespace and name.
+    /// </summary>
+    public string Origin() =>
+        ClusterIdentity == "" ? Deployment : $"{Deployment} in the Kubernetes cluster {ClusterIdentity}";
+
     /// <summary>Whether this version can use it: its format is known, and it describes files.</summary>
     public bool IsUsable() => Format == CurrentFormat && Files.Count > 0 && Files.All(file => file is not null);
 

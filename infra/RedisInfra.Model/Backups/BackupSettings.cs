@@ -28,11 +28,29 @@ public sealed record BackupSettings(
     /// </summary>
     public bool IsEncrypted { get; init; }
 
+    /// <summary>
+    /// The fingerprint that the key must have; null without a key, and for a restore, which may use any key.
+    /// </summary>
+    public string? KeyFingerprint { get; init; }
+
+    /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021); "" for a restore.</summary>
+    public string ClusterIdentity { get; init; } = "";
+
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>What the servers should get from the target; null unless the Job restores.</summary>
     public RestoreRequest? Restore { get; init; }
+
+    /// <summary>
+    /// Whether this deployment has taken the backup, in this Kubernetes cluster and with its current key. Only such
+    /// backups count for retention, and only they are deleted by it. A restore has no backups of its own.
+    /// </summary>
+    public bool IsOwn(StoredBackup backup) =>
+        backup.Manifest is { } manifest
+        && manifest.Deployment == Deployment
+        && manifest.ClusterIdentity == ClusterIdentity
+        && manifest.KeyFingerprint == KeyFingerprint;
 
     /// <summary>Why a change to these settings needs a backup first; empty if it needs none.</summary>
     public IReadOnlyList<string> RisksAfter(BackupSettings running)
