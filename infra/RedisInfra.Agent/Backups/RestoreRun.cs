@@ -152,6 +152,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 await copier.EachPartAsync(
                     async (part, cancellationToken) =>
                     {
+                        var isOfAnotherShard = part.Owner == target.Masters.Count;
+                        if (isOfAnotherShard)
+                            return;
                         await target.Masters[part.Owner].Writer.AddAsync(
                             source.Server, copier, part, cancellationToken);
                         copiedKeys += part.Keys.Count;

@@ -37,7 +37,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             Files.Add(file with
             {
                 Keys = info.KeyCount,
-                Databases = [.. info.Databases],
+                Databases = [.. info.Databases.Where(settings.Restore!.Scope.HasDatabase)],
                 ExpiringHashes = info.ExpiringHashCount,
             });
             await ReadLibrariesAsync();
@@ -56,7 +56,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>Divides the file's memory among the masters, in proportion to the sizes of their keys.</summary>
     private async Task MeasureAsync(BackupFile file, InfoText info)
     {
-        var bytes = new long[_memory.Length];
+        // The last element is for the keys outside of the scope.
+        var bytes = new long[_memory.Length + 1];
         var copier = source.CopierOf(file, target, onMisplacedKey: () => MisplacedKeys++);
         foreach (var database in info.Databases)
         {
@@ -64,14 +65,17 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             await copier.EachPartAsync(
                 (part, cancellationToken) =>
                 {
-                    bytes[part.Owner] += part.Bytes;
+                    var isInScope = part.Owner < _memory.Length && settings.Restore!.Scope.HasDatabase(database);
+                    bytes[isInScope ? part.Owner : _memory.Length] += part.Bytes;
+                    if (!isInScope)
+                        return Task.CompletedTask;
                     Keys += part.Keys.Count;
                     return CheckTypesAsync(copier, part, cancellationToken);
                 },
                 default);
         }
 
-        for (var i = 0; i < bytes.Length; i++)
+        for (var i = 0; i < _memory.Length; i++)
             _memory[i] += (double)info.DataMemory * bytes[i] / Math.Max(1, bytes.Sum());
     }
 

@@ -16,8 +16,10 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     private readonly List<RespConnection> _connections = [];
 
+    /// <summary>The masters of the shards in the restore's scope. No other master gets a write.</summary>
     public List<(ServerReading Reading, KeyServer Server, KeyWriter Writer)> Masters { get; } = [];
 
+    /// <summary>Gives the index of a key's master; the count of the masters for a key of another shard.</summary>
     public KeyRouter Route { get; private set; } = null!;
 
     /// <summary>
@@ -34,8 +36,9 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     public async Task ConnectAsync()
     {
-        var masters = await ReadMastersAsync();
-        Route = KeyRouters.Create(masters, settings.Restore!.Ring);
+        var all = await ReadMastersAsync();
+        var masters = all.FindAll(IsFilled);
+        Route = KeyRouters.Create(all, masters, settings.Restore!.Ring);
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
@@ -79,7 +82,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     public async Task<List<ServerReading>> SettleAsync()
     {
         await Task.WhenAll(Masters.Select(master => UntilDurableAsync(master.Server, master.Reading.Server.Shard)));
-        var current = await ReadMastersAsync();
+        var current = (await ReadMastersAsync()).FindAll(IsFilled);
         var areSame = current.Select(Identity).SequenceEqual(Masters.Select(master => Identity(master.Reading)));
         if (!areSame)
             throw new IOException("a master has changed, or has other keys now");
@@ -101,6 +104,8 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         const long Max = 16 << 20;
         return maxMemory > 0 ? Math.Clamp(maxMemory.Value / 16, Min, Max) : Max;
     }
+
+    private bool IsFilled(ServerReading master) => settings.Restore!.Scope.HasShard(settings, master.Server.Shard);
 
     private Task UntilDurableAsync(KeyServer master, string shard)
     {

@@ -67,6 +67,9 @@ public sealed record BackupSettings(
         return risks;
     }
 
+    /// <summary>The names of the declared shards. The position of a name is the number of its shard.</summary>
+    public List<string> ShardNames() => [.. Servers.Select(server => server.Shard).Distinct()];
+
     internal int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
 
     /// <summary>

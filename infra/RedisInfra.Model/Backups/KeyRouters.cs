@@ -22,6 +22,20 @@ public static class KeyRouters
         return _ => 0;
     }
 
+    /// <summary>
+    /// Creates a router that returns the index of a key's master among the masters that a restore fills. For the keys
+    /// of all other masters, it returns the next index.
+    /// </summary>
+    /// <param name="masters">All masters.</param>
+    /// <param name="filled">The masters in the <see cref="RestoreScope"/>.</param>
+    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>.</param>
+    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, List<ServerReading> filled, string? declared)
+    {
+        var route = Create(masters, declared);
+        int[] owners = [.. masters.Select(master => filled.Contains(master) ? filled.IndexOf(master) : filled.Count)];
+        return key => owners[route(key)];
+    }
+
     /// <summary>Gives the index of the master at which clients look for a key.</summary>
     /// <param name="masters">All masters.</param>
     /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have stored wins.</param>

@@ -14,6 +14,9 @@ public sealed record RestoreRequest
     /// <summary>The paths of plain RDB files in the folder; empty for a <see cref="Backup"/>.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
+    /// <summary>The shards and databases to fill.</summary>
+    public RestoreScope Scope { get; init; } = new();
+
     /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
     public long MaxMemory { get; init; }
 
