@@ -22,6 +22,9 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
     /// <summary>The databases that have keys.</summary>
     public IReadOnlyList<int> Databases { get; init; } = [];
 
+    /// <summary>The number of keys without a TTL in each database that has such keys.</summary>
+    public IReadOnlyDictionary<int, long> PersistentKeys { get; init; } = new Dictionary<int, long>();
+
     /// <summary>The modules that the server had loaded.</summary>
     public IReadOnlyList<string> Modules { get; init; } = [];
 

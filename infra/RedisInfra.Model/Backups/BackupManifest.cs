@@ -27,6 +27,12 @@ public sealed record BackupManifest(
     /// <summary>The lines of nutcracker.yml that say which shard has a key; null unless it is a pool.</summary>
     public string? Ring { get; init; }
 
+    /// <summary>
+    /// Orders the backups of a folder, also if a clock was wrong. It is the time in Unix milliseconds, but always
+    /// higher than the sequence numbers of the backups that were already there.
+    /// </summary>
+    public long Sequence { get; init; } = Time.ToUnixTimeMilliseconds();
+
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021).</summary>
     public string ClusterIdentity { get; init; } = "";
 

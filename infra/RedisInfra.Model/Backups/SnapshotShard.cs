@@ -18,6 +18,7 @@ public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
                 : $"valkey {Source.ValkeyVersion}",
             Signature = SnapshotHead.Read(snapshot).Signature,
             Databases = [.. Master.Info.Databases.Order()],
+            PersistentKeys = Master.Info.PersistentKeys,
             Modules = [.. Source.Modules.Order(StringComparer.Ordinal)],
             UsedMemory = Source.Info.Number("used_memory"),
             DataMemory = Source.Info.DataMemory,

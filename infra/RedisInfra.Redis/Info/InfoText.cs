@@ -45,6 +45,13 @@ public sealed class InfoText
     public IEnumerable<int> Databases => _fields.Keys.Where(name => IsNumbered(name, "db"))
         .Select(name => int.TryParse(name.AsSpan("db".Length), CultureInfo.InvariantCulture, out var n) ? n : 0);
 
+    /// <summary>The number of keys without an expiry in each database that has such keys.</summary>
+    public IReadOnlyDictionary<int, long> PersistentKeys => Databases.Order()
+        .Select(number => (Database: number, Line: Text($"db{number}")))
+        .Select(entry => (entry.Database, Keys: Part(entry.Line, "keys") - Part(entry.Line, "expires")))
+        .Where(entry => entry.Keys > 0)
+        .ToDictionary();
+
     /// <summary>
     /// The fields of each connected replica, such as ip, state and offset, from the lines <c>slave0:…</c> of a master.
     /// </summary>
