@@ -234,9 +234,8 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         {
             if (await FindPodAsync(client, job, cancellationToken) is not { } pod)
                 return null;
-            var log = await client.LogsAsync(
-                pod, PodLayout.Agent, tailLines: 1, previous: false, job.Namespace(), cancellationToken);
-            return BackupJson.Read<LogLine>(log.TrimEnd().Split('\n')[^1]);
+            return await JobLog.ReadLastLineAsync(tailLines => client.LogsAsync(
+                pod, PodLayout.Agent, tailLines, previous: false, job.Namespace(), cancellationToken));
         }
         catch (KubeException)
         {
