@@ -89,10 +89,7 @@ internal static class BackupRun
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
-        {
-            JobPod.Log.Write(
-                "keep", $"the manifest or the test of {backup.Id} is damaged, or isn't signed with the key");
-        }
+            JobPod.Log.Write("keep", $"{backup.Id} is kept, because {backup.UnreadableReason}");
 
         foreach (var id in settings.Keep.Expired(stored, taken))
         {

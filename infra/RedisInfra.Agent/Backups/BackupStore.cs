@@ -11,48 +11,48 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 {
     private const string Encrypted = "encrypted";
 
+    /// <summary>How many backups are read at once. In a bucket, each file takes several round trips.</summary>
+    private const int ParallelReads = 16;
+
+    private readonly BackupFolders _folders = new(settings.Target, rclone);
+
     /// <summary>Signs and verifies manifests and test results; null if no encryption key is declared.</summary>
     private BackupSigner? Signer => field ??= settings.IsEncrypted ? new(ReadKey()) : null;
 
-    /// <summary>All folders that have the name of a backup.</summary>
+    /// <summary>
+    /// All folders that have the name of a backup, oldest first. A backup that can't be read is marked as unreadable,
+    /// and doesn't fail the list.
+    /// </summary>
     public async Task<IReadOnlyList<StoredBackup>> ListAsync()
     {
-        const string what = "list the backups";
-        var listing = await rclone.CallAsync(
-            what, "operations/list",
-            new
-            {
-                fs = settings.Target,
-                remote = "",
-                opt = new { recurse = true, noModTime = true, noMimeType = true },
-                _config = new { MaxDepth = 2 },
-            },
-            missing: new JsonObject());
-        var paths = (listing["list"]?.AsArray() ?? []).Select(entry => $"{entry!["Path"]}").ToHashSet();
-        var folders = paths.Select(path => path.Split('/')[0]).Distinct();
-        var ids = folders.Where(id => StoredBackup.TimeOf(id) is not null).ToList();
-        if (ids is [])
-            return [];
+        var ids = await _folders.ListIdsAsync();
+        var signer = ids is [] ? null : Signer;
+        var stored = new StoredBackup[ids.Count];
+        await Parallel.ForAsync(
+            0, ids.Count, new ParallelOptions { MaxDegreeOfParallelism = ParallelReads },
+            async (i, _) => stored[i] = StoredBackup.Parse(ids[i], await _folders.ReadAsync(ids[i]), signer));
+        return stored;
+    }
 
-        var copy = BackupCommand.Scratch("list");
-        string[] wanted = [$"/*/{BackupManifest.FileName}", $"/*/{RestoreTest.FileName}"];
-        await rclone.CallAsync(
-            what, "sync/copy", new { srcFs = settings.Target, dstFs = copy, _filter = new { IncludeRule = wanted } });
-        return
-        [
-            .. ids.Select(id => StoredBackup.Parse(
-                id, Text($"{id}/{BackupManifest.FileName}"), Text($"{id}/{RestoreTest.FileName}"), Signer)),
-        ];
+    /// <summary>
+    /// The backups from which a command chooses. If a usable backup is named, no other backup is read. Otherwise all
+    /// are, so that a refusal can name the usable ones.
+    /// </summary>
+    /// <param name="id">The id of a backup; null or <see cref="RestoreRequest.Latest"/> for the newest one.</param>
+    public async Task<IReadOnlyList<StoredBackup>> ListCandidatesAsync(string? id)
+    {
+        if (id is null || StoredBackup.TimeOf(id) is null)
+            return await ListAsync();
 
-        // A file that is listed but wasn't copied gives "", because null would mean that the file doesn't exist.
-        string? Text(string path) => JobPod.Files.Read($"{copy}/{path}") ?? (paths.Contains(path) ? "" : null);
+        var named = StoredBackup.Parse(id, await _folders.ReadAsync(id), Signer);
+        return named.Manifest is null ? await ListAsync() : [named];
     }
 
     /// <summary>A backup whose manifest can be trusted, and whose snapshots can be decrypted.</summary>
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public async Task<StoredBackup> FindAsync(string? id)
     {
-        var stored = await ListAsync();
+        var stored = await ListCandidatesAsync(id);
         var candidates = id is null ? stored.Where(MayBeOfDeployment) : stored.Where(backup => backup.Id == id);
         var backup = candidates.MaxBy(candidate => candidate.Manifest?.Time ?? StoredBackup.TimeOf(candidate.Id));
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
@@ -64,7 +64,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 
         var wanted = id is null ? $"The newest backup of {settings.Deployment}" : $"Backup {id}";
         var reason = backup?.IsUnreadable == true
-            ? $"the manifest of {backup.Id} can't be read"
+            ? $"{backup.Id} is unreadable, because {backup.UnreadableReason}"
             : "there is no such backup";
         throw new DiagnosticException(
             BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));

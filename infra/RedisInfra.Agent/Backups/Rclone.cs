@@ -31,28 +31,39 @@ internal sealed class Rclone(string target) : IDisposable
     /// <exception cref="DiagnosticException">The operation has failed.</exception>
     public async Task<JsonNode> CallAsync(string what, string operation, object arguments, JsonNode? missing = null)
     {
-        string why;
+        var reply = await TryCallAsync(operation, arguments, CancellationToken.None);
+        if (reply.Result is { } result)
+            return result;
+        if (reply.IsMissing && missing is not null)
+            return missing;
+        throw new UnreachableException(
+            BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {reply.Error}."));
+    }
+
+    /// <summary>Calls an operation, and returns its failure instead of throwing.</summary>
+    public async Task<Reply> TryCallAsync(string operation, object arguments, CancellationToken cancellationToken)
+    {
         try
         {
             using var content = JsonContent.Create(arguments, options: new());
-            using var response = await _http.PostAsync($"http://localhost/{operation}", content);
-            var reply = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+            using var response = await _http.PostAsync($"http://localhost/{operation}", content, cancellationToken);
+            var reply = JsonNode.Parse(await response.Content.ReadAsStringAsync(cancellationToken))!;
             if (response.IsSuccessStatusCode)
-                return reply;
-            if (response.StatusCode == HttpStatusCode.NotFound && missing is not null)
-                return missing;
+                return new(reply);
             // Only the error is quoted: the reply's other fields repeat the arguments, which may include the encryption
             // key.
-            why = $"{reply["error"]}";
+            return new(null, $"{reply["error"]}".TrimEnd('.'), response.StatusCode == HttpStatusCode.NotFound);
         }
         catch (HttpRequestException exception)
         {
-            why = $"it doesn't answer: {exception.GetBaseException().Message}";
+            return new(null, $"it doesn't answer: {exception.GetBaseException().Message.TrimEnd('.')}");
         }
-
-        throw new UnreachableException(
-            BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {why.TrimEnd('.')}."));
     }
 
     public void Dispose() => _http.Dispose();
+
+    /// <param name="Result">Null if the operation has failed.</param>
+    /// <param name="Error">Why it has failed.</param>
+    /// <param name="IsMissing">Whether it has failed because a file or folder doesn't exist.</param>
+    internal sealed record Reply(JsonNode? Result, string Error = "", bool IsMissing = false);
 }

@@ -8,14 +8,14 @@ namespace RedisInfra.Agent;
 
 /// <summary>The files of a restore, as they were found in the backup storage.</summary>
 /// <param name="Backup">Their backup; null for plain files.</param>
-/// <param name="Stored">All backups in the same folder.</param>
+/// <param name="Stored">All backups in the same folder; only the backup itself if it was named.</param>
 /// <param name="All">The files. Plain files have only a name and a size.</param>
 internal sealed record RestoreFiles(
     StoredBackup? Backup, IReadOnlyList<StoredBackup> Stored, IReadOnlyList<BackupFile> All)
 {
     public static async Task<RestoreFiles> FindAsync(BackupSettings settings, BackupStore store)
     {
-        var stored = settings.Restore!.Backup is null ? [] : await store.ListAsync();
+        var stored = settings.Restore!.Backup is null ? [] : await store.ListCandidatesAsync(settings.Restore.Backup);
         var backup = settings.Restore.Backup is null ? null : new RestorePlanner(settings).Choose(stored);
         if (backup is null && settings.IsEncrypted)
         {

@@ -140,7 +140,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         foreach (var number in new[] { "shards", "keys", "size" })
             table.AddColumn(new TableColumn(number).RightAligned());
         table.AddColumn("test");
-        foreach (var row in rows.Where(row => row.SignatureFault is null))
+        foreach (var row in rows.Where(row => row.Shards > 0))
         {
             table.AddRow(
                 row.Id, Markup.Escape(row.Deployment), Markup.Escape(row.Server),
@@ -154,6 +154,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
             console.Write(table);
         foreach (var row in rows.Where(row => row.Test?.HasPassed == false))
             console.WriteLine($"{row.Id}: {row.Test!.Summary}");
+        foreach (var row in rows.Where(row => row is { Unreadable: not null, SignatureFault: null }))
+            console.WriteLine($"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.");
         foreach (var row in rows.Where(row => row.SignatureFault is not null))
         {
             console.WriteLine(row.SignatureFault == SignatureFault.Missing

@@ -46,9 +46,6 @@ public sealed record BackupManifest(
     public string Origin() =>
         ClusterIdentity == "" ? Deployment : $"{Deployment} in the Kubernetes cluster {ClusterIdentity}";
 
-    /// <summary>Whether this version can use it: its format is known, and it describes files.</summary>
-    public bool IsUsable() => Format == CurrentFormat && Files.Count > 0 && Files.All(file => file is not null);
-
     /// <summary>"1,234 keys in 1.5 MiB".</summary>
     public string Contents() =>
         $"{Amounts.Count(Files.Sum(file => file.Keys), "key")} in {Amounts.Bytes(Files.Sum(file => file.Bytes))}";

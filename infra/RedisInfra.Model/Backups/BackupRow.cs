@@ -20,20 +20,34 @@ public sealed record BackupRow(
     /// </summary>
     public SignatureFault? SignatureFault { get; init; }
 
-    /// <summary>Null for a folder whose manifest is missing or damaged.</summary>
+    /// <summary>
+    /// Why the manifest or another file that describes the backup can't be used; null if all can. Without a manifest,
+    /// only the backup's id and time are known, and it has no shards.
+    /// </summary>
+    public string? Unreadable { get; init; }
+
+    /// <summary>Null for a folder without a manifest, which is no backup.</summary>
     public static BackupRow? From(StoredBackup backup)
     {
-        if (backup.SignatureFault != Backups.SignatureFault.None)
-        {
-            var time = StoredBackup.TimeOf(backup.Id).GetValueOrDefault();
-            return new(backup.Id, time, Deployment: "", Server: "", Shards: 0, Keys: 0, Bytes: 0, IsEncrypted: false)
-            {
-                SignatureFault = backup.SignatureFault,
-            };
-        }
-
-        if (backup.Manifest is not { } manifest)
+        if (backup is { Manifest: null, IsUnreadable: false })
             return null;
+
+        var row = backup.Manifest is { } manifest ? Describe(backup, manifest) : Unknown(backup.Id);
+        return row with
+        {
+            SignatureFault = backup.SignatureFault == Backups.SignatureFault.None ? null : backup.SignatureFault,
+            Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
+        };
+    }
+
+    private static BackupRow Unknown(string id)
+    {
+        var time = StoredBackup.TimeOf(id).GetValueOrDefault();
+        return new(id, time, Deployment: "", Server: "", Shards: 0, Keys: 0, Bytes: 0, IsEncrypted: false);
+    }
+
+    private static BackupRow Describe(StoredBackup backup, BackupManifest manifest)
+    {
         return new(
             backup.Id, manifest.Time, manifest.Deployment,
             Server: string.Join(", ", manifest.Files.Select(file => file.Server).Distinct()),

@@ -40,12 +40,12 @@ public sealed class RestorePlanner(BackupSettings settings)
         var why = backup switch
         {
             null => "there is no such backup",
-            { Manifest: null } => $"the manifest of {backup.Id} can't be read",
+            { Manifest: null } => $"{backup.Id} is unreadable, because {backup.UnreadableReason}",
             _ when !isLatest => null,
             _ when newest.Count > 1 => "the folder has backups of "
                 + string.Join(" and ", newest.Select(last => $"{last.Manifest!.Deployment} (newest: {last.Id})")),
             { Test.HasPassed: false } => $"the test restore of {backup.Id} has failed",
-            { IsUnreadable: true } => $"the test result of {backup.Id} is damaged or forged",
+            { IsUnreadable: true } => $"{backup.Id} may have failed its test, because {backup.UnreadableReason}",
             _ => null,
         };
         if (why is null)

@@ -17,36 +17,68 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
     private const int RandomDigits = 6;
 
+    /// <summary>The files that describe a backup. Only the manifest must exist.</summary>
+    public static IReadOnlyList<string> FileNames { get; } = [BackupManifest.FileName, RestoreTest.FileName];
+
     /// <summary>
-    /// Whether its manifest or its test exists, but is damaged, is from a newer RedisInfra, or lacks a valid signature.
+    /// Whether one of its <see cref="FileNames"/> couldn't be read, is damaged, is from a newer RedisInfra, or lacks a
+    /// valid signature. Such a backup is never deleted by retention.
     /// </summary>
     public bool IsUnreadable { get; init; }
+
+    /// <summary>Why it is unreadable, such as "manifest.json couldn't be read: permission denied"; else "".</summary>
+    public string UnreadableReason { get; init; } = "";
 
     /// <summary>What is wrong with the signature of its manifest. Nothing in such a manifest is read.</summary>
     public SignatureFault SignatureFault { get; init; }
 
     /// <summary>Reads the files of a folder.</summary>
     /// <param name="id">The folder's name.</param>
-    /// <param name="manifest">The text of the backup's manifest; null if it has none.</param>
-    /// <param name="test">The text of the backup's test result; null if it has none.</param>
+    /// <param name="files">The folder's files. A file is only left out if it is certain that it doesn't exist.</param>
     /// <param name="signer">Checks their signatures; null if no key is declared.</param>
-    public static StoredBackup Parse(string id, string? manifest, string? test, BackupSigner? signer)
+    public static StoredBackup Parse(string id, IReadOnlyList<StoredFile> files, BackupSigner? signer)
     {
-        var description = ReadTrusted<BackupManifest>(BackupManifest.FileName, manifest);
-        if (description?.IsUsable() == false)
-            description = null;
-        var result = ReadTrusted<RestoreTest>(RestoreTest.FileName, test);
-        return new(id, description, result)
+        List<string> reasons = [];
+        var manifest = ReadTrusted<BackupManifest>(BackupManifest.FileName, ManifestRules.ExplainInvalid);
+        if (manifest is not null && ManifestRules.FindFlaw(manifest) is { } flaw)
         {
-            IsUnreadable = (manifest is not null && description is null) || (test is not null && result is null),
-            SignatureFault = Check(BackupManifest.FileName, manifest),
+            reasons.Add($"{BackupManifest.FileName} {flaw}");
+            manifest = null;
+        }
+
+        // The id was made from the time. With a later time, this backup would stay the newest one.
+        if (TimeOf(id) is { } timeOfId && manifest?.Time - timeOfId > Retention.LongestRun)
+            manifest = manifest! with { Time = timeOfId };
+
+        var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
+        return new(id, manifest, test)
+        {
+            IsUnreadable = reasons.Count > 0,
+            UnreadableReason = reasons.FirstOrDefault(""),
+            SignatureFault = Check(Find(BackupManifest.FileName)),
         };
 
-        SignatureFault Check(string name, string? text) =>
-            signer is null || text is null ? SignatureFault.None : signer.Check($"{id}/{name}", text);
+        StoredFile? Find(string name) => files.FirstOrDefault(file => file.Name == name);
 
-        T? ReadTrusted<T>(string name, string? text) where T : class =>
-            text is not null && Check(name, text) == SignatureFault.None ? BackupJson.Read<T>(text) : null;
+        SignatureFault Check(StoredFile? file) => signer is not null && file is { ReadFailure: null }
+            ? signer.Check($"{id}/{file.Name}", file.Text)
+            : SignatureFault.None;
+
+        T? ReadTrusted<T>(string name, Func<string, string>? explainInvalid = null) where T : class
+        {
+            if (Find(name) is not { } file)
+                return null;
+
+            if (file.ReadFailure is { } failure)
+                reasons.Add($"{name} couldn't be read: {failure}");
+            else if (Check(file) != SignatureFault.None)
+                reasons.Add($"{name} isn't signed with the key");
+            else if (BackupJson.Read<T>(file.Text) is { } content)
+                return content;
+            else
+                reasons.Add($"{name} {explainInvalid?.Invoke(file.Text) ?? "is damaged"}");
+            return null;
+        }
     }
 
     /// <summary>The refusal of a backup that the declared key hasn't signed; null for any other backup.</summary>

@@ -16,9 +16,9 @@ public sealed class RestorePlannerTests
     {
         (StoredBackup Newest, string Why)[] cases =
         [
-            (s_new with { Manifest = null, IsUnreadable = true }, "can't be read"),
+            (s_new with { Manifest = null, IsUnreadable = true }, "is unreadable"),
             (s_new with { Test = new(default, false, "torn") }, "has failed"),
-            (s_new with { IsUnreadable = true }, "damaged or forged"),
+            (s_new with { IsUnreadable = true }, "may have failed its test"),
             (s_new with { Manifest = null, IsUnreadable = true, SignatureFault = SignatureFault.Missing }, "signed"),
             (s_new with { Manifest = s_new.Manifest! with { Deployment = "test/orders" } }, "test/orders (newest"),
         ];

@@ -22,7 +22,7 @@ public sealed class StoredBackupTests
     {
         var test = s_signer.Sign($"{Id}/test.json", s_passed);
 
-        var backup = StoredBackup.Parse(Id, s_signed, test, hasKey ? s_signer : null);
+        var backup = Parse(s_signed, test, hasKey ? s_signer : null);
 
         Assert.Equal(("shop/orders", true), (backup.Manifest?.Deployment, backup.Test?.HasPassed));
         Assert.False(backup.IsUnreadable);
@@ -42,7 +42,7 @@ public sealed class StoredBackupTests
         ];
         foreach (var (text, code) in cases)
         {
-            var backup = StoredBackup.Parse(Id, text, null, s_signer);
+            var backup = Parse(text, null, s_signer);
             Assert.Equal((null, true, code), (backup.Manifest, backup.IsUnreadable, backup.SignatureRefusal("")?.Code));
         }
     }
@@ -52,7 +52,7 @@ public sealed class StoredBackupTests
     {
         foreach (var test in new[] { s_passed, s_signer.Sign($"{OtherId}/test.json", s_passed) })
         {
-            var backup = StoredBackup.Parse(Id, s_signed, test, s_signer);
+            var backup = Parse(s_signed, test, s_signer);
             Assert.Equal((null, true), (backup.Test, backup.IsUnreadable));
         }
     }
@@ -64,6 +64,14 @@ public sealed class StoredBackupTests
     {
         var text = s_manifest[..s_manifest.IndexOf('[', StringComparison.Ordinal)] + files + "}";
 
-        Assert.True(StoredBackup.Parse(Id, text, null, signer: null).IsUnreadable);
+        Assert.True(Parse(text, null, signer: null).IsUnreadable);
+    }
+
+    private static StoredBackup Parse(string manifest, string? test, BackupSigner? signer)
+    {
+        List<StoredFile> files = [new(BackupManifest.FileName, manifest)];
+        if (test is not null)
+            files.Add(new(RestoreTest.FileName, test));
+        return StoredBackup.Parse(Id, files, signer);
     }
 }
