@@ -53,9 +53,16 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var files = await RestoreFiles.FindAsync(settings, store);
         await files.DownloadAsync(store);
         await using var server = await TemporaryServer.ConnectAsync();
-        var run = new RestoreRun(settings, new RestoreSource(files, server));
-        JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
+        JobPod.Log.Write(LogLine.Done, await RestoreAsync(settings, files, server));
     }
+
+    /// <summary>
+    /// Restores downloaded files into the servers of the settings. A test restore calls this for one file after
+    /// another, each time with the same temporary server and an emptied test server as the only master.
+    /// </summary>
+    /// <returns>A summary.</returns>
+    public static Task<string> RestoreAsync(BackupSettings settings, RestoreFiles files, TemporaryServer server) =>
+        new RestoreRun(settings, new RestoreSource(files, server)).RepeatAsync();
 
     private async Task<string> RepeatAsync()
     {

@@ -34,6 +34,9 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
     /// <summary>The part of the used memory that keys and values took, in bytes.</summary>
     public long DataMemory { get; init; }
 
+    /// <summary>The server's maxmemory in bytes; 0 if it had no limit, or if that isn't known.</summary>
+    public long MaxMemory { get; init; }
+
     /// <summary>The hashes with fields that expire.</summary>
     public long ExpiringHashes { get; init; }
 }

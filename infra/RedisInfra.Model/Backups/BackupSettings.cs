@@ -43,6 +43,12 @@ public sealed record BackupSettings(
     public RestoreRequest? Restore { get; init; }
 
     /// <summary>
+    /// What a test restore needs to imitate the deployment; null for other Jobs. If <see cref="Restore"/> is set too,
+    /// the only server is the test server in the Job's pod, and the pod has none of the deployment's passwords.
+    /// </summary>
+    public RestoreTestSpec? Test { get; init; }
+
+    /// <summary>
     /// Whether this deployment has taken the backup, in this Kubernetes cluster and with its current key. Only such
     /// backups count for retention, and only they are deleted by it. A restore has no backups of its own.
     /// </summary>

@@ -20,6 +20,18 @@ public sealed record RestoreRequest
     /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
     public long MaxMemory { get; init; }
 
+    /// <summary>The part of <see cref="MaxMemory"/> that the replication backlog takes; 0 without replicas.</summary>
+    public long Backlog { get; init; }
+
+    /// <summary>The servers' maxmemory-policy.</summary>
+    public string Policy { get; init; } = "noeviction";
+
+    /// <summary>The servers' limits and declared directives, as lines of redis.conf.</summary>
+    public string Config { get; init; } = "";
+
+    /// <summary>The argument AllowDataLoss, with which a cache may evict the keys that don't fit.</summary>
+    public string AllowDataLoss { get; init; } = "";
+
     /// <summary>The number of databases that clients can select.</summary>
     public int Databases { get; init; } = 1;
 

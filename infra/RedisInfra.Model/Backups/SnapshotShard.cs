@@ -22,6 +22,7 @@ public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
             Modules = [.. Source.Modules.Order(StringComparer.Ordinal)],
             UsedMemory = Source.Info.Number("used_memory"),
             DataMemory = Source.Info.DataMemory,
+            MaxMemory = Master.Info.Number("maxmemory"),
             ExpiringHashes = Master.Info.ExpiringHashCount,
         };
 }
