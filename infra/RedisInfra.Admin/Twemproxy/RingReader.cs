@@ -38,11 +38,10 @@ internal static class RingReader
         return new RingLoad(
             moves.ToImmutable(),
             Keys: [.. counts.Select(count => count.Keys)],
-            MisplacedKeys: [.. counts.Select(count => count.Misplaced.Count)],
             Bytes: [.. change.Members.Select(member => bytes.GetValueOrDefault(member))])
         {
             OversizedKeyRefusals = [.. outsized.SelectMany(findings => findings)],
-            MisplacedExamples = [.. counts.Select(count => count.Misplaced.Examples)],
+            Misplaced = [.. counts.Select(count => count.Misplaced)],
             Strays = [.. counts.Select(count => count.Strays)],
         };
 

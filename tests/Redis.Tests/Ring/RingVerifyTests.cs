@@ -78,7 +78,7 @@ public sealed class RingVerifyTests : IAsyncLifetime
         var reports = await VerifyAsync(_old, _desired);
 
         Assert.Equal(Keys, load.TotalKeys);
-        Assert.All(load.MisplacedKeys, strays => Assert.Equal(0, strays));
+        Assert.Equal(0, load.MissedByOldRing);
         for (var from = 0; from < 2; from++)
         {
             var moving = keys.Count(

@@ -37,7 +37,7 @@ public sealed class RingReviewer(INodes nodes, string where, RingView view)
             return new RingReview(RingPlanner.Plan(from, to, load));
 
         // Misplaced keys are reported as a loss, so the plan needs no warning about them.
-        var withoutMisplaced = load with { MisplacedKeys = [.. load.Keys.Select(_ => 0L)] };
+        var withoutMisplaced = load with { Misplaced = MisplacedKeySample.NoneAt(load.Keys.Length) };
         var review = new RingReview(RingPlanner.Plan(from, to, withoutMisplaced));
         if (view.Phase != RingMovePhase.None)
         {

@@ -249,7 +249,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
             return 0;
         var load = await RingReader.ReadAsync(
             nodes, RingChange.Between(ring, other), cancellationToken, existing.Contains);
-        return load.MisplacedKeys.Sum();
+        return load.MissedByOldRing;
     }
 
     private async Task<RingMoveOutcome> MoveAsync(

@@ -11,4 +11,7 @@ public sealed record MisplacedKeySample(long Count, ImmutableArray<string> Examp
     public const int MaxExamples = 3;
 
     public static MisplacedKeySample None { get; } = new(0, []);
+
+    /// <summary>One empty sample for each server.</summary>
+    public static ImmutableArray<MisplacedKeySample> NoneAt(int servers) => [.. Enumerable.Repeat(None, servers)];
 }

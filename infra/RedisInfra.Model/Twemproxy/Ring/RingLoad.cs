@@ -6,27 +6,30 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 /// <summary>The keys of all servers, counted one by one.</summary>
 /// <param name="Moves">Number of keys that the new ring places at another server, by (from, to).</param>
 /// <param name="Keys">Number of keys at each server, by its index in <see cref="RingChange.Members"/>.</param>
-/// <param name="MisplacedKeys">Number of keys at a server where the old ring doesn't place them, by server.</param>
 /// <param name="Bytes">Memory of each server's keys, in bytes; 0 if unknown.</param>
 public sealed record RingLoad(
-    ImmutableDictionary<(int From, int To), long> Moves, ImmutableArray<long> Keys, ImmutableArray<long> MisplacedKeys,
-    ImmutableArray<long> Bytes)
+    ImmutableDictionary<(int From, int To), long> Moves, ImmutableArray<long> Keys, ImmutableArray<long> Bytes)
 {
     /// <summary>A refusal for each key that must move, but is too big for its server's memory.</summary>
     public ImmutableArray<Diagnostic> OversizedKeyRefusals { get; init; } = [];
 
-    /// <summary>The names of a few of the <see cref="MisplacedKeys"/>, by server.</summary>
-    public ImmutableArray<ImmutableArray<string>> MisplacedExamples { get; init; } =
-        [.. Keys.Select(_ => ImmutableArray<string>.Empty)];
+    /// <summary>The keys at a server where the old ring doesn't place them, by server.</summary>
+    public ImmutableArray<MisplacedKeySample> Misplaced { get; init; } = MisplacedKeySample.NoneAt(Keys.Length);
 
     /// <summary>
     /// The misplaced keys that the new ring doesn't place on their server either, by server. No move has put them
     /// there, whereas the other misplaced keys may be the copies of a move that has begun.
     /// </summary>
-    public ImmutableArray<MisplacedKeySample> Strays { get; init; } = [.. Keys.Select(_ => MisplacedKeySample.None)];
+    public ImmutableArray<MisplacedKeySample> Strays { get; init; } = MisplacedKeySample.NoneAt(Keys.Length);
 
     /// <summary>Whether keys have moved, and every key is where the new ring places it and nowhere else.</summary>
-    public bool IsMoved => MisplacedKeys.Sum() > 0 && Moves.IsEmpty && Strays.All(keys => keys.Count == 0);
+    public bool IsMoved => MissedByOldRing > 0 && MissedByNewRing == 0;
+
+    /// <summary>Number of keys that the old ring looks for on other servers.</summary>
+    public long MissedByOldRing => Misplaced.Sum(keys => keys.Count);
+
+    /// <summary>Number of keys that the new ring looks for on other servers.</summary>
+    public long MissedByNewRing => Moves.Values.Sum() + Strays.Sum(keys => keys.Count);
 
     /// <summary>Number of all keys.</summary>
     public long TotalKeys => Keys.Sum();

@@ -12,9 +12,8 @@ public static class RingLosses
 {
     /// <summary>The loss of all misplaced keys before a move has begun; null if there are none.</summary>
     /// <param name="where">The pool, for messages.</param>
-    public static Risk? MisplacedKeys(string where, RingChange change, RingLoad load) => Describe(
-        where, change, load.MisplacedKeys.Zip(load.MisplacedExamples, (count, examples) =>
-            new MisplacedKeySample(count, examples)));
+    public static Risk? MisplacedKeys(string where, RingChange change, RingLoad load) =>
+        Describe(where, change, load.Misplaced);
 
     /// <summary>The loss of the misplaced keys that aren't copies of a move; null if there are none.</summary>
     /// <param name="where">The pool, for messages.</param>

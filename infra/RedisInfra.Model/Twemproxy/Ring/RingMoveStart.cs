@@ -65,7 +65,7 @@ public static class RingMoveStart
     /// its keys, while their old shards still have them.
     /// </summary>
     public static bool HasDoubtfulCopies(RingLoad load, bool isUndo) =>
-        load.MisplacedKeys.Sum() > 0 && (isUndo || !load.IsMoved);
+        load.MissedByOldRing > 0 && (isUndo || !load.IsMoved);
 
     /// <summary>
     /// The <see cref="Doubt"/> of a cancellation while proxies use the new ring. No consent allows that cancellation.

@@ -70,9 +70,9 @@ internal static class RingWarnings
     private static void AddMisplacedKeys(
         ImmutableArray<Diagnostic>.Builder warnings, string where, RingChange change, RingLoad load)
     {
-        var misplaced = load.MisplacedKeys.Select((count, i) => (count, change.Members[i].Name))
-            .Where(server => server.count > 0).OrderByDescending(server => server.count)
-            .Select(server => $"{Amounts.Count(server.count)} at {server.Name}").ToList();
+        var misplaced = load.Misplaced.Select((keys, i) => (keys.Count, change.Members[i].Name))
+            .Where(server => server.Count > 0).OrderByDescending(server => server.Count)
+            .Select(server => $"{Amounts.Count(server.Count)} at {server.Name}").ToList();
         if (misplaced.Count == 0)
             return;
         warnings.Add(TwemproxyErrors.MisplacedKeysStay.At(

@@ -18,7 +18,10 @@ public sealed class DoubtfulCopiesTests
     {
         var none = ImmutableDictionary<(int From, int To), long>.Empty;
         var moves = atGiver == 0 ? none : none.Add((0, 1), atGiver);
-        var load = new RingLoad(moves, [atGiver, atReceiver], [0, atReceiver], [0, 0]);
+        var load = new RingLoad(moves, [atGiver, atReceiver], [0, 0])
+        {
+            Misplaced = [MisplacedKeySample.None, new(atReceiver, [])],
+        };
 
         Assert.Equal(expected, RingMoveStart.HasDoubtfulCopies(load, isUndo));
     }

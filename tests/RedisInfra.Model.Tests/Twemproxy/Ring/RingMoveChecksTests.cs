@@ -53,7 +53,7 @@ public sealed class RingMoveChecksTests
     public void Predict_ScaleIn_NeedsRoomBeforeAndAfterTheRestart(long current, long declared, string? expected)
     {
         var change = RingChange.Between(Pool(2), Pool(1));
-        var load = new RingLoad(Moves((1, 0)), [10, 10], [0, 0], [300, 300]);
+        var load = new RingLoad(Moves((1, 0)), [10, 10], [300, 300]);
 
         var refusals = RingMoveChecks.Predict(
             change, Used(change, current, 400, 400), load, new(IsAfterRollout: false, declared));
@@ -66,7 +66,7 @@ public sealed class RingMoveChecksTests
     public void Predict_ShardsExchangeKeys_NeedRoomForBothCopies()
     {
         var change = RingChange.Between(Pool(2), Pool(2) with { Hash = RingHash.Murmur });
-        var load = new RingLoad(Moves((0, 1), (1, 0)), [20, 20], [0, 0], [600, 600]);
+        var load = new RingLoad(Moves((0, 1), (1, 0)), [20, 20], [600, 600]);
 
         var refusals = RingMoveChecks.Predict(
             change, Used(change, 1000, 700, 700), load, new(IsAfterRollout: false, 1000));
@@ -122,7 +122,7 @@ public sealed class RingMoveChecksTests
 
     private static RingLoad Load() => new(
         new Dictionary<(int From, int To), long> { [(0, 2)] = 10, [(1, 2)] = 10 }.ToImmutableDictionary(),
-        [30, 30, 0], [0, 0, 0], [300, 300, 0]);
+        [30, 30, 0], [300, 300, 0]);
 
     private static RingServer Server(int number) => new($"s{number}", "h", 7000 + number, 1);
 

@@ -49,8 +49,8 @@ public sealed class RingPlanTextTests
         var change = RingChange.Between(Pools.Numbered(3), Pools.Numbered(Shards));
         var servers = change.Members.Select(
             member => new RingMoveServer(member, "6.2.0") { MaxMemory = 1000, UsedMemory = 999 });
-        var load = Load(change) with { MisplacedKeys = [.. Enumerable.Range(1, Shards).Select(keys => (long)keys)] };
-        load = load with { MisplacedExamples = [.. change.Members.Select(_ => ImmutableArray<string>.Empty)] };
+        var samples = Enumerable.Range(1, Shards).Select(keys => new MisplacedKeySample(keys, []));
+        var load = Load(change) with { Misplaced = [.. samples] };
         var refusals = RingMoveChecks.Refusals(change, [.. servers], load);
         var misplaced = new Consent(Allowed: "", Change: "").Refusal(RingLosses.MisplacedKeys("pool", change, load)!)!;
 
@@ -68,7 +68,7 @@ public sealed class RingPlanTextTests
         var moves = change.Shares()
             .ToImmutableDictionary(share => (From: share.Old, To: share.Desired), share => (long)(share.Part * keys));
         var perServer = keys / change.Members.Length;
-        return new RingLoad(moves, Keys: AtEach(perServer), MisplacedKeys: AtEach(0), Bytes: AtEach(100 * perServer));
+        return new RingLoad(moves, Keys: AtEach(perServer), Bytes: AtEach(100 * perServer));
 
         ImmutableArray<long> AtEach(long value) => [.. change.Members.Select(_ => value)];
     }

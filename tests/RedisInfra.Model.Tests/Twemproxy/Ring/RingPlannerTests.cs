@@ -65,7 +65,10 @@ public sealed class RingPlannerTests
         var (from, to) = (Pools.Numbered(2), Pools.Numbered(3));
         var change = RingChange.Between(from, to);
         var moves = ImmutableDictionary<(int From, int To), long>.Empty.Add((0, 2), 10).Add((1, 2), 20);
-        var load = new RingLoad(moves, [50, 40, 1], [0, 0, 1], [5000, 8000, 100]);
+        var load = new RingLoad(moves, [50, 40, 1], [5000, 8000, 100])
+        {
+            Misplaced = [MisplacedKeySample.None, MisplacedKeySample.None, new(1, [])],
+        };
 
         var plan = Assert.IsType<RingResult.Steps>(RingPlanner.Plan(from, to, load)).Plan;
 
@@ -121,7 +124,7 @@ public sealed class RingPlannerTests
         // RingChange needs pools that the planner accepts, and some tests pass others.
         var servers = RingChecks.Refusals(from, to).IsEmpty ? RingChange.Between(from, to).Members.Length : 0;
         ImmutableArray<long> zeros = [.. new long[servers]];
-        var load = new RingLoad(ImmutableDictionary<(int From, int To), long>.Empty, zeros, zeros, zeros);
+        var load = new RingLoad(ImmutableDictionary<(int From, int To), long>.Empty, zeros, zeros);
         return RingPlanner.Plan(from, to, load);
     }
 
