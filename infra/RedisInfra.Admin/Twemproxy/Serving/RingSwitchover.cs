@@ -52,7 +52,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         if (fence is { Generation: 0 } && await WereKeysPlacedByTargetAsync(fence.Ring, existing, cancellationToken))
             fence = null;
         else if (fence is null)
-            await RefuseUnknownRingAsync(target, existing, cancellationToken);
+            RefuseUnknownRing(await CountMisplacedAsync(target, target, existing, cancellationToken));
         else if (membership.IsDisputed)
             await RefuseDisputedRingAsync(fence.Ring, existing, cancellationToken);
         var steps = RingChangePlanner.Plan(
@@ -196,26 +196,26 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
 
     /// <summary>
     /// Whether the keys show that the assumed ring was never in use, and that the declared ring was. The state also has
-    /// a ring that <see cref="RefuseUnknownRingAsync"/> has refused, and a move from it would give up valid keys.
+    /// a ring that <see cref="RefuseUnknownRing"/> has refused, and a move from it would give up valid keys.
     /// </summary>
     /// <exception cref="DiagnosticException">Neither ring finds all keys.</exception>
     private async Task<bool> WereKeysPlacedByTargetAsync(
         RingPool assumed, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
-        if (!target.IsCertain || RingChangePlanner.Same(assumed, target))
+        if (!assumed.IsCertain || !target.IsCertain || RingChangePlanner.Same(assumed, target))
             return false;
-        if (await CountMisplacedAsync(assumed, target, existing, cancellationToken) == 0)
+        var load = await RingReader.ReadAsync(
+            nodes, RingChange.Between(assumed, target), cancellationToken, existing.Contains);
+        if (load.MissedByOldRing == 0)
             return false;
-        await RefuseUnknownRingAsync(assumed, existing, cancellationToken);
+        RefuseUnknownRing(load.MissedByNewRing);
         return true;
     }
 
     /// <summary>Refuses if there are keys that another, unknown ring has placed.</summary>
-    /// <param name="other">A ring whose servers are searched, too.</param>
-    private async Task RefuseUnknownRingAsync(
-        RingPool other, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
+    /// <param name="misplaced">The number of keys that the declared ring doesn't find.</param>
+    private void RefuseUnknownRing(long misplaced)
     {
-        var misplaced = await CountMisplacedAsync(target, other, existing, cancellationToken);
         if (misplaced == 0)
             return;
         throw new DiagnosticException(TwemproxyErrors.KeysOfAnotherRing.At(
