@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
@@ -139,7 +140,7 @@ internal sealed class FakeObjects : IKubernetesObjects
     public Func<JsonObject, Exception?> WhyNotReady { get; set; } = _ => null;
 
     public Task WaitAsync(
-        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken) =>
+        JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken) =>
         WhyNotReady(value) is { } why ? Task.FromException(why) : CallMeter.CountAsync();
 
     /// <summary>The Jobs that have run.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace RedisInfra.Kubernetes.Readiness;
 
-/// <summary>Time limits of a <see cref="ReadinessWaiter"/>.</summary>
+/// <summary>When a <see cref="ReadinessWaiter"/> stops waiting.</summary>
 public sealed record ReadinessOptions
 {
     private static readonly TimeSpan s_defaultTimeout = TimeSpan.FromMinutes(10);
@@ -28,6 +28,9 @@ public sealed record ReadinessOptions
     /// ready while it loads its data.
     /// </value>
     public TimeSpan? ProbeGrace { get; init; }
+
+    /// <value>Whether an object that isn't ready has already done all that the caller needs; by default never.</value>
+    public Func<JsonObject, bool> IsDone { get; init; } = _ => false;
 
     internal TimeSpan TimeoutOf(JsonObject target) =>
         Timeout ?? (target.Kind() == "PersistentVolumeClaim" ? s_pvcTimeout : s_defaultTimeout);

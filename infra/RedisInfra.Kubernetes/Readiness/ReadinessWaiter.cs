@@ -41,7 +41,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
                 {
                     var (live, related) = snapshot;
                     var state = ReadinessRules.Check(live, related with { Waited = elapsed });
-                    if (state.IsReady)
+                    if (state.IsReady || _options.IsDone(live))
                         return live;
 
                     progress.Update(state);

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using k8s.Models;
 using Pulumi;
 using RedisInfra.Kubernetes;
@@ -22,7 +21,6 @@ internal sealed class NfsProbe(
     private const int IdLength = 6;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan s_findingsInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Kubernetes only deletes an object of these kinds when the objects before it are gone.</summary>
     private static readonly string[] s_kinds = ["Pod", "PersistentVolumeClaim", "PersistentVolume"];
@@ -57,7 +55,9 @@ internal sealed class NfsProbe(
             await Program.WriteAsync(objects, cancellationToken);
             foreach (var volume in probe.Volumes)
                 await objects.ApplyAsync(volume, cancellationToken);
-            var (findings, failure) = await RunPodAsync(objects, pods, probe.Pod, Report, cancellationToken);
+            // An injected sidecar keeps the pod from completing, so the wait ends as soon as there are findings.
+            var testPod = new TestPod(environment, objects, pods) { IsDone = pod => FindingsOf(pod) is not null };
+            var (findings, failure) = await testPod.CallAsync(probe.Pod, ReadFindingsAsync, Report, cancellationToken);
             if (findings is null)
                 throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
@@ -72,6 +72,9 @@ internal sealed class NfsProbe(
         {
             await CleanUpAsync(CancellationToken.None);
         }
+
+        async Task<ExportFindings?> ReadFindingsAsync(CancellationToken deadline) =>
+            FindingsOf(await objects.GetAsync<V1Pod>(settings.Namespace, probe.Pod.Name(), deadline));
 
         void Report(string state)
         {
@@ -93,35 +96,6 @@ internal sealed class NfsProbe(
             spec.Subject, $"The objects of a test pod, with the labels {Selector}, weren't deleted: {why.Text}.",
             remedy: "They hold no data, and the next test pod or destroy cleans them up."))),
         cancellationToken);
-
-    /// <summary>
-    /// An injected sidecar keeps the pod from completing, so the findings are also read while the pod still runs.
-    /// </summary>
-    private async Task<(ExportFindings? Findings, string? Failure)> RunPodAsync(
-        IKubernetesObjects objects, IKubernetesPods pods, JsonObject pod, Action<string> report,
-        CancellationToken cancellationToken)
-    {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var run = new TestPod(environment, objects, pods).CallAsync(pod, ReadAsync, report, stop.Token);
-        try
-        {
-            var wait = new Wait("the test pod's findings", TestPod.ReadyTimeout, s_findingsInterval, environment.Time);
-            while (!run.IsCompleted && await wait.TryPauseAsync(cancellationToken))
-            {
-                if (await ReadAsync(cancellationToken) is { } findings)
-                    return (findings, null);
-            }
-
-            return await run;
-        }
-        finally
-        {
-            await stop.CancelAsync();
-            await Task.WhenAny(run);
-        }
-
-        Task<ExportFindings?> ReadAsync(CancellationToken deadline) => ReadFindingsAsync(objects, pod.Name(), deadline);
-    }
 
     /// <summary>Deletes the objects, and waits until they are gone, because they count against quotas.</summary>
     private async Task DeleteAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
@@ -154,10 +128,8 @@ internal sealed class NfsProbe(
             await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
     }
 
-    private async Task<ExportFindings?> ReadFindingsAsync(
-        IKubernetesObjects objects, string name, CancellationToken cancellationToken)
+    private static ExportFindings? FindingsOf(V1Pod? pod)
     {
-        var pod = await objects.GetAsync<V1Pod>(settings.Namespace, name, cancellationToken);
         var agent = pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.NfsCheckCommand);
         try
         {

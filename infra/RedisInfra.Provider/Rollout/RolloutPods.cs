@@ -183,7 +183,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             var pod = await _objects.GetAsync(AddressOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
             {
-                await _objects.WaitAsync(pod, timeout, report, cancellationToken);
+                await _objects.WaitAsync(pod, new() { Timeout = timeout }, report, cancellationToken);
                 return;
             }
 
@@ -254,7 +254,8 @@ internal sealed class RolloutPods : IAsyncDisposable
         var waiting = (await SetsAsync(cancellationToken))
             .Where(set => (set.Status?.ReadyReplicas ?? 0) < set.Size()).ToList();
         await Concurrently.ForEachAsync(
-            waiting, set => _objects.WaitAsync(KubeModels.ToJson(set), timeout, report, cancellationToken));
+            waiting,
+            set => _objects.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
         return waiting.Count == 0;
     }
 

@@ -13,9 +13,11 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
 internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
-    public static readonly TimeSpan ReadyTimeout = TimeSpan.FromMinutes(10);
-
+    private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Whether the pod can be called although it isn't ready; by default never.</summary>
+    public Func<V1Pod, bool> IsDone { get; init; } = _ => false;
 
     /// <summary>
     /// Runs the pod. Returns what its Redis server reports (null if it has no Redis server), or the reason why the pod
@@ -47,8 +49,9 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         try
         {
             await objects.ApplyAsync(pod, cancellationToken);
-            await objects.WaitAsync(
-                await objects.GetAsync(address, cancellationToken) ?? pod, ReadyTimeout, report, cancellationToken);
+            var created = await objects.GetAsync(address, cancellationToken) ?? pod;
+            var options = new ReadinessOptions { Timeout = s_readyTimeout, IsDone = live => IsDone(live.As<V1Pod>()) };
+            await objects.WaitAsync(created, options, report, cancellationToken);
             return (await call(cancellationToken), null);
         }
         catch (KubeException exception)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -32,9 +33,9 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task TryAsync(JsonObject value, CancellationToken cancellationToken);
 
     /// <summary>Waits until the object is ready.</summary>
-    /// <exception cref="RedisInfra.Kubernetes.Readiness.ReadinessException">It doesn't become ready.</exception>
+    /// <exception cref="ReadinessException">It doesn't become ready.</exception>
     Task WaitAsync(
-        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken);
+        JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken);
 
     /// <inheritdoc cref="BackupJob.RunAsync"/>
     Task<string> RunAsync(

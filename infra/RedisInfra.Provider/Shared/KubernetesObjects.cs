@@ -52,9 +52,8 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         _client.ApplyAsync(value, new ApplyOptions { DryRun = true }, cancellationToken);
 
     public Task WaitAsync(
-        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken) =>
-        new ReadinessWaiter(_client, new ReadinessOptions { Timeout = timeout }).WaitAsync(
-            value, report, cancellationToken);
+        JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken) =>
+        new ReadinessWaiter(_client, options).WaitAsync(value, report, cancellationToken);
 
     public Task<string> RunAsync(
         BackupJob job, string command, Action<string> report, CancellationToken cancellationToken) =>
