@@ -116,15 +116,12 @@ internal sealed class KubernetesPods : IKubernetesPods
         var isRunning = (pod.Status?.ContainerStatuses ?? [])
             .Where(status => agent.Container == "" || status.Name == agent.Container)
             .Any(status => status.State?.Running is not null);
-        var plainSecrets = pod.Volumes().Select(volume => volume.Secret?.SecretName);
-        var projectedSecrets = pod.Volumes().SelectMany(volume => volume.Projected?.Sources ?? [])
-            .Select(source => source.Secret?.Name);
         return new PodState(pod.Name(), isRunning, pod.HasEnded())
         {
             Container = agent.Container,
             AgentSecret = agent.Secret,
             IsReady = agent.Container != "" && PodDiagnosis.IsReady(pod),
-            Secrets = [.. plainSecrets.Concat(projectedSecrets).OfType<string>()],
+            Secrets = [.. PodAgent.MountedSecrets(pod)],
             AccessKeys = [.. PodAgent.AccessSecrets(pod).SelectMany(secret => secret.Files, (_, file) => file.Key)],
         };
     }
