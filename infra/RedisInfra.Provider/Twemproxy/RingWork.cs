@@ -150,7 +150,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
 
             await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {Describe(inputs, step, review)}");
             foreach (var refusal in refusals)
-                await log.WarnAsync(urn, EffectKind.Data, $"up may have to stop, which loses no key: {refusal}");
+            {
+                var cause = $"{refusal.Cause} This may stop the move, which loses no key.".TrimStart();
+                var warning = refusal with { Cause = cause, Severity = Severity.Warning };
+                await log.WarnAsync(urn, EffectKind.Data, $"{warning}");
+            }
+
             foreach (var loss in review.Losses.Where(loss => consent.Refusal(loss) is null))
                 await log.WarnAsync(urn, EffectKind.DataLoss, $"{inputs.Where}: up deletes {loss.Loss}");
         }
