@@ -26,7 +26,7 @@ internal sealed class PreviewSummary(JsonNode json)
             if (json["diagnostics"] is not JsonArray { Count: > 0 } messages)
                 return "";
             var byResource = messages.GroupBy(message => (string?)message!["urn"] ?? "");
-            return "Diagnostics:\n" + string.Concat(Merge(byResource.Select(Block), OtherBlocks));
+            return "Diagnostics:\n" + string.Concat(Excerpt.MergeTexts(byResource.Select(Block), OtherBlocks));
 
             static string OtherBlocks(int count) => $"  and the same for {Amounts.Count(count, "more resource")}\n\n";
         }
@@ -37,7 +37,8 @@ internal sealed class PreviewSummary(JsonNode json)
         get
         {
             var steps = PreviewDocument.Read(json).Steps.Where(step => step.Op != Same);
-            var lines = string.Concat(Merge(steps.GroupBy(step => step.Urn).Select(LineFor), OtherLines));
+            var byResource = steps.GroupBy(step => step.Urn).Select(LineFor);
+            var lines = string.Concat(Excerpt.MergeTexts(byResource, OtherLines));
             return lines.Length == 0 ? "" : $"Changes:\n{lines}\n";
 
             static string OtherLines(int count) => $"      and {count} more like this; --diff shows all\n";
@@ -52,23 +53,6 @@ internal sealed class PreviewSummary(JsonNode json)
                 .Select(change => $"    {SignFor(change.Key)} {change.Value} to {change.Key}\n");
             var unchanged = _changes[Same] is { } count ? $"    {count} unchanged\n" : "";
             return $"Resources:\n{string.Concat(lines)}{unchanged}";
-        }
-    }
-
-    /// <summary>Of many texts that only differ in numbers, keeps the first and counts the others.</summary>
-    private static IEnumerable<string> Merge(IEnumerable<string> texts, Func<int, string> formatOthers)
-    {
-        var all = texts.ToList();
-        var similar = all.ToLookup(Excerpt.WithoutNumbers);
-        var merged = new HashSet<string>();
-        foreach (var text in all)
-        {
-            var form = Excerpt.WithoutNumbers(text);
-            var count = similar[form].Count();
-            if (count <= Excerpt.MaxRows)
-                yield return text;
-            else if (merged.Add(form))
-                yield return text + formatOthers(count - 1);
         }
     }
 

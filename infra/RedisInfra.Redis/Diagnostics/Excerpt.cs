@@ -45,6 +45,23 @@ public static partial class Excerpt
     /// </summary>
     public static string WithoutNumbers(string text) => CodeOrNumber().Replace(text, "$1");
 
+    /// <summary>Of many texts that only differ in numbers, keeps the first and counts the others.</summary>
+    public static IEnumerable<string> MergeTexts(IEnumerable<string> texts, Func<int, string> formatOthers)
+    {
+        var all = texts.ToList();
+        var similar = all.ToLookup(WithoutNumbers);
+        var merged = new HashSet<string>();
+        foreach (var text in all)
+        {
+            var form = WithoutNumbers(text);
+            var count = similar[form].Count();
+            if (count <= MaxRows)
+                yield return text;
+            else if (merged.Add(form))
+                yield return text + formatOthers(count - 1);
+        }
+    }
+
     /// <summary>Merges a finding that is repeated for many servers into one that names some of the others.</summary>
     public static IEnumerable<Diagnostic> Merge(IEnumerable<Diagnostic> findings) =>
         Merge(findings, finding => finding, finding => finding.Severity).Select(merged => merged.Message);
