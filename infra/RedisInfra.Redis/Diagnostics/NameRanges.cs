@@ -60,9 +60,8 @@ public static class NameRanges
 
         int? NumberOf(string[] parts) => position < parts.Length ? NumberIn(parts[position]) : null;
 
-        string[] With(string[] parts, string text) => NumberOf(parts) is null
-            ? parts
-            : [.. parts.Select((part, index) => index == position ? text : part)];
+        string[] With(string[] parts, string text) =>
+            NumberOf(parts) is null ? parts : [.. parts[..position], text, .. parts[(position + 1)..]];
     }
 
     /// <summary>Null unless the string is a number without leading zeros, which a range would drop.</summary>
