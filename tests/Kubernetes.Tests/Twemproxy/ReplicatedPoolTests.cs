@@ -25,6 +25,7 @@ public sealed class ReplicatedPoolTests : ProjectFixture
     }
 
     [LabFact]
+    [Trait("Category", "Soak")]
     public async Task MasterGoes_AndAShardComesAndLeaves_NoAcknowledgedWriteIsLost()
     {
         Write(shards: 2);
