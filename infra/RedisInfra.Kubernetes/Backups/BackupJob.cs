@@ -76,9 +76,13 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The settings of a Job that was found in the cluster; null if they can't be read.</summary>
     public BackupSettings? ReadSettings() => BackupJson.Read<BackupSettings>(VariableIn(Spec)?["value"].Text() ?? "");
 
-    /// <summary>The same Job with other settings.</summary>
-    public BackupJob With(BackupSettings settings) =>
-        Changed(spec => VariableIn(spec)!["value"] = BackupJson.Line(settings));
+    /// <summary>The same Job with other settings, and with the deadline and the disk space that they name.</summary>
+    public BackupJob With(BackupSettings settings) => Changed(spec =>
+    {
+        VariableIn(spec)!["value"] = BackupJson.Line(settings);
+        if (settings.Size is { } size)
+            JobSizes.Apply(spec, AgentIn(spec), size);
+    });
 
     /// <summary>The same Job with the default ServiceAccount of the namespace.</summary>
     public BackupJob WithoutAccount() =>

@@ -12,6 +12,12 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// <summary>A digest that changes with the cloud identity of the Job's ServiceAccount.</summary>
     public string Identity { get; init; } = "";
 
+    /// <summary>The declared limits of the Jobs.</summary>
+    public JobLimits Limits { get; init; } = new();
+
+    /// <summary>The bytes of memory that the servers in the pod of a test restore have together.</summary>
+    public long TestMemory { get; init; }
+
     /// <summary>Whether a backup is taken before a risky change.</summary>
     public bool BeforeChanges { get; init; } = true;
 }

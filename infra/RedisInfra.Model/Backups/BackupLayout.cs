@@ -64,6 +64,9 @@ public static class BackupLayout
     /// <summary>The folder for snapshots that are being uploaded or downloaded. All containers mount it.</summary>
     public const string Scratch = "/scratch";
 
+    /// <summary>The volume of that folder.</summary>
+    public const string ScratchVolume = "scratch";
+
     /// <summary>The file that the temporary server loads.</summary>
     public const string Loaded = "dump.rdb";
 

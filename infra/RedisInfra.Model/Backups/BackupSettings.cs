@@ -39,6 +39,9 @@ public sealed record BackupSettings(
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>The time and the disk space that the Job has; null outside of Kubernetes.</summary>
+    public JobSize? Size { get; init; }
+
     /// <summary>What the servers should get from the target; null unless the Job restores.</summary>
     public RestoreRequest? Restore { get; init; }
 

@@ -9,6 +9,9 @@ public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemor
     /// <summary>The id of the backup; null for plain files.</summary>
     public string? Id { get; init; }
 
+    /// <summary>The bytes of all files that the Job downloads.</summary>
+    public long FileBytes { get; init; }
+
     /// <summary>What the user should know first. Each is a sentence.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

@@ -91,6 +91,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             ServerMemory: ServerReserve + WithHeadroom(files.Max(file => file.UsedMemory)))
         {
             Id = backup.Id,
+            FileBytes = files.Sum(file => file.Bytes),
             Warnings = warnings,
         };
     }
@@ -105,6 +106,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             Time: EstimateTime(bytes / AssumedBytesPerKey, bytes),
             ServerMemory: ServerReserve + Math.Min(MemoryPerFileByte * sizes.Max(), maxNeeded))
         {
+            FileBytes = bytes,
             Warnings =
                 ["The keys in plain files are counted and checked when the restore begins, before it writes one."],
         };

@@ -12,6 +12,9 @@ public sealed record RestoreSpec(string Name, BackupSettings Settings, string Po
     /// <summary>For the check: the objects that the user must create.</summary>
     public IReadOnlyList<JobNeed> Needs { get; init; } = [];
 
+    /// <summary>The declared limits of the Job.</summary>
+    public JobLimits Limits { get; init; } = new();
+
     /// <summary>The image of the temporary server; null for the image of the deployment.</summary>
     public string? ServerImage { get; init; }
 
