@@ -13,6 +13,7 @@ internal sealed class BackupPod
     /// <summary>The key of the entry in the encryption Secret, and the name of that Secret's volume.</summary>
     private const string KeyEntry = "key";
 
+    private const string RestoreVolume = "restore";
     private const string RunVolume = "run";
     private const string ScratchVolume = "scratch";
     private const string TargetVolume = "target";
@@ -82,6 +83,8 @@ internal sealed class BackupPod
         var pod = PodBuilder.Spec(Name, GraceSeconds, _scope.Args);
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command);
+        if (command == BackupLayout.RunCommand)
+            pod.Volumes.Add(RestoreRecord(source));
         pod.InitContainers.Add(Rclone());
         pod.Containers.Add(Agent(command, settings));
         if (alias is not null)
@@ -133,6 +136,12 @@ internal sealed class BackupPod
         var mounts = Mounts();
         if (UserOf(command) is not null)
             mounts.Add(PodCredentials.Mount());
+        if (command == BackupLayout.RunCommand)
+        {
+            mounts.Add(
+                new VolumeMountArgs { Name = RestoreVolume, MountPath = UnfinishedRestore.Folder, ReadOnly = true });
+        }
+
         if (_args.EncryptionSecret is not null)
             mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
         var pod = new AgentPod(_scope, _args.Resources)
@@ -201,6 +210,21 @@ internal sealed class BackupPod
 
         return volumes;
     }
+
+    /// <summary>
+    /// The record tells a backup whether a restore is unfinished. It is mounted even if no restore is declared, because
+    /// an update only changes the CronJobs after its restore has finished.
+    /// </summary>
+    private VolumeArgs RestoreRecord(BackupSource source) => new()
+    {
+        Name = RestoreVolume,
+        Secret = new SecretVolumeSourceArgs
+        {
+            SecretName = _scope.ChildName(RestoreJob.RoleOf(source.Pool)),
+            DefaultMode = PodCredentials.ReadableByGroup,
+            Optional = true,
+        },
+    };
 
     private VolumeArgs Scratch(string command)
     {

@@ -20,6 +20,9 @@ internal sealed record BackupSource(
 {
     private const int DigestLength = 12;
 
+    /// <summary>The label selector of their PVCs; null if these have the labels of the pods.</summary>
+    public string? Pvcs { get; init; }
+
     /// <summary>The name of the twemproxy pool; null for other topologies.</summary>
     public string? Pool { get; init; }
 

@@ -3,8 +3,8 @@ using Pulumi;
 namespace RedisInfra.Components;
 
 /// <summary>
-/// A restore into empty servers, from files of any topology and version. It runs once: only another folder, backup or
-/// list of files makes it run again.
+/// A restore into empty servers, or into named shards and databases, from files of any topology and version. It runs
+/// once: only another folder, backup, or list of files, shards or databases makes it run again.
 /// </summary>
 public sealed class RedisRestoreArgs : RedisJobArgs
 {
@@ -27,6 +27,20 @@ public sealed class RedisRestoreArgs : RedisJobArgs
     /// <value>Their paths in the folder; none unless set.</value>
     [OnChange(ChangeKind.Live)]
     public IReadOnlyList<string> Files { get; set; } = [];
+
+    /// <summary>
+    /// The shards to fill, also if they have keys. No key is overwritten, and other shards get no write.
+    /// </summary>
+    /// <value>Their numbers in the current deployment, from 0; all shards unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public IReadOnlyList<int> Shards { get; set; } = [];
+
+    /// <summary>
+    /// The databases to fill, also if they have keys. No key is overwritten, and other databases get no write.
+    /// </summary>
+    /// <value>Their numbers; all databases unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public IReadOnlyList<int> Databases { get; set; } = [];
 
     /// <summary>
     /// The image of the temporary server that loads the files. Set it if the files are from a newer version or from the

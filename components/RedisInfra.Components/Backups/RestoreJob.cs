@@ -33,7 +33,8 @@ internal sealed class RestoreJob
         _pod = new BackupPod(scope, args, args.From, RoleOf(source.Pool));
         _settings = CreateSettings(ring);
 
-        var spec = Output.Tuple(Spec, Output.All(_pod.Needs)).Apply(pair => pair.Item1 with { Needs = pair.Item2 });
+        var spec = Output.Tuple(Spec, Output.All(_pod.Needs))
+            .Apply(pair => pair.Item1 with { Needs = pair.Item2, Pvcs = source.Pvcs });
         var checkArgs = CreateArgs(spec, BackupLayout.PlanCommand, alias: null);
         Check = new DataImportCheck($"{_pod.Name}-check", checkArgs, scope.ChildAfterAll());
     }
@@ -55,7 +56,8 @@ internal sealed class RestoreJob
     }
 
     /// <summary>The last part of the names of a restore's objects.</summary>
-    public static string RoleOf(string? pool) => pool is null ? "restore" : $"{pool}-restore";
+    public static string RoleOf(string? pool) =>
+        pool is null ? UnfinishedRestore.Role : $"{pool}-{UnfinishedRestore.Role}";
 
     /// <summary>The number of databases that clients of a deployment can use.</summary>
     public static int DatabasesOf(BackupTopology topology, ImmutableDictionary<string, string> config) =>
@@ -95,6 +97,7 @@ internal sealed class RestoreJob
         {
             Backup = _args.Backup,
             Files = _args.Files,
+            Scope = new() { Shards = _args.Shards, Databases = _args.Databases },
             MaxMemory = config.Budget.Data,
             Databases = DatabasesOf(_source.Topology, config.RestartDirectives),
             Ring = ring,

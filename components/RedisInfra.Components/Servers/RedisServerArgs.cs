@@ -67,7 +67,8 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
     /// <summary>
-    /// Fills the deployment from a backup, once, before clients are let in. The deployment must be new or empty.
+    /// Fills the deployment from a backup, once, before clients are let in. It can also fill only the shards or
+    /// databases that have lost their keys.
     /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]

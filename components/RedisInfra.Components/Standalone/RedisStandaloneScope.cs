@@ -27,5 +27,8 @@ internal sealed class RedisStandaloneScope(
         };
 
     public BackupSource BackupSource => BackupSource.Create(
-        this, BackupTopology.Standalone, Args, Host.Apply(IEnumerable<ShardHost> (host) => [new(Name, host)]));
+        this, BackupTopology.Standalone, Args, Host.Apply(IEnumerable<ShardHost> (host) => [new(Name, host)])) with
+    {
+        Pvcs = Labels.Text([Name], "volume"),
+    };
 }

@@ -150,7 +150,10 @@ public sealed class TwemproxyRingArgs : ResourceArgs, IRedisServer
     [OnChange(ChangeKind.Restart)]
     public IReadOnlyList<RedisModule> Modules { get; set; } = [];
 
-    /// <summary>Fills the pool from a backup, once, before clients are let in. The pool must be new or empty.</summary>
+    /// <summary>
+    /// Fills the pool from a backup, once, before clients are let in. It can also fill only the shards that have lost
+    /// their keys.
+    /// </summary>
     /// <value>None unless set.</value>
     [OnChange(ChangeKind.Live)]
     public RedisRestoreArgs? Restore { get; set; }

@@ -47,7 +47,7 @@ internal static class BackupRun
                 var folder = BackupCommand.Scratch("snapshots");
                 if (plan.Obstacles is [])
                 {
-                    RefuseUnfinishedRestore(plan);
+                    RefuseUnfinishedRestore(settings);
                     var pause = pauses.Dequeue();
                     var sources = string.Join(", ", plan.Shards.Select(shard => shard.Source.Server));
                     JobPod.Log.Write(
@@ -79,10 +79,11 @@ internal static class BackupRun
     /// Refuses a backup during an unfinished restore: a part of the keys would become the newest backup, and retention
     /// could delete a complete backup.
     /// </summary>
-    private static void RefuseUnfinishedRestore(ConsistentSnapshotPlan plan)
+    private static void RefuseUnfinishedRestore(BackupSettings settings)
     {
-        if (plan.Shards.FirstOrDefault(shard => shard.Master.Restore != "")?.Master is { } master)
-            throw new DiagnosticException(RestorePlanner.Unfinished($"{master.Server}", master.Restore));
+        var summary = JobPod.Files.Read(JobPod.PathOf($"{UnfinishedRestore.Folder}/{UnfinishedRestore.Entry}"));
+        if (!string.IsNullOrEmpty(summary))
+            throw new DiagnosticException(UnfinishedRestore.Finding(settings.Deployment, summary));
     }
 
     private static async Task DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)

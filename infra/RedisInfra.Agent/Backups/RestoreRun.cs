@@ -19,14 +19,21 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     /// <summary>The interval doubles with each attempt. Waiting for unreachable masters isn't an attempt.</summary>
     private static readonly TimeSpan s_firstRetryInterval = TimeSpan.FromSeconds(1);
 
-    private readonly string _marker =
+    private readonly string _origin =
         $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
+
+    private readonly RestoreLibraries _libraries = new(settings);
 
     private readonly Wait _nextAttempt =
         new("the masters to answer", settings.Timeout, s_firstRetryInterval, TimeProvider.System);
 
     private RestoreSurvey? _survey;
     private int _attempts;
+    private bool _hasWritten;
+
+    private RestoreScope Scope => settings.Restore!.Scope;
+
+    private string Marker => $"{_origin} {Scope.Describe()} {settings.Restore!.Run}".TrimEnd();
 
     /// <summary>Plans the restore, with the checks that need neither the files' contents nor the servers.</summary>
     public static async Task PlanAsync(BackupSettings settings, BackupStore store)
@@ -38,6 +45,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         List<Diagnostic> faults = [.. planner.Check(files.All, supportsFieldExpiry).OfType<Diagnostic>()];
         if (planner.CheckRoom(files.All) is { } lackOfMemory)
             faults.Add(lackOfMemory);
+        if (settings.Restore!.Occupied is { } occupied)
+            faults.AddRange(OccupiedServers.Compare(settings, occupied, files.All));
         if (faults.Count > 0)
             throw new DiagnosticException(faults);
 
@@ -45,15 +54,26 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var plan = files.Backup is { } backup
             ? planner.Plan(backup, files.Stored, modules)
             : planner.Plan([.. files.All.Select(file => file.Bytes)]);
+        plan = settings.Restore.Scope.Narrow(plan, settings, files.Backup?.Manifest);
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(plan));
     }
 
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
-        var files = await RestoreFiles.FindAsync(settings, store);
-        await files.DownloadAsync(store);
-        await using var server = await TemporaryServer.ConnectAsync();
-        JobPod.Log.Write(LogLine.Done, await RestoreAsync(settings, files, server));
+        RestoreRun? run = null;
+        try
+        {
+            var files = await RestoreFiles.FindAsync(settings, store);
+            await files.DownloadAsync(store);
+            await using var server = await TemporaryServer.ConnectAsync();
+            run = new RestoreRun(settings, new RestoreSource(files, server));
+            JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
+        }
+        catch (DiagnosticException failure) when (run is not { _hasWritten: true })
+        {
+            // This finding lets the backups of the servers go on.
+            throw failure.With([.. failure.Diagnostics, BackupErrors.NothingRestored.At(settings.Deployment)]);
+        }
     }
 
     /// <summary>
@@ -97,8 +117,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             await CopyAsync(target, survey);
             JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
-            // A restore marker that stayed would stop all backups.
-            await target.ExecuteAsync(ServerMarker.Restore.Delete);
+            // An application may have deleted the marker.
+            await target.SendAsync(ServerMarker.Restore.Delete);
             return summary;
         }
         finally
@@ -109,18 +129,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
     }
 
-    /// <summary>Runs all checks, and only then writes the marker and the libraries of functions.</summary>
+    /// <summary>Runs all checks, and only then writes the libraries of functions and the marker.</summary>
     private async Task<RestoreSurvey> BeginAsync(RestoreTarget target)
     {
         if (_survey is null)
         {
-            var keys = target.Masters.Sum(master => master.Reading.Info.KeyCount);
-            if (keys > 0 && target.Masters.All(master => master.Reading.Restore != _marker))
-            {
-                throw new DiagnosticException(
-                    RestorePlanner.ExistingKeys(settings.Deployment, $"they have {Amounts.Count(keys, "key")}"));
-            }
-
+            RefuseKeysOfOthers([.. target.Masters.Select(master => master.Reading)]);
             var survey = new RestoreSurvey(settings, source, target);
             await survey.RunAsync();
             _survey = survey;
@@ -128,18 +142,26 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 
         // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.
         await target.DeleteUnfinishedAsync();
-        await target.ExecuteAsync(ServerMarker.Restore.Write(_marker));
-        foreach (var (name, code) in _survey.Libraries)
-        {
-            foreach (var reply in await target.SendAsync(RespCommand.FromWords("FUNCTION", "LOAD", code)))
-            {
-                // An existing library is kept, because an application has loaded it, so it is newer than the backup's.
-                if (reply.IsError && reply.Text != $"ERR Library '{name}' already exists")
-                    throw new RedisErrorException($"FUNCTION LOAD of {name}", reply.Text);
-            }
-        }
-
+        await _libraries.LoadAsync(target.Masters.Select(master => master.Server), _survey.Libraries);
+        // The marker only lets a later Job continue, so it may fail if an application has a function with its name.
+        await target.SendAsync(ServerMarker.Restore.Write(Marker));
+        _hasWritten = true;
         return _survey;
+    }
+
+    /// <summary>Refuses masters with keys, unless the restore is partial, or has found them empty before.</summary>
+    private void RefuseKeysOfOthers(List<ServerReading> masters)
+    {
+        var keys = masters.Sum(master => master.Info.KeyCount);
+        if (keys == 0 || Scope.IsPartial() || masters.Any(master => master.Restore == Marker))
+            return;
+
+        var found = masters.ConvertAll(master => ShardKeys.From(master.Server.Shard, master.Info));
+        throw new DiagnosticException(
+        [
+            OccupiedServers.Refusal(settings.Deployment, $"they have {Amounts.Count(keys, "key")}"),
+            .. OccupiedServers.Compare(settings, found, source.Files.All),
+        ]);
     }
 
     /// <summary>
@@ -203,23 +225,23 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var added = writers.Sum(writer => writer.Added);
         var existing = writers.Sum(writer => writer.Existing);
         var expired = survey.Files.Sum(file => file.Keys) - survey.MisplacedKeys - added - existing;
-        List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_marker}"];
+        List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_origin}"];
         if (existing > 0)
             summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
         if (expired > 0)
             summary.Add($"{Amounts.Count(expired)} more had expired");
         if (survey.MisplacedKeys > 0)
             summary.Add($"{Amounts.Count(survey.MisplacedKeys)} more were left out: their shard didn't serve them");
-        return string.Join("; ", summary);
+        return string.Join("; ", summary.Concat(_libraries.Summary));
 
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
     }
 
     private DiagnosticException Unfinished(string why, string remedy)
     {
-        var state = _survey is null ? "This run has written nothing." : "The keys that were written so far stay.";
+        var state = _hasWritten ? " The keys that were written so far stay." : "";
         return new(BackupErrors.RestoreStopped.At(
-            settings.Deployment, $"The restore has stopped: {why.TrimEnd('.')}. {state}",
+            settings.Deployment, $"The restore has stopped: {why.TrimEnd('.')}.{state}",
             remedy: $"{remedy}. Running up again continues."));
     }
 }

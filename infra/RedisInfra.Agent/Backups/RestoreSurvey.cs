@@ -40,7 +40,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
                 Databases = [.. info.Databases.Where(settings.Restore!.Scope.HasDatabase)],
                 ExpiringHashes = info.ExpiringHashCount,
             });
-            await ReadLibrariesAsync();
+            if (settings.Restore!.Scope.HasLibraries())
+                await ReadLibrariesAsync();
             await MeasureAsync(file, info);
         }
 

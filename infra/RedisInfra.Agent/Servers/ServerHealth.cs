@@ -99,16 +99,8 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
 
         // Only the wait is cancelled. Cancelling the commands would close the connection that the supervisor uses.
         var replies = await Requests.TryAsync<RespValue[]>(async () =>
-            await server.SendManyAsync([RespCommand.Create("INFO"), ServerMarker.Restore.Read])
-                .WaitAsync(cancellationToken));
-        if (replies is not [{ IsError: false } info, var marker])
-            return new();
-        return new()
-        {
-            Info = info.Text,
-            Restore = ServerMarker.TextOf(marker),
-            RestoreError = marker.IsError ? marker.Text : null,
-        };
+            await server.SendManyAsync([RespCommand.Create("INFO")]).WaitAsync(cancellationToken));
+        return replies is [{ IsError: false } info] ? new() { Info = info.Text } : new();
     }
 
     /// <summary>Uses the server as a new client would, and adds the errors to what is being read meanwhile.</summary>

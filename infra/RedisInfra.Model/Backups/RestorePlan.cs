@@ -12,6 +12,12 @@ public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemor
     /// <summary>The bytes of all files that the Job downloads.</summary>
     public long FileBytes { get; init; }
 
+    /// <summary>
+    /// A random value in the marker of this restore. So neither an application's library nor the marker of an earlier
+    /// restore of the same backup counts as this restore's marker.
+    /// </summary>
+    public string Run { get; init; } = "";
+
     /// <summary>What the user should know first. Each is a sentence.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

@@ -117,7 +117,7 @@ public sealed class RestorePlanner(BackupSettings settings)
     /// <param name="expiresFields">Whether the deployment's servers know HPEXPIREAT.</param>
     public IEnumerable<Diagnostic> Check(IReadOnlyList<BackupFile> files, bool expiresFields)
     {
-        var last = files.SelectMany(file => file.Databases).DefaultIfEmpty().Max();
+        var last = files.SelectMany(file => file.Databases).Where(Request.Scope.HasDatabase).DefaultIfEmpty().Max();
         if (last >= Request.Databases)
         {
             yield return BackupErrors.KeysDoNotFit.At(
@@ -139,6 +139,9 @@ public sealed class RestorePlanner(BackupSettings settings)
     public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files)
     {
         var needed = files.Sum(file => file.DataMemory);
+        // Only the Job can measure the keys of some shards or databases.
+        if (Request.Scope.IsPartial())
+            return null;
         return Room > 0 && needed > Room ? TooLittleMemory(settings.Deployment, needed, Room) : null;
     }
 
@@ -154,50 +157,6 @@ public sealed class RestorePlanner(BackupSettings settings)
         if (info.Number("maxmemory") == 0 || needed <= room - held)
             return null;
         return TooLittleMemory(master.Server.Shard, needed, Math.Max(0, room - held));
-    }
-
-    /// <summary>The finding for a master at which a restore has begun, and hasn't finished.</summary>
-    /// <param name="where">The master.</param>
-    /// <param name="restore">The master's marker of the restore.</param>
-    public static Diagnostic Unfinished(string where, string restore) => BackupErrors.RestoreUnfinished.At(
-        where, $"The restore of {restore} hasn't finished, so keys may be missing, and no backup is taken.",
-        remedy: "Running up with the same restore continues it. To cancel it, and to back up the keys that are there, "
-            + "send FUNCTION DELETE redisinfra_restore to each master.");
-
-    /// <summary>The refusal of servers that have keys before a restore. A kept PVC may have brought them.</summary>
-    /// <param name="where">The restore or its deployment.</param>
-    /// <param name="keys">Who has how many keys, as a clause.</param>
-    public static Diagnostic ExistingKeys(string where, string keys) => BackupErrors.ServersHaveKeys.At(
-        where, $"The servers aren't empty: {keys}.",
-        remedy: $"{BackupErrors.ServersHaveKeys.Remedy} "
-            + $"{DestructiveAdvice.EmptyServer("these servers", Evidence.None)}.");
-
-    /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
-    /// </summary>
-    /// <param name="where">The restore.</param>
-    /// <param name="plan">Its plan.</param>
-    /// <param name="partlyRestored">The servers that have the marker of an unfinished restore.</param>
-    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has that marker.</param>
-    public static Diagnostic? Removed(
-        string where, RestorePlan plan, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
-    {
-        var removed = $"The restore of {plan.Summary} is removed";
-        if (partlyRestored.Count > 0)
-        {
-            return Warning(
-                $"{removed}, and {Amounts.List(partlyRestored)} may have only some of its keys.",
-                "To get all keys, restore the backup into a new deployment. No backup is taken of these servers until "
-                + "you send FUNCTION DELETE redisinfra_restore to each master, which keeps their keys.");
-        }
-
-        if (haveAllAnswered)
-            return null;
-        return Warning(
-            $"{removed}, and it isn't known whether it wrote any keys, because not all servers answer.",
-            "When the servers run, use redisinfra status: it reports each master that has only a part of a restore.");
-
-        Diagnostic Warning(string text, string remedy) =>
-            BackupErrors.RestoreUnfinished.At(where, text, remedy: remedy) with { Severity = Severity.Warning };
     }
 
     private static Diagnostic TooLittleMemory(string where, long needed, long room) => BackupErrors.KeysDoNotFit.At(

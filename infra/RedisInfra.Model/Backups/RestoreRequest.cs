@@ -17,6 +17,14 @@ public sealed record RestoreRequest
     /// <summary>The shards and databases to fill.</summary>
     public RestoreScope Scope { get; init; } = new();
 
+    /// <summary>As <see cref="RestorePlan.Run"/>.</summary>
+    public string Run { get; init; } = "";
+
+    /// <summary>
+    /// For the plan, which can't reach the servers: the shards, if they have keys that stop the restore; else null.
+    /// </summary>
+    public IReadOnlyList<ShardKeys>? Occupied { get; init; }
+
     /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
     public long MaxMemory { get; init; }
 

@@ -15,6 +15,9 @@ public sealed record RestoreSpec(string Name, BackupSettings Settings, string Po
     /// <summary>The declared limits of the Job.</summary>
     public JobLimits Limits { get; init; } = new();
 
+    /// <summary>For the check: the label selector of the servers' PVCs; null if it is <see cref="Pods"/>.</summary>
+    public string? Pvcs { get; init; }
+
     /// <summary>The image of the temporary server; null for the image of the deployment.</summary>
     public string? ServerImage { get; init; }
 

@@ -81,7 +81,7 @@ public static class BackupErrors
 
     public static readonly DiagnosticDescriptor LibraryConflict = new(
         "RI7022",
-        Text: "Two files have different code for one library of functions.",
+        Text: "Two files have different code for one library of functions, or the servers can't load a library.",
         Cause: "All masters need the same functions.",
         Remedy: "Load the version that you want on all masters with FUNCTION LOAD, and run up again. The restore keeps "
             + "that version.");
@@ -102,15 +102,35 @@ public static class BackupErrors
     public static readonly DiagnosticDescriptor ServersHaveKeys = new(
         "RI7030",
         Text: "The servers for a restore already have keys.",
-        Cause: "A restore needs servers without keys.",
-        Remedy: "No key was written. To go on with the keys that the servers have, remove restore. To get the keys of "
-            + "the backup, restore it into a new deployment: see docs/how-to/restore.md#somebody-ran-flushall.");
+        Cause: "A restore only adds keys to such servers if it names the shards or databases to fill.",
+        Remedy: "To go on with the keys that the servers have, remove restore. To add the keys that they have lost, "
+            + "set restore.shards or restore.databases: see docs/how-to/restore.md#somebody-ran-flushall.");
 
     public static readonly DiagnosticDescriptor RestoreUnfinished = new(
         "RI7033",
         Text: "A restore hasn't finished, so keys may be missing, and no backup is taken. If restore was just "
             + "removed, this is a warning.",
         Cause: "",
-        Remedy: "Running up with the same restore continues it. To give the restore up, see "
-            + "docs/how-to/restore.md#what-is-refused.");
+        Remedy: "Running up with the same restore continues it. To give the restore up, and to back up the keys that "
+            + "are there, remove restore and run up.");
+
+    public static readonly DiagnosticDescriptor KeysLookLost = new(
+        "RI7060",
+        Text: "A restore was refused because the servers have keys, but some shards or databases have far fewer keys "
+            + "than the backup.",
+        Cause: "",
+        Remedy: "To fill only these, add the lines from the message to restore, and run up again.");
+
+    public static readonly DiagnosticDescriptor NothingRestored = new(
+        "RI7061",
+        Text: "This run of the restore has written no key.",
+        Cause: "",
+        Remedy: "Correct the cause and run up again, or remove restore.");
+
+    public static readonly DiagnosticDescriptor NoSuchShard = new(
+        "RI7062",
+        Text: "A restore names a shard or a database that the deployment doesn't have, or databases that have no keys "
+            + "in the backup.",
+        Cause: "",
+        Remedy: "Correct restore.shards or restore.databases. Both are numbered from 0.");
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
@@ -25,7 +26,9 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
     public static DeploymentHealth Evaluate(Declaration declaration, Observation observation)
     {
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
-        List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. gaps];
+        var restores = observation.UnfinishedRestores.Select(
+            restore => new Finding(HealthLevel.Failing, UnfinishedRestore.Finding(restore.Name, restore.Summary)));
+        List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
         if (!observation.Knows(Kinds.Pod))
             return Combine(findings);
 

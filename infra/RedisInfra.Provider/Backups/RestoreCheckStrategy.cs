@@ -79,15 +79,15 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                 var hasSucceeded = job is not null && BackupJob.HasSucceeded(job.As<V1Job>());
                 // Delete the Job first, so that it can't begin to write after the servers were queried.
                 await objects.DeleteAsync(inputs.JobRef, cancellationToken);
-                if (record is { HasBegun: true, IsFinished: false } && !hasSucceeded)
+                if (record?.Unfinished() is not null && !hasSucceeded)
                     await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
                 await objects.DeleteAsync(inputs.RecordRef, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
 
     /// <summary>
-    /// Warns if servers are only partly restored. The record only says that a Job was started, so this looks for the
-    /// marker that a Job leaves in each server to which it writes keys.
+    /// Warns if servers are only partly restored. The record may only say that a Job was started, so this also looks
+    /// for the marker that a Job leaves in each server to which it writes keys.
     /// </summary>
     private async Task WarnOfMissingKeysAsync(
         Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken cancellationToken)
@@ -95,7 +95,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         var (reports, unreachable) = await QueryServersAsync(inputs, cancellationToken);
         var partlyRestored = reports.Where(server => server.Report.Restore != "").Select(server => server.Pod).ToList();
         var haveAllAnswered = reports.Count > 0 && unreachable.Count == 0;
-        if (RestorePlanner.Removed(inputs.Id, record.Plan, partlyRestored, haveAllAnswered) is { } warning)
+        if (partlyRestored.Count == 0 && record.Interrupted is not null)
+            partlyRestored.Add("the servers");
+        if (UnfinishedRestore.Removed(inputs.Id, record.Unfinished()!, partlyRestored, haveAllAnswered) is { } warning)
             await log.WarnAsync(urn, warning.ToString());
     }
 
@@ -111,13 +113,26 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         var same = old?.Request == inputs.Request ? old : null;
         if (same is { HasBegun: true })
             return same;
-        await RefuseKeysAsync(change, old, cancellationToken);
+        var scope = inputs.Settings.Restore!.Scope;
+        if (scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
+            throw new DiagnosticException(unknown);
+        if (!scope.IsPartial())
+            await RefuseKeysAsync(objects, change, old, cancellationToken);
+
+        var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
+        var plan = await RunPlanAsync(objects, change, job, cancellationToken);
+        return new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" }) { Interrupted = old?.Unfinished() };
+    }
+
+    private async Task<RestorePlan> RunPlanAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, BackupJob job, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
         // The backup storage can't be reached without these objects. A preview only warns, because up may create them.
         if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
             throw new UnreachableException(missing);
 
         // In a preview, the ServiceAccount and the agent's Secret may not exist yet, so the Job must run without them.
-        var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
         job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
         if (await objects.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
             job = job.WithoutAccount();
@@ -125,9 +140,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         {
             Action<string> report = text => log.Progress(change.Urn, text);
             var output = await objects.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken);
-            var plan = BackupJson.Read<RestorePlan>(output)
-                ?? throw new IOException($"its Job printed no plan: {output}");
-            return new(inputs.Request, plan);
+            return BackupJson.Read<RestorePlan>(output) ?? throw new IOException($"its Job printed no plan: {output}");
         }
         catch (DiagnosticException failure)
         {
@@ -141,7 +154,8 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     /// checks all servers again before it writes.
     /// </summary>
     private async Task RefuseKeysAsync(
-        Change<RestoreInputs> change, RestoreRecord? old, CancellationToken cancellationToken)
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        CancellationToken cancellationToken)
     {
         var (reports, unreachable) = await QueryServersAsync(change.Inputs, cancellationToken);
         List<string> serversWithKeys = [];
@@ -154,12 +168,54 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
         if (serversWithKeys.Count > 0)
         {
-            var origin = old is { HasBegun: true, IsFinished: false } ? $", perhaps from {old.Request}" : "";
-            throw new DiagnosticException(
-                RestorePlanner.ExistingKeys(change.Inputs.Id, Amounts.List(serversWithKeys) + origin));
+            var refusal = OccupiedServers.Refusal(change.Inputs.Id, Amounts.List(serversWithKeys));
+            throw new DiagnosticException(old?.Unfinished() is { } unfinished
+                ? OccupiedServers.AfterUnfinished([refusal], change.Inputs.Id, unfinished)
+                : [refusal, .. await CompareAsync(objects, change, reports, cancellationToken)]);
         }
 
         await log.UncheckedAsync(change.Urn, Unchecked.Create("the keys", unreachable));
+        if (reports.Count == 0 && unreachable.Count == 0)
+            await WarnOfKeptPvcsAsync(objects, change, cancellationToken);
+    }
+
+    /// <summary>Lets the Job compare the servers with the backup, and returns all that it finds.</summary>
+    private async Task<IEnumerable<Diagnostic>> CompareAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, List<(string Pod, ServerReport Report)> reports,
+        CancellationToken cancellationToken)
+    {
+        var settings = change.Inputs.Settings;
+        var pods = reports.Select(server => (server.Pod, InfoText.Parse(server.Report.Info)));
+        var found = ShardKeys.From(settings, pods);
+        var job = change.Inputs.Job.With(settings with { Restore = settings.Restore! with { Occupied = found } });
+        try
+        {
+            await RunPlanAsync(objects, change, job, cancellationToken);
+            return [];
+        }
+        catch (DiagnosticException failure) when (failure is not UnreachableException)
+        {
+            return failure.Diagnostics.Where(finding => !finding.Is(BackupErrors.JobFailed));
+        }
+        catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, CancellationToken.None))
+        {
+            // The refusal must not become a warning because its advice couldn't be found.
+            return [];
+        }
+    }
+
+    /// <summary>Servers that don't exist yet can't be asked, but they will load the files of a kept PVC.</summary>
+    private async Task WarnOfKeptPvcsAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, CancellationToken cancellationToken)
+    {
+        var spec = change.Inputs.Spec;
+        var pvcs = await objects.ListAsync("v1", "PersistentVolumeClaim", spec.Pvcs ?? spec.Pods, cancellationToken);
+        if (pvcs.Count == 0)
+            return;
+        await log.WarnAsync(
+            change.Urn, EffectKind.Data,
+            $"The servers start on existing PVCs: {Amounts.List(pvcs.Select(pvc => pvc.Name()))}. If these have keys, "
+            + "the restore is refused before it writes one. To go on with those keys, remove restore");
     }
 
     private async Task<ServerAnswers> QueryServersAsync(RestoreInputs inputs, CancellationToken cancellationToken)

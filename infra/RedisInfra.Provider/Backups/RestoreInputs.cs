@@ -28,7 +28,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     /// <summary>Identifies the restore. A change of any other setting doesn't run the restore again.</summary>
     public string Request =>
         $"{Settings.Restore!.Backup ?? string.Join(", ", Settings.Restore.Files.Order(StringComparer.Ordinal))} in "
-        + Settings.Place;
+        + $"{Settings.Place} {Settings.Restore.Scope.Describe()}".TrimEnd();
 
     public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 
@@ -36,7 +36,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     /// <summary>The Job, pinned to the backup that the plan has chosen instead of the latest backup.</summary>
     public BackupJob JobFor(RestorePlan plan) =>
-        Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id } });
+        Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id, Run = plan.Run } });
 
     /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
     public async Task<RestoreRecord?> ReadRecordAsync(
@@ -45,7 +45,9 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken cancellationToken)
     {
-        var data = ObjectFacts.SecretData(KeyValuePair.Create(Entry, BackupJson.Write(record)));
+        var data = ObjectFacts.SecretData(
+            KeyValuePair.Create(Entry, BackupJson.Write(record)),
+            KeyValuePair.Create(UnfinishedRestore.Entry, record.Unfinished() ?? ""));
         return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
     }
 

@@ -14,4 +14,18 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan)
     public bool HasBegun { get; init; }
 
     public bool IsFinished { get; init; }
+
+    /// <summary>
+    /// The summary of a restore that has failed after its first write, or that this restore has replaced before it
+    /// finished; null if there is none.
+    /// </summary>
+    public string? Interrupted { get; init; }
+
+    /// <summary>The summary of the restore of which the servers may have only a part; null if there is none.</summary>
+    public string? Unfinished()
+    {
+        if (IsFinished)
+            return null;
+        return Interrupted ?? (HasBegun ? Plan.Summary : null);
+    }
 }

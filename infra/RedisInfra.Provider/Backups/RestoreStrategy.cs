@@ -61,16 +61,25 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
                 text => log.Progress(change.Urn, text), cancellationToken);
         }
         catch (DiagnosticException failure)
-            when (failure.Diagnostics.Any(finding => finding.Is(BackupErrors.ServersHaveKeys)))
         {
-            // The Job has refused before its first write, so there is nothing that the next update could continue.
-            await inputs.WriteAsync(objects, record with { HasBegun = false }, cancellationToken);
-            throw;
-        }
-        catch (DiagnosticException failure)
-        {
+            if (RecordAfter(failure, record) is { } changed)
+                await inputs.WriteAsync(objects, changed, cancellationToken);
+            if (failure.Has(BackupErrors.ServersHaveKeys) && record.Unfinished() is { } unfinished)
+                throw failure.With(OccupiedServers.AfterUnfinished(failure.Diagnostics, inputs.Id, unfinished));
             throw failure.WithRemedy(
                 BackupErrors.JobFailed, "The Job stays until the next up, which continues the restore.");
         }
+    }
+
+    /// <summary>What a failed Job has shown about the servers; null if it isn't known whether it wrote keys.</summary>
+    /// <param name="failure">The findings of the Job.</param>
+    /// <param name="before">The record before this update started the Job.</param>
+    private static RestoreRecord? RecordAfter(DiagnosticException failure, RestoreRecord before)
+    {
+        if (failure.Has(BackupErrors.NothingRestored) || failure.Has(BackupErrors.ServersHaveKeys))
+            return before;
+        return failure.Has(BackupErrors.RestoreStopped)
+            ? before with { HasBegun = true, Interrupted = before.Plan.Summary }
+            : null;
     }
 }

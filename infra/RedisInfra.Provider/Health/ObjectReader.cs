@@ -55,7 +55,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             await ListAsync(Kinds.Pvc, cancellationToken);
         var volumes = pvcs.Select(name => Find<V1PersistentVolumeClaim>(name)?.Spec?.VolumeName).OfType<string>();
         await Task.WhenAll(
-            GetAllAsync(Kinds.Secret, secrets), GetAllAsync(Kinds.Node, nodes), GetAllAsync(Kinds.Volume, volumes));
+            GetAllAsync(Kinds.Secret, secrets.Union(RestoreNames(declaration))), GetAllAsync(Kinds.Node, nodes),
+            GetAllAsync(Kinds.Volume, volumes));
 
         observation = observation with { Gaps = SortedGaps() };
         var services = declaration.OfKind(Kinds.Service).Select(service => service.Name).ToHashSet();
@@ -71,6 +72,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             ],
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
             Backups = [.. Backups(declaration)],
+            UnfinishedRestores = [.. UnfinishedRestores(declaration)],
         };
 
         Task GetAllAsync(string kind, IEnumerable<string> names) => Concurrently.ForEachAsync(
@@ -117,6 +119,20 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         var declared = s_listedKinds.Where(kind => declaration.OfKind(kind).Any()).ToList();
         string[] jobs = declared.Contains(Kinds.CronJob) ? [Kinds.Job] : [];
         return [Kinds.Pod, Kinds.EndpointSlice, .. declared, .. jobs];
+    }
+
+    /// <summary>The Secret with the record of a restore has the name of the restore's ServiceAccount.</summary>
+    private static IEnumerable<string> RestoreNames(Declaration declaration) => declaration.OfKind(Kinds.ServiceAccount)
+        .Select(account => account.Name)
+        .Where(name => name.EndsWith($"-{UnfinishedRestore.Role}", StringComparison.Ordinal));
+
+    private IEnumerable<(string Name, string Summary)> UnfinishedRestores(Declaration declaration)
+    {
+        foreach (var name in RestoreNames(declaration))
+        {
+            if (_found.GetValueOrDefault((Kinds.Secret, name)).SecretText(UnfinishedRestore.Entry) is [_, ..] summary)
+                yield return (name, summary);
+        }
     }
 
     private ImmutableArray<Gap> SortedGaps() => [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")];

@@ -13,12 +13,19 @@ public class DiagnosticException : Exception
     /// <summary>All findings, in the order of their places. The message merges those that repeat.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; }
 
+    /// <summary>Whether one of the findings was created by <paramref name="descriptor"/>.</summary>
+    public bool Has(DiagnosticDescriptor descriptor) => Diagnostics.Any(finding => finding.Is(descriptor));
+
+    /// <summary>An exception of the same kind, with other findings.</summary>
+    public DiagnosticException With(IReadOnlyList<Diagnostic> findings) =>
+        this is UnreachableException ? new UnreachableException(findings) : new DiagnosticException(findings);
+
     /// <summary>An exception of the same kind, in which the findings of one descriptor have another remedy.</summary>
     public DiagnosticException WithRemedy(DiagnosticDescriptor descriptor, string remedy)
     {
         var findings = Diagnostics
             .Select(finding => finding.Is(descriptor) ? finding with { Remedy = remedy } : finding)
             .ToList();
-        return this is UnreachableException ? new UnreachableException(findings) : new DiagnosticException(findings);
+        return With(findings);
     }
 }

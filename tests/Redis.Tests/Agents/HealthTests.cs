@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Redis.Tests.Servers;
 using RedisInfra.Model.Pods;
-using RedisInfra.Redis.Info;
 
 namespace Redis.Tests.Agents;
 
@@ -17,7 +16,7 @@ public sealed class HealthTests : AgentTest
         var health = await CheckAsync();
 
         Assert.Contains("role:master", health.Info);
-        Assert.True(health is { ClientError: null, WriteError: null, Restore: "", RestoreError: null }, $"{health}");
+        Assert.True(health is { ClientError: null, WriteError: null }, $"{health}");
         Assert.True(health.Disk is { TotalBytes: > 0, FreeBytes: > 0 });
         Assert.Contains("rdb_changes_since_last_save:0", await AskAsync("INFO", "persistence"));
     }
@@ -79,10 +78,9 @@ public sealed class HealthTests : AgentTest
     }
 
     [Fact]
-    public async Task CheckHealth_UnfinishedRestoreAndABackup_OnlyReportsTheRestore()
+    public async Task CheckHealth_AfterABackup_ReportsNoFullSync()
     {
         await StartAsync();
-        await Pod.SendAsync(Deadline, ServerMarker.Restore.Write("backup-1"));
         await AskAsync("CONFIG", "SET", "repl-diskless-sync-delay", "0");
         await RedisCli.RunAsync(
             Deadline,
@@ -90,7 +88,6 @@ public sealed class HealthTests : AgentTest
 
         var health = await CheckAsync();
 
-        Assert.Equal("backup-1", health.Restore);
         Assert.Equal(0, health.RecentFullSyncs);
     }
 

@@ -66,6 +66,13 @@ internal sealed class BackupPod : IAsyncDisposable
         Settings = Settings with { IsEncrypted = true };
     }
 
+    /// <summary>Mounts the record of a restore; with an empty summary, that restore has finished.</summary>
+    public void RecordUnfinishedRestore(string summary)
+    {
+        var folder = Directory.CreateDirectory(_pod.PathOf(UnfinishedRestore.Folder));
+        File.WriteAllText(Path.Combine(folder.FullName, UnfinishedRestore.Entry), summary);
+    }
+
     /// <summary>Serves its folder as a bucket, which becomes its target.</summary>
     public Task<S3Server> UseS3Async()
     {

@@ -240,9 +240,6 @@ public sealed class RestoreTests : IDisposable
 
         Assert.Matches("RI7025 .* have evicted", pod.Log);
         await servers.SendAsync(0, "CONFIG SET maxmemory 0");
-        pod.Settings = pod.Settings with { Restore = null };
-        await pod.FailsAsync(RunCommand, "RI7033 .* hasn't finished");
-        pod.RestoreInto(servers);
         await pod.SucceedsAsync(RestoreCommand);
         Assert.Equal(200000, (await servers.InfoAsync(0)).KeyCount);
     }

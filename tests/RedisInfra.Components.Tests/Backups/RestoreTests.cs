@@ -20,6 +20,8 @@ public sealed class RestoreTests
             ["From"] = args => args.From = new RedisBackupTarget.Claim { Name = "backups" },
             ["Backup"] = args => args.Backup = "20261227T120000Z-3f9a1c",
             ["Files"] = args => (args.Backup, args.Files) = (null, ["dump.rdb"]),
+            ["Shards"] = args => args.Shards = [0],
+            ["Databases"] = args => args.Databases = [3],
             ["ServerImage"] = args => args.ServerImage = "mirror.example/redis:8.2.1",
             ["ServerMemory"] = args => args.ServerMemory = Quantity.Gibibytes(9),
         };

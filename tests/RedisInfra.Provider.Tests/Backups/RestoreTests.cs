@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -31,13 +32,15 @@ public sealed class RestoreTests
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/Secret", "batch/v1/Job" },
+        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim" },
         Pods = new(),
         JobResult = BackupJson.Line(s_plan),
     };
 
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
+
+    private string? Unfinished => _cluster.Standing["Secret prod/cache-restore"].SecretText(UnfinishedRestore.Entry);
 
     private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 
@@ -78,7 +81,96 @@ public sealed class RestoreTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview));
 
         Assert.Matches("RI7030 .* cache-0 has 3 keys", failure.Message);
-        Assert.Equal(("", 0), (Jobs, _cluster.Standing.Count));
+        Assert.Equal(("plan-restore latest", 0), (Jobs, _cluster.Standing.Count));
+        Assert.Equal([0], Assert.Single(_cluster.Jobs[0].Job.ReadSettings()!.Restore!.Occupied!).Databases);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Preview_ServersHaveKeys_IsRefusedWithOrWithoutTheComparison(bool canCompare)
+    {
+        AddKeys();
+        var jobFailed = BackupErrors.JobFailed.At("Job");
+        _cluster.JobFailure = canCompare
+            ? new DiagnosticException(BackupErrors.KeysLookLost.At("prod/cache"), jobFailed)
+            : new UnreachableException(jobFailed);
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
+
+        Assert.StartsWith("RI7030", failure.Message);
+        Assert.Equal(canCompare, failure.Message.Contains("RI7060"));
+        Assert.DoesNotContain("RI7006", failure.Message);
+    }
+
+    [Fact]
+    public async Task Preview_NoServersButAKeptPvc_Warns()
+    {
+        _cluster.Standing["PersistentVolumeClaim prod/cache-data"] = JsonNode.Parse("""
+            { "kind": "PersistentVolumeClaim", "metadata": { "name": "cache-data", "labels": { "a": "b" } } }
+            """)!.AsObject();
+
+        await CheckAsync(s_latest, preview: true);
+
+        Assert.Contains("existing PVCs: cache-data. If these have keys, the restore is refused", Output);
+    }
+
+    [Fact]
+    public async Task Restore_OfNamedShards_AcceptsKeys_AndEachRestoreHasAnotherMarker()
+    {
+        AddKeys();
+        var unknown = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(Filling(shard: 1)));
+
+        for (var accident = 0; accident < 2; accident++)
+        {
+            await CheckAsync(Filling(shard: 0));
+            await RestoreAsync(Filling(shard: 0));
+            Assert.Equal("", Unfinished);
+            await DeleteAsync();
+        }
+
+        Assert.Matches("RI7062 .* no shard 1", unknown.Message);
+        var restores = _cluster.Jobs.Where(run => run.Command == BackupLayout.RestoreCommand);
+        Assert.Equal(2, restores.DistinctBy(run => run.Job.ReadSettings()!.Restore!.Run).Count());
+    }
+
+    [Fact]
+    public async Task Record_StopsBackups_OnlyWhileKeysMayBeMissing()
+    {
+        await CheckAsync(s_latest);
+        await RefuseBeforeWritingAsync(s_latest);
+        Assert.Equal("", Unfinished);
+
+        await FailToRestoreAsync();
+        Assert.Equal(s_plan.Summary, Unfinished);
+        await RefuseBeforeWritingAsync(s_latest);
+        Assert.Equal(s_plan.Summary, Unfinished);
+
+        await CheckAsync(Filling(shard: 0));
+        await RefuseBeforeWritingAsync(Filling(shard: 0));
+        Assert.Equal(s_plan.Summary, Unfinished);
+        await RestoreAsync(Filling(shard: 0));
+        Assert.Equal("", Unfinished);
+    }
+
+    [Fact]
+    public async Task Restore_AnApplicationHasDeletedTheMarker_StaysUnfinished_AndItsRemovalWarns()
+    {
+        await CheckAsync(s_latest);
+        _cluster.JobFailure = new(BackupErrors.RestoreStopped.At("prod/cache"));
+        await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
+        AddKeys();
+        _cluster.JobFailure = new(
+            BackupErrors.ServersHaveKeys.At("prod/cache"), BackupErrors.KeysLookLost.At("prod/cache"),
+            BackupErrors.NothingRestored.At("prod/cache"));
+
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
+
+        Assert.Contains("list all shards that it should have filled", refused.Message);
+        Assert.DoesNotContain("RI7060", refused.Message);
+        Assert.Equal(s_plan.Summary, Unfinished);
+        await DeleteAsync();
+        Assert.Contains("the servers may have only some of its keys", Output);
     }
 
     [Fact]
@@ -130,7 +222,7 @@ public sealed class RestoreTests
         await FailToRestoreAsync();
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
-        Assert.Contains("perhaps from latest in target:b/cache", failure.Message);
+        Assert.Contains("may be from the restore of backup one", failure.Message);
         Assert.StartsWith("RI7025", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
         _cluster.Pods!.Running.Clear();
         await CheckAsync(s_other);
@@ -161,7 +253,7 @@ public sealed class RestoreTests
         await CheckAsync(s_latest);
         AddKeys();
         _cluster.JobFailure = new(
-            RestorePlanner.ExistingKeys("prod/cache", "they have 3 keys"), BackupErrors.JobFailed.At("Job"));
+            OccupiedServers.Refusal("prod/cache", "they have 3 keys"), BackupErrors.JobFailed.At("Job"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
@@ -218,6 +310,16 @@ public sealed class RestoreTests
             ("job", Map(("template", template))));
     }
 
+    private static BackupSettings Filling(int shard) =>
+        s_latest with { Restore = s_latest.Restore! with { Scope = new() { Shards = [shard] } } };
+
+    private async Task RefuseBeforeWritingAsync(BackupSettings settings)
+    {
+        _cluster.JobFailure = new(BackupErrors.KeysDoNotFit.At("a"), BackupErrors.NothingRestored.At("a"));
+        await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(settings));
+        _cluster.JobFailure = null;
+    }
+
     private void Fail(string why, bool isRefused = true)
     {
         var failure = BackupErrors.JobFailed.At("Job", $"The Job has failed: {why}.");
@@ -227,7 +329,7 @@ public sealed class RestoreTests
     private void AddKeys()
     {
         _cluster.Pods!.Running.Add(new("cache-0", true, false) { AgentSecret = "cache-access" });
-        _cluster.Pods.Agent = (_, _) => AgentReply.Done with { Server = new("db0:keys=3", "", true, 16) };
+        _cluster.Pods.Agent = (_, _) => AgentReply.Done with { Server = new("role:master\ndb0:keys=3", "", true, 16) };
     }
 
     /// <summary>It leaves its Job, and some keys.</summary>

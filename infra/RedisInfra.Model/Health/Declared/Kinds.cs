@@ -7,6 +7,7 @@ public static class Kinds
     public const string Deployment = "Deployment";
     public const string Service = "Service";
     public const string Secret = "Secret";
+    public const string ServiceAccount = "ServiceAccount";
     public const string CronJob = "CronJob";
     public const string Budget = "PodDisruptionBudget";
     public const string Pvc = "PersistentVolumeClaim";

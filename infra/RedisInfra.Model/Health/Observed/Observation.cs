@@ -41,6 +41,9 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The Jobs of each declared CronJob.</summary>
     public ImmutableArray<JobHistory> Backups { get; init; } = [];
 
+    /// <summary>The declared restores that have begun and haven't finished, each with its summary.</summary>
+    public ImmutableArray<(string Name, string Summary)> UnfinishedRestores { get; init; } = [];
+
     /// <summary>What the servers say about each other; empty if they weren't asked.</summary>
     public ImmutableArray<ObservedTopology> Topologies { get; init; } = [];
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
@@ -74,7 +73,7 @@ internal static class ServerRules
             yield return Risk(HealthErrors.DiskNearlyFull, text);
         }
 
-        foreach (var error in new[] { health.RestoreError, health.DiskError }.OfType<string>())
+        if (health.DiskError is { } error)
         {
             var text = $"The server couldn't be checked completely: {error.TrimEnd('.')}.";
             yield return Finding.About(pod.Name, HealthLevel.Unknown, HealthErrors.ServerUnchecked, text);
@@ -156,8 +155,6 @@ internal static class ServerRules
         if (info.Text("role") != "master")
             yield break;
 
-        if (health.Restore.Length > 0)
-            yield return new(HealthLevel.Failing, RestorePlanner.Unfinished(pod, health.Restore));
         if ((SyncLoop(pod, health, info) ?? Lag(pod, info)) is { } replication)
             yield return replication;
     }
