@@ -55,9 +55,11 @@ internal sealed record RestoreFiles(
             JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
             var path = await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index)));
             await using var copy = File.OpenRead(path);
+            if (Backup is null && !SnapshotFormat.IsSnapshot(copy))
+                throw new DiagnosticException(Damaged(Backup, file, "it isn't an RDB file, or it is compressed"));
             var isIntact = Backup is null ? SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) == file.Sha256;
             if (!isIntact)
-                throw new DiagnosticException(Damaged(Backup, file, "it has a wrong checksum, or is no RDB file"));
+                throw new DiagnosticException(Damaged(Backup, file, "it is incomplete, or has a wrong checksum"));
         }
     }
 

@@ -49,7 +49,8 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            throw Failure(index, exception.Message);
+            throw new DiagnosticException(
+                TemporaryServerLog.ExplainLoad(files.All[index].Name, RestoreFiles.PathOf(index), exception));
         }
     }
 

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
@@ -18,13 +19,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     /// </summary>
     public static async Task<TemporaryServer> ConnectAsync()
     {
-        var server = new TemporaryServer(await RespConnection.ConnectAsync(new()
-        {
-            Name = "the temporary server",
-            Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
-            ConnectTimeout = Sidecar.StartTimeout,
-            CommandTimeout = Retention.LongestRun,
-        }));
+        var server = new TemporaryServer(await OpenAsync());
         var processId = (await server.Keys.InfoAsync("server", default)).Number("process_id");
         var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
         var paths = JobPod.Processes.ListModules((int)processId).Except(loaded.Select(field => field.Text));
@@ -42,6 +37,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
         var link = JobPod.PathOf($"{BackupLayout.Scratch}/{BackupLayout.Loaded}");
         File.Delete(link);
         File.CreateSymbolicLink(link, Path.GetFileName(path));
+        TemporaryServerLog.Clear();
         try
         {
             await Keys.ExecuteAsync(RespCommand.Create("DEBUG", "RELOAD", "NOSAVE"), default);
@@ -55,4 +51,22 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     }
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();
+
+    private static async Task<RespConnection> OpenAsync()
+    {
+        try
+        {
+            return await RespConnection.ConnectAsync(new()
+            {
+                Name = "the temporary server",
+                Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
+                ConnectTimeout = Sidecar.StartTimeout,
+                CommandTimeout = Retention.LongestRun,
+            });
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception))
+        {
+            throw new UnreachableException(TemporaryServerLog.ExplainStart(exception));
+        }
+    }
 }

@@ -70,6 +70,9 @@ public static class BackupLayout
     /// <summary>The file that the temporary server loads.</summary>
     public const string Loaded = "dump.rdb";
 
+    /// <summary>The log of the temporary server. Only the log says why the server can't load a file.</summary>
+    public const string ServerLog = $"{Scratch}/server.log";
+
     /// <summary>The Unix socket at which rclone takes commands.</summary>
     public const string RcloneSocket = $"{PodLayout.RunFolder}/rclone.sock";
 
@@ -92,12 +95,14 @@ public static class BackupLayout
 
     /// <summary>
     /// The arguments of the temporary server. It is a replica of nobody, because a master would drop the keys and
-    /// fields that have expired since the backup, and they couldn't be counted.
+    /// fields that have expired since the backup, and they couldn't be counted. If a client has asked for a load, the
+    /// server only logs a missing module or a corrupt value at the level verbose.
     /// </summary>
     public static IReadOnlyList<string> ServerArguments { get; } =
     [
         "--port", "0", "--unixsocket", PodLayout.Socket, "--dir", Scratch, "--dbfilename", Loaded, "--save", "",
         "--enable-debug-command", "yes", "--enable-module-command", "yes", "--replicaof", "127.0.0.1", "1",
+        "--logfile", ServerLog, "--loglevel", "verbose",
     ];
 
     /// <summary>The name of the CronJob that tests the backups of the given CronJob.</summary>

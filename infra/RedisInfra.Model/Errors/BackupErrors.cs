@@ -88,10 +88,11 @@ public static class BackupErrors
 
     public static readonly DiagnosticDescriptor FileDoesNotLoad = new(
         "RI7023",
-        Text: "The temporary server of a restore can't load a file.",
+        Text: "The temporary server of a restore can't load a file. The message says whether the file is corrupt, has "
+            + "a newer format, or needs a module, more databases or more memory.",
         Cause: "",
         Remedy: "Set restore.serverImage to an image with the version and the modules that wrote the file, and "
-            + "restore.serverMemory to the memory of its keys.");
+            + "restore.serverMemory to the memory of its keys. If the file is corrupt, choose another one.");
 
     public static readonly DiagnosticDescriptor RestoreStopped = new(
         "RI7025",

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
@@ -8,11 +9,15 @@ namespace RedisInfra.Redis.Files;
 public static class SnapshotFormat
 {
     private const int ChecksumBytes = 8;
+    private const int SignatureBytes = 9;
+    private const int StreamMarkBytes = 40;
     private const byte End = 0xFF;
     private const ulong Polynomial = 0x95AC9329AC4BC9B5;
 
     /// <summary>CRC-64/Jones, reflected: for each byte, followed by 0 to 7 zeros.</summary>
     private static readonly ulong[] s_table = BuildTable();
+
+    private static readonly SearchValues<byte> s_hexDigits = SearchValues.Create("0123456789abcdef"u8);
 
     /// <summary>Whether the file begins like a snapshot of Redis or Valkey.</summary>
     public static bool IsSnapshot(Stream file)
@@ -27,13 +32,21 @@ public static class SnapshotFormat
     /// <summary>Whether the file is whole and has the right checksum, or was written without one.</summary>
     public static bool IsIntact(Stream file)
     {
-        if (file.Length <= ChecksumBytes || !IsSnapshot(file))
+        if (file.Length <= SignatureBytes || !IsSnapshot(file))
             return false;
 
+        var length = file.Length - (HasStreamMark(file) ? StreamMarkBytes : 0);
+        if (IsFromBeforeChecksums(file))
+        {
+            file.Position = length - 1;
+            return file.ReadByte() == End;
+        }
+
+        file.Position = 0;
         var buffer = new byte[16 * 1024];
         var crc = 0UL;
         var last = (byte)0;
-        for (var left = file.Length - ChecksumBytes; left > 0; left -= buffer.Length)
+        for (var left = length - ChecksumBytes; left > 0; left -= buffer.Length)
         {
             var part = buffer.AsSpan(0, (int)Math.Min(left, buffer.Length));
             file.ReadExactly(part);
@@ -69,6 +82,30 @@ public static class SnapshotFormat
         foreach (var value in bytes)
             crc = table[(byte)crc ^ value] ^ (crc >> 8);
         return crc;
+    }
+
+    /// <summary>Formats 1 to 4, which Redis wrote before version 2.6, end without a checksum.</summary>
+    private static bool IsFromBeforeChecksums(Stream file)
+    {
+        Span<byte> signature = stackalloc byte[SignatureBytes];
+        file.Position = 0;
+        file.ReadExactly(signature);
+        return signature.StartsWith("REDIS000"u8) && signature[^1] is >= (byte)'1' and <= (byte)'4';
+    }
+
+    /// <summary>
+    /// A server that streams a snapshot ends it with 40 hex digits, which <c>redis-cli --rdb -</c> can't remove from a
+    /// pipe. Servers ignore them. No snapshot ends like that by chance: its last bytes include <see cref="End"/>.
+    /// </summary>
+    private static bool HasStreamMark(Stream file)
+    {
+        if (file.Length <= SignatureBytes + StreamMarkBytes)
+            return false;
+
+        Span<byte> tail = stackalloc byte[StreamMarkBytes];
+        file.Position = file.Length - StreamMarkBytes;
+        file.ReadExactly(tail);
+        return !tail.ContainsAnyExcept(s_hexDigits);
     }
 
     private static ulong[] BuildTable()

@@ -17,8 +17,6 @@ internal sealed class LocalJob(ServerBuild build, IReadOnlyDictionary<string, st
     public static IEnumerable<string[]> Users => new[] { BackupLayout.User, BackupLayout.RestoreUser }
         .Select(user => $"ACL SETUSER {user} on >{Password} ~* +@all".Split(' '));
 
-    private static IEnumerable<string> ServerArguments => [.. BackupLayout.ServerArguments, "--logfile", "/dev/null"];
-
     /// <returns>The time from the start of its first process, and the peak memory of the agent and of rclone.</returns>
     public async Task<(TimeSpan Time, long Agent, long Rclone)> RunAsync(
         string command, BackupSettings settings, CancellationToken token)
@@ -30,7 +28,7 @@ internal sealed class LocalJob(ServerBuild build, IReadOnlyDictionary<string, st
             var start = Stopwatch.GetTimestamp();
             sidecars.Add(Sidecar(new(rclone, Local(BackupLayout.RcloneArguments.Append("--quiet")))));
             if (settings.Restore is not null)
-                sidecars.Add(Sidecar(build.Command("redis-server", Local(ServerArguments))));
+                sidecars.Add(Sidecar(build.Command("redis-server", Local(BackupLayout.ServerArguments))));
             var agent = new ProcessStartInfo(
                 "dotnet", [$"{root}{PodLayout.AgentFolder}/{PodLayout.AgentProgram}", command]);
             foreach (var (name, value) in BackupLayout.Runtime)

@@ -141,7 +141,7 @@ internal sealed class BackupPod : IAsyncDisposable
         Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
         Launch(await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
         if (command.Contains("restore", StringComparison.Ordinal))
-            Launch(_pod.ServerProgram, [.. BackupLayout.ServerArguments, "--logfile", "/dev/null"]);
+            Launch(_pod.ServerProgram, BackupLayout.ServerArguments);
         _containers.Add(_pod.LaunchAgent(command));
         return _containers[^1];
     }

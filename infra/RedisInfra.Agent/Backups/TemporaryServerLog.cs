@@ -1,0 +1,41 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Agent.BackupCommand;
+
+namespace RedisInfra.Agent;
+
+/// <summary>The log of the <see cref="TemporaryServer"/>.</summary>
+internal static class TemporaryServerLog
+{
+    private const int QuotedWarnings = 2;
+
+    private static string LogFile => JobPod.PathOf(BackupLayout.ServerLog);
+
+    /// <summary>Forgets the lines so far. The server opens the file again for each line.</summary>
+    public static void Clear() => File.Delete(LogFile);
+
+    /// <summary>The finding for a file that the server has just failed to load.</summary>
+    /// <param name="name">The file's name in messages.</param>
+    /// <param name="path">The file on the scratch volume.</param>
+    /// <param name="failure">The failure of <see cref="TemporaryServer.LoadAsync"/>.</param>
+    public static Diagnostic ExplainLoad(string name, string path, Exception failure)
+    {
+        var reply = failure is RedisConnectionException ? null : failure.Message;
+        using var file = File.OpenRead(path);
+        return LoadFailure.Explain(Read(), reply).ToDiagnostic(name, SnapshotHead.Read(file));
+    }
+
+    /// <summary>The finding for a server that doesn't start. Its container's own log is empty.</summary>
+    public static Diagnostic ExplainStart(Exception failure)
+    {
+        var warnings = Read().Where(line => line.Contains(" # ", StringComparison.Ordinal));
+        var messages = warnings.TakeLast(QuotedWarnings).Select(LoadFailure.MessageOf).DefaultIfEmpty(failure.Message);
+        return BackupErrors.JobFailed.At(
+            "the temporary server", $"The server doesn't start: {Amounts.Clauses(messages).TrimEnd('.')}.");
+    }
+
+    private static string[] Read() => JobPod.Files.Read(LogFile)?.Split('\n') ?? [];
+}
