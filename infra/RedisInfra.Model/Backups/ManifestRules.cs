@@ -25,7 +25,7 @@ public static class ManifestRules
             return "names a file twice, or outside of its folder";
         if (!Enum.IsDefined(manifest.Topology) || !NamesIn(manifest).All(IsPrintable))
             return "has an invalid name";
-        if (!HasPossibleNumbers(files))
+        if (manifest.Sequence > MaxTotal || !HasPossibleNumbers(files))
             return "has a number that is negative or too large";
 
         // A restore leaves out the keys that a file's shard didn't serve, so wrong slots or a wrong ring lose keys.
@@ -62,7 +62,10 @@ public static class ManifestRules
         return numbers.All(number => number >= 0) && numbers.Sum(number => (double)number) <= MaxTotal;
 
         static IEnumerable<long> NumbersIn(BackupFile file) =>
-            [file.Bytes, file.Keys, file.UsedMemory, file.DataMemory, file.ExpiringHashes, .. file.Databases];
+        [
+            file.Bytes, file.Keys, file.UsedMemory, file.DataMemory, file.ExpiringHashes, .. file.Databases,
+            .. file.PersistentKeys.Keys, .. file.PersistentKeys.Values,
+        ];
     }
 
     private static bool HasEachSlotOnce(IReadOnlyList<BackupFile> files)
