@@ -23,9 +23,10 @@ internal sealed class S3Server(Process process) : IAsyncDisposable
             _ = line ?? throw new IOException("rclone serve s3 has ended");
         _ = process.StandardError.ReadToEndAsync(CancellationToken.None);
 
+        var scheme = options.Contains("--cert") ? "https" : "http";
         (string Name, string Value)[] remote =
         [
-            ("TYPE", "s3"), ("PROVIDER", "Other"), ("ENDPOINT", $"http://{address}"), ("NO_CHECK_BUCKET", "true"),
+            ("TYPE", "s3"), ("PROVIDER", "Other"), ("ENDPOINT", $"{scheme}://{address}"), ("NO_CHECK_BUCKET", "true"),
             ("ACCESS_KEY_ID", "test"), ("SECRET_ACCESS_KEY", "test"),
         ];
         foreach (var (name, value) in remote)

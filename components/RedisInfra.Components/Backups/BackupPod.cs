@@ -17,6 +17,7 @@ internal sealed class BackupPod
     private const string RunVolume = "run";
     private const string ScratchVolume = "scratch";
     private const string TargetVolume = "target";
+    private const string CaVolume = "target-ca";
     private const int GraceSeconds = 5;
     private const int DigestLength = 8;
 
@@ -119,6 +120,17 @@ internal sealed class BackupPod
         new VolumeMountArgs { Name = ScratchVolume, MountPath = BackupLayout.Scratch },
     ];
 
+    /// <summary>Only the CA is mounted: the same Secret may also have the private key of the server.</summary>
+    private static VolumeArgs CaOfTarget(Input<string> secret) => new()
+    {
+        Name = CaVolume,
+        Secret = new SecretVolumeSourceArgs
+        {
+            SecretName = secret,
+            Items = { new KeyToPathArgs { Key = ServerTls.CaFile, Path = ServerTls.CaFile } },
+        },
+    };
+
     /// <summary>
     /// The NFS server and path of a PersistentVolume can't change, so each export gets a volume with its own name.
     /// </summary>
@@ -159,11 +171,17 @@ internal sealed class BackupPod
     /// </summary>
     private ContainerArgs Rclone()
     {
-        var rclone = Sidecar("rclone", "rclone", _args.Image, _args.Resources);
+        var rclone = Sidecar(BackupLayout.Rclone, "rclone", _args.Image, _args.Resources);
         rclone.Args = BackupLayout.RcloneArguments.ToArray();
         rclone.Env = Remote.Variables.Append(new() { Name = "TMPDIR", Value = BackupLayout.Scratch }).ToArray();
         if (Remote.PvcName is not null)
             rclone.VolumeMounts.Add(new VolumeMountArgs { Name = TargetVolume, MountPath = RcloneRemote.Mount });
+        if (Remote.CaSecret is not null)
+        {
+            rclone.VolumeMounts.Add(
+                new VolumeMountArgs { Name = CaVolume, MountPath = RcloneRemote.CaFolder, ReadOnly = true });
+        }
+
         return rclone;
     }
 
@@ -198,6 +216,8 @@ internal sealed class BackupPod
             volumes.Add(_scope.Credentials.VolumeForJob(user));
         if (Remote.PvcName is { } pvc)
             volumes.Add(VolumeBuilder.FromPvc(TargetVolume, pvc));
+        if (Remote.CaSecret is { } ca)
+            volumes.Add(CaOfTarget(ca));
         if (_args.EncryptionSecret is { } secret)
         {
             volumes.Add(new VolumeArgs

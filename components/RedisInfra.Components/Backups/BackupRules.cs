@@ -117,6 +117,8 @@ internal static partial class BackupRules
             case RedisBackupTarget.S3 s3:
                 CheckName(nameof(s3.Bucket), s3.Bucket);
                 Check(nameof(s3.Endpoint), s3.Endpoint, Url(), "a URL", "Begin it with https:// or http://.");
+                if (s3.CaSecret is not null)
+                    violations.Check(s3.Endpoint, endpoint => CheckUsesTls(argument, endpoint, violations));
                 break;
             case RedisBackupTarget.Gcs gcs:
                 CheckName(nameof(gcs.Bucket), gcs.Bucket);
@@ -141,6 +143,16 @@ internal static partial class BackupRules
                 if (!valid.IsMatch(value))
                     violations.AddMalformed($"{argument}.{field}", value, expected, remedy);
             });
+    }
+
+    private static void CheckUsesTls(string argument, string endpoint, Violations violations)
+    {
+        if (endpoint.StartsWith("http://", StringComparison.Ordinal))
+        {
+            violations.AddConflict(
+                $"{argument}.CaSecret", $"`{argument}.Endpoint` begins with http://",
+                "Without TLS, no certificate is checked.", "Begin the endpoint with https://.");
+        }
     }
 
     [GeneratedRegex(@"^\w[\w.-]*$")]

@@ -12,6 +12,9 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
     /// <summary>The folder at which a PVC is mounted.</summary>
     public const string Mount = "/target";
 
+    /// <summary>The folder at which the CA of the storage is mounted.</summary>
+    public const string CaFolder = "/etc/redisinfra-target-ca";
+
     private const string Option = "RCLONE_CONFIG_TARGET_";
 
     /// <summary>The options of the remote. Options without a value are left out.</summary>
@@ -29,9 +32,15 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
     /// <summary>More labels of the pods.</summary>
     public Dictionary<string, string> Labels { get; private init; } = [];
 
-    /// <summary>The entries of the Secret that the user must create.</summary>
-    public IEnumerable<Output<JobNeed>> Needs => Secret is null ? []
-        : Entries.Select(entry => Secret.Apply(name => new JobNeed("Secret", name, entry.Key)));
+    /// <summary>The Secret with the CA of the storage; null if there is none.</summary>
+    public Input<string>? CaSecret { get; private init; }
+
+    /// <summary>The entries of the Secrets that the user must create.</summary>
+    public IEnumerable<Output<JobNeed>> Needs =>
+    [
+        .. Entries.SelectMany(entry => NeedOf(Secret, entry.Key)),
+        .. NeedOf(CaSecret, ServerTls.CaFile),
+    ];
 
     public IEnumerable<EnvVarArgs> Variables =>
     [
@@ -45,7 +54,15 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
                 SecretKeyRef = new SecretKeySelectorArgs { Name = Secret!, Key = entry.Key },
             },
         }),
+        .. CaVariables,
     ];
+
+    /// <summary>
+    /// Go adds this file to the CAs in the image's folder /etc/ssl/certs. rclone's option --ca-cert would replace them,
+    /// although a login with a cloud identity needs them.
+    /// </summary>
+    private IEnumerable<EnvVarArgs> CaVariables =>
+        CaSecret is null ? [] : [new EnvVarArgs { Name = "SSL_CERT_FILE", Value = $"{CaFolder}/{ServerTls.CaFile}" }];
 
     /// <summary>No bucket is ever created, so a misspelled bucket name is an error.</summary>
     /// <param name="target">The declared backup storage.</param>
@@ -61,6 +78,7 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
                     ("REGION", s3.Region), ("ENV_AUTH", "true"), ("NO_CHECK_BUCKET", "true"),
                 ],
                 Secret = s3.Secret,
+                CaSecret = s3.CaSecret,
                 Entries = [.. new[] { "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY" }.Select(key => (key, key))],
             },
             RedisBackupTarget.Gcs gcs => new(Output.Format($"target:{gcs.Bucket}"), Output.Format($"gs://{gcs.Bucket}"))
@@ -92,6 +110,9 @@ internal sealed record RcloneRemote(Output<string> Root, Output<string> Location
                 { PvcName = declareNfsPvc(nfs) },
             _ => throw new InvalidOperationException($"bug in RedisInfra: {target.GetType().Name} is not handled"),
         };
+
+    private static IEnumerable<Output<JobNeed>> NeedOf(Input<string>? secret, string key) =>
+        secret is null ? [] : [secret.Apply(name => new JobNeed("Secret", name, key))];
 
     private static (string, Input<string>?) UsesIdentity(Input<string>? secret) =>
         ("ENV_AUTH", secret is null ? "true" : "false");

@@ -42,6 +42,11 @@ public abstract record RedisBackupTarget
         /// <value>None unless set: the ServiceAccount's identity is used.</value>
         [OnChange(ChangeKind.Live)]
         public Input<string>? Secret { get; init; }
+
+        /// <summary>The name of a Secret whose entry <c>ca.crt</c> has the CA of the server's certificate.</summary>
+        /// <value>None unless set: only public CAs are trusted.</value>
+        [OnChange(ChangeKind.Live)]
+        public Input<string>? CaSecret { get; init; }
     }
 
     /// <summary>A bucket of Google Cloud Storage.</summary>

@@ -16,6 +16,7 @@ internal static class BackupCommand
         try
         {
             using var rclone = new Rclone(settings.Place);
+            await rclone.CheckCertificateAsync(settings);
             await work(settings, new BackupStore(settings, rclone));
             return 0;
         }

@@ -12,6 +12,8 @@ namespace RedisInfra.Agent;
 /// <param name="target">The name of the backup storage in messages.</param>
 internal sealed class Rclone(string target) : IDisposable
 {
+    private static readonly TimeSpan s_probeTimeout = TimeSpan.FromSeconds(10);
+
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
         UseProxy = false,
@@ -57,6 +59,27 @@ internal sealed class Rclone(string target) : IDisposable
         catch (HttpRequestException exception)
         {
             return new(null, $"it doesn't answer: {exception.GetBaseException().Message.TrimEnd('.')}");
+        }
+    }
+
+    /// <summary>
+    /// Fails at once if the backup storage has a certificate that isn't trusted. Other calls would retry for minutes,
+    /// longer than a preview waits. All other failures are left to those calls.
+    /// </summary>
+    public async Task CheckCertificateAsync(BackupSettings settings)
+    {
+        using var deadline = new CancellationTokenSource(s_probeTimeout);
+        try
+        {
+            // rclone remembers the number of retries for each path, so this is a path that no other call uses.
+            var probe = new { fs = $"{settings.Target}/probe", remote = "", _config = new { LowLevelRetries = 1 } };
+            var reply = await TryCallAsync("operations/list", probe, deadline.Token);
+            if (TargetCertificate.FindRefusal(settings, reply.Error) is { } refusal)
+                throw new UnreachableException(refusal);
+        }
+        catch (OperationCanceledException)
+        {
+            // A storage that is only slow may still work.
         }
     }
 

@@ -154,7 +154,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
             // The findings of the agent say more than Kubernetes does about a pod that has failed.
             var hasFindings = lastLine is { Diagnostics.Count: > 0 };
             string?[] reasons = [tunnelFailure, hasFindings ? null : exception.Message];
-            throw Failure(job, reasons.OfType<string>(), lastLine);
+            var failure = Failure(job, reasons.OfType<string>(), lastLine);
+            var images = JobImages.FindUnavailable(this, exception.Reasons).ToList();
+            throw images is [] ? failure : new UnreachableException([.. images, .. failure.Diagnostics]);
         }
         finally
         {

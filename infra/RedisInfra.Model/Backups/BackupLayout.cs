@@ -41,6 +41,9 @@ public static class BackupLayout
     /// <summary>The last part of the names of objects for backups.</summary>
     public const string Role = "backup";
 
+    /// <summary>The container of rclone.</summary>
+    public const string Rclone = "rclone";
+
     /// <summary>The container of the temporary server.</summary>
     public const string Server = "server";
 

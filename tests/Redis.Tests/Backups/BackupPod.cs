@@ -11,6 +11,8 @@ namespace Redis.Tests.Backups;
 /// <summary>The pod of a Job as processes: agent, rclone and temporary server. Its target is a folder.</summary>
 internal sealed class BackupPod : IAsyncDisposable
 {
+    private const string WithoutRootAccess = "setpriv --bounding-set=-dac_override,-dac_read_search --inh-caps=-all ";
+
     private readonly LocalPod _pod;
     private readonly CancellationToken _token;
     private readonly List<Process> _containers = [];
@@ -34,6 +36,9 @@ internal sealed class BackupPod : IAsyncDisposable
 
     /// <summary>The variables of all containers.</summary>
     public Dictionary<string, string> Environment => _pod.Environment;
+
+    /// <summary>Whether file permissions apply to rclone, even if the tests run as root.</summary>
+    public bool ObeysPermissions { get; init; }
 
     public string Folder => _pod.Store;
 
@@ -74,10 +79,10 @@ internal sealed class BackupPod : IAsyncDisposable
     }
 
     /// <summary>Serves its folder as a bucket, which becomes its target.</summary>
-    public Task<S3Server> UseS3Async()
+    public Task<S3Server> UseS3Async(params string[] options)
     {
         Settings = Settings with { Target = S3Server.Target };
-        return S3Server.StartAsync(Folder, FreePorts.Next(), Environment, _token);
+        return S3Server.StartAsync(Folder, FreePorts.Next(), Environment, _token, options);
     }
 
     /// <summary>From now on it restores into these servers. Its temporary server keeps its version.</summary>
@@ -139,7 +144,8 @@ internal sealed class BackupPod : IAsyncDisposable
         Kill();
         Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
         Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
-        Launch(await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
+        var prefix = ObeysPermissions && System.Environment.IsPrivilegedProcess ? WithoutRootAccess : "";
+        Launch(prefix + await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
         if (command.Contains("restore", StringComparison.Ordinal))
             Launch(_pod.ServerProgram, BackupLayout.ServerArguments);
         _containers.Add(_pod.LaunchAgent(command));

@@ -69,7 +69,7 @@ public sealed class ArgsTests
             s_s3 with { Region = "b" }, s_s3 with { Secret = "b" }, s_gcs, s_gcs with { Bucket = "b" },
             s_gcs with { Secret = "b" }, s_azure, s_azure with { Account = "b" }, s_azure with { Container = "b" },
             s_azure with { Secret = "b" }, s_claim, s_claim with { Name = "b" }, s_nfs, s_nfs with { Server = "b" },
-            s_nfs with { Path = "/b" },
+            s_nfs with { Path = "/b" }, s_s3 with { CaSecret = "b" },
         ];
         HashSet<string> declared = [];
 

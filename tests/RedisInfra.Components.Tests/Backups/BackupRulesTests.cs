@@ -31,6 +31,17 @@ public sealed class BackupRulesTests
             found.Places().Order());
     }
 
+    [Fact]
+    public async Task Check_CaForAnEndpointWithoutTls_IsRefused()
+    {
+        var target = new RedisBackupTarget.S3 { Bucket = "backups", Endpoint = "http://s3.example", CaSecret = "ca" };
+
+        var found = await RedisStandaloneValidation.Check("cache", new() { Backups = new() { To = target } })
+            .AllAsync();
+
+        Assert.Equal(["RI2020 Backups.To.CaSecret"], found.Places());
+    }
+
     [Theory]
     [InlineData("*/5 * * * *", 5)]
     [InlineData("@hourly", 60)]

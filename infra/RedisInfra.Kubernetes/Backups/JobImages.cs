@@ -1,0 +1,42 @@
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Kubernetes.Backups;
+
+/// <summary>Names the setting of an image that can't be pulled, because its registry may be lost for good.</summary>
+internal static class JobImages
+{
+    /// <param name="job">The Job that has failed.</param>
+    /// <param name="reasons">Why its pod isn't ready.</param>
+    public static IEnumerable<Diagnostic> FindUnavailable(BackupJob job, IReadOnlyList<NotReadyReason> reasons)
+    {
+        var failedPulls = reasons.Where(reason => reason.Kind == ReasonKind.ImagePull).ToList();
+        var pod = job.Spec.At("template", "spec");
+        foreach (var container in pod.At("initContainers").Items().Concat(pod.At("containers").Items()))
+        {
+            var image = $"image \"{container["image"].Text()}\"";
+            var hasFailed = failedPulls.Exists(reason => reason.Message.StartsWith(image, StringComparison.Ordinal));
+            if (hasFailed && SettingOf(container["name"].Text(), job.ReadSettings()) is { } setting)
+            {
+                yield return BackupStorageErrors.ImageUnavailable.At(
+                    job.Name, $"The {image} can't be pulled.",
+                    remedy: $"Set {setting} to a copy in a registry that works, or correct pod.pullSecrets.");
+            }
+        }
+    }
+
+    private static string? SettingOf(string? container, BackupSettings? settings)
+    {
+        var isRestore = settings?.Restore is not null;
+        return container switch
+        {
+            BackupLayout.Rclone => isRestore ? "restore.image" : "backups.image",
+            BackupLayout.Server => isRestore ? "image (or restore.serverImage, if that is set)" : "image",
+            PodLayout.Agent => "agent.image",
+            _ => null,
+        };
+    }
+}
