@@ -97,8 +97,10 @@ internal sealed class ClusterPeers(ServerFiles files)
         string host, NodeStep? order, CancellationToken cancellationToken)
     {
         var endPoint = EndPointOf(host, files.Access.InternalPort(PodLayout.ServerPort));
+        var address = await _pod.Network.ResolveAsync(endPoint.Host, cancellationToken);
         await using var server = await _pod.Network.ConnectToRedisAsync(
-            endPoint, host, files.AdminLogin, files.InternalTls, cancellationToken);
+            new IPEndPoint(address, endPoint.Port), host, files.PeerLoginAt(address), files.InternalTls,
+            cancellationToken);
         if (order is { } step)
             await server.ExecuteAsync(RespCommand.Create(FailoverOrder.CommandFor(step)), cancellationToken);
         return await ClusterMemberStatus.ReadAsync(commands => server.ExecuteManyAsync(commands, cancellationToken));

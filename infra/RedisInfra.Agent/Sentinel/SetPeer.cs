@@ -53,7 +53,7 @@ internal sealed class SetPeer(ServerFiles files, PeerDirectory directory, string
     {
         var port = files.Access.InternalPort(isSentinel ? PodLayout.SentinelPort : PodLayout.ServerPort);
         await using var server = await _pod.Network.ConnectToRedisAsync(
-            new IPEndPoint(address, port), host, files.AdminLogin, files.InternalTls, cancellationToken);
+            new IPEndPoint(address, port), host, files.PeerLoginAt(address), files.InternalTls, cancellationToken);
         var reader = new ReportReader(host, commands => server.ExecuteManyAsync(commands, cancellationToken));
         // An old address may belong to another pod by now.
         var announcedHost = await reader.ReadAnnouncedHostAsync(isSentinel);

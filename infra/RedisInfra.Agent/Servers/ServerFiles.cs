@@ -1,3 +1,4 @@
+using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Security;
 using RedisInfra.Model.Servers;
@@ -75,7 +76,12 @@ internal sealed class ServerFiles
         }
     }
 
+    /// <summary>The login for the pod's own server. It must never be sent over the network.</summary>
     public Login AdminLogin => new(PodLayout.AdminUser, Access.AdminPassword);
+
+    /// <summary>The login for the server of a peer. It only works at this address.</summary>
+    public Login PeerLoginAt(IPAddress address) =>
+        new(PeerUser.Name, PeerUser.PasswordAt(address, Access.AdminPassword));
 
     /// <summary>The value of a directive in redis.conf.</summary>
     /// <exception cref="FormatException">The file can't be parsed.</exception>
@@ -95,6 +101,7 @@ internal sealed class ServerFiles
             Root = Pod.Root,
             Kind = Kind,
             Host = Pod.Host,
+            PodIp = Pod.Address?.ToString() ?? Pod.Variable(PodLayout.PodIp),
             Announcement = Kind == ServerKind.Cluster ? Cluster.Announcement : null,
         };
     }

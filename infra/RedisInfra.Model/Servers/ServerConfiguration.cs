@@ -35,6 +35,9 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     /// <summary>The name by which other servers reach it.</summary>
     public string Host { get; init; } = "";
 
+    /// <summary>The IP of the server's pod; "" if the server has no peers.</summary>
+    public string PodIp { get; init; } = "";
+
     /// <summary>What a member of a Redis Cluster reports; null for other servers.</summary>
     public Announcement? Announcement { get; init; }
 
@@ -76,7 +79,12 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         get
         {
             var restrictsSentinels = Kind == ServerKind.Member && !State.HasJoined;
-            var lines = Access.Users.Split('\n').Append($"user {string.Join(' ', SetAgentUser[2..])}");
+            string[] lines =
+            [
+                .. Access.Users.Split('\n'),
+                $"user {string.Join(' ', SetAgentUser[2..])}",
+                PeerUser.Line(Kind, Access, [PodIp, Announcement?.StableIp]),
+            ];
             return string.Concat(
                 lines.Select(line => restrictsSentinels && IsSentinelUser(line) ? $"{line} -slaveof\n" : $"{line}\n"));
         }
