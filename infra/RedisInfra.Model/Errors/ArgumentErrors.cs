@@ -234,13 +234,6 @@ public static class ArgumentErrors
         Remedy: "Set `NetworkPolicy` to true. For a Redis Cluster, `Tls` also protects the cluster bus.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor UserMayPublishToSentinels = new(
-        "RI2392",
-        Text: "The ACL rules let the user publish to __sentinel__:hello, the channel of the Sentinels.",
-        Cause: "False messages on this channel can prevent failovers.",
-        Remedy: "Name the user's channels, such as `&app.*`.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor SharedCa = new(
         "RI2393",
         Text: "The certificates come from a ClusterIssuer.",

@@ -68,8 +68,8 @@ public static class SentinelErrors
         "RI3511",
         Text: "A Sentinel reports that it can't reach the quorum or the majority.",
         Cause: "No failover can start.",
-        Remedy: "Start the Sentinels that don't run. If all run, check who may publish to __sentinel__:hello, and see "
-            + "docs/how-to/delete-data.md#reset-a-sentinel.");
+        Remedy: "Start the Sentinels that don't run. If all run, check which users may run PUBLISH at the "
+            + "Sentinels, and see docs/how-to/delete-data.md#reset-a-sentinel.");
 
     public static readonly DiagnosticDescriptor ReplicaMayLackWrites = new(
         "RI3521",

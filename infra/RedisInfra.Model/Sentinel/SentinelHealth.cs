@@ -57,7 +57,7 @@ public static class SentinelHealth
                 Name(sentinel),
                 $"This Sentinel reports: {problem.TrimEnd('.')}.",
                 remedy: "Start the Sentinels that don't run. If all run, this one knows others that don't exist: check "
-                    + $"who may publish to __sentinel__:hello. {DestructiveAdvice.ResetSentinels()}.");
+                    + $"which users may run PUBLISH at the Sentinels. {DestructiveAdvice.ResetSentinels()}.");
         }
         var wrong = sentinel.MasterFlags.Where(flag => flag is not "master").ToList();
         if (wrong.Count > 0)

@@ -2,31 +2,20 @@ namespace RedisInfra.Components.Tests.Servers;
 
 public sealed class SecurityWarningsTests
 {
-    [Theory]
-    [InlineData("~* &* +@all -@dangerous", true)]
-    [InlineData("allchannels +PUBLISH", true)]
-    [InlineData("&__sentinel__:* +@pubsub", true)]
-    [InlineData("&*:h?llo +@fast", true)]
-    [InlineData("&[_a]* +publish", true)]
-    [InlineData("+@read (&* +publish)", true)]
-    [InlineData("~* +@all", false)]
-    [InlineData("&app.* +@all", false)]
-    [InlineData("&* +@all -publish", false)]
-    [InlineData("&* resetchannels +@all", false)]
-    [InlineData("+publish (&* +subscribe)", false)]
-    public void MayPublishHello_Rules_NeedTheCommandAndTheChannel(string rules, bool expected) =>
-        Assert.Equal(expected, SentinelSecurity.MayPublishHello(rules));
-
     [Fact]
     public async Task Warnings_Defaults_AreNone() => Assert.Empty(await CodesAsync(new()));
 
+    /// <summary>Sentinels ignore what is published at the members.</summary>
+    [Fact]
+    public async Task Warnings_UserMayPublishInEveryChannel_AreNone() =>
+        Assert.Empty(await CodesAsync(new() { Users = [new() { Name = "app", Rules = "&* +@all" }] }));
+
     [Fact]
     public async Task Warnings_RiskyArguments_AreAllReported() => Assert.Equal(
-        ["RI2390", "RI2391", "RI2392", "RI2393", "RI2391"],
+        ["RI2390", "RI2391", "RI2393", "RI2391"],
         [
             .. await CodesAsync(new() { Config = { ["Enable-Debug-Command"] = "local" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Config = { ["enable-module-command"] = "no" } }),
-            .. await CodesAsync(new() { Users = [new() { Name = "app", Rules = "&* +@all" }] }),
             .. await CodesAsync(new() { Tls = new() { Issuer = "all", IssuerKind = "ClusterIssuer" } }),
             .. await CodesAsync(new() { NetworkPolicy = false, Tls = new() }),
         ]);
