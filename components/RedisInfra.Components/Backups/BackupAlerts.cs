@@ -29,7 +29,7 @@ internal static class BackupAlerts
         [
             new(
                 "RedisBackupOverdue", Overdue(name, args.Schedule), "5m", AlertSeverity.Critical,
-                $"{name} hasn't succeeded for two of its intervals",
+                $"{name} hasn't succeeded for two of its intervals, or its schedule starts no Jobs",
                 "Data since the last backup can't be restored. redisinfra backup run tries now, and says why it "
                     + "fails."),
             new(
@@ -38,7 +38,7 @@ internal static class BackupAlerts
                 "Don't rely on that backup. redisinfra backup list shows the reason, and which backups have passed."),
             new(
                 "RedisRestoreTestOverdue", Overdue(test, args.TestSchedule), "5m", AlertSeverity.Warning,
-                $"{test} hasn't succeeded for two of its intervals",
+                $"{test} hasn't succeeded for two of its intervals, or its schedule starts no Jobs",
                 "Nobody knows whether the backups restore. redisinfra backup verify tests the newest one now."),
             new(
                 "RedisBackupSuspended",
@@ -52,9 +52,16 @@ internal static class BackupAlerts
                     + "missing."),
         ];
 
-        string Overdue(string cronJob, string schedule) =>
-            $"time() - ({LastSuccess(ns, cronJob)} or max(kube_cronjob_created{Series(ns, cronJob)})) > "
-            + $"{CronSchedule.OverdueSeconds(schedule)}";
+        // A Job that is started by hand counts as a success, so the schedule itself is watched, too. It gets one more
+        // interval, because a long Job delays the next one.
+        string Overdue(string cronJob, string schedule)
+        {
+            var seconds = CronSchedule.OverdueSeconds(schedule);
+            var created = $"max(kube_cronjob_created{Series(ns, cronJob)})";
+            var scheduled = $"max(kube_cronjob_status_last_schedule_time{Series(ns, cronJob)})";
+            return $"time() - ({LastSuccess(ns, cronJob)} or {created}) > {seconds} or "
+                + $"time() - ({scheduled} or {created}) > {seconds * 3 / 2}";
+        }
     }
 
     private static string Series(string ns, string cronJob) => $"{{namespace=\"{ns}\",cronjob=\"{cronJob}\"}}";

@@ -12,9 +12,26 @@ public sealed record JobHistory(
     string Name, DateTimeOffset Created, TimeSpan OverdueAfter, DateTimeOffset? LastSuccess,
     DateTimeOffset? LastFailure)
 {
+    /// <summary>
+    /// When the schedule last started a Job; null if it never has. A Job that was started by hand counts as a success,
+    /// but not here.
+    /// </summary>
+    public DateTimeOffset? LastScheduled { get; init; }
+
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {
+        var idle = now - (LastScheduled ?? Created);
+        if (idle > OverdueAfter)
+        {
+            return BackupErrors.ScheduleFailing.At(
+                Name,
+                $"The schedule hasn't started a Job for {Amounts.About(idle)}, although it should start one every "
+                + $"{Amounts.About(OverdueAfter / 2)}.",
+                remedy: $"Look for the reason with kubectl describe cronjob {Name}, such as a Job that never ends or a "
+                    + $"quota. Meanwhile, run redisinfra backup {(isTest ? "verify" : "run")}.");
+        }
+
         var remedy = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails.";
         var age = now - (LastSuccess ?? Created);
         if (age > OverdueAfter)

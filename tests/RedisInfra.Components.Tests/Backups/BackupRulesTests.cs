@@ -61,7 +61,7 @@ public sealed class BackupRulesTests
         HashSet<string> told =
         [
             "kube_cronjob_created", "kube_cronjob_status_last_successful_time", "kube_job_status_start_time",
-            "kube_job_failed", "kube_cronjob_spec_suspend",
+            "kube_job_failed", "kube_cronjob_spec_suspend", "kube_cronjob_status_last_schedule_time",
         ];
         var watched = BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual());
 

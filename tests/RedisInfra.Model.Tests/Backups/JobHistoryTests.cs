@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Backups;
 
@@ -18,9 +19,30 @@ public class JobHistoryTests
         var now = DateTimeOffset.UnixEpoch.AddYears(57);
         DateTimeOffset? Ago(int? minutes) => minutes is null ? null : now.AddMinutes(-minutes.Value);
 
-        var finding = new JobHistory("a", Ago(created)!.Value, TimeSpan.FromHours(2), Ago(success), Ago(failure))
-            .Judge(now, isTest);
+        var history = new JobHistory("a", Ago(created)!.Value, TimeSpan.FromHours(2), Ago(success), Ago(failure))
+        {
+            LastScheduled = Ago(10),
+        };
+
+        var finding = history.Judge(now, isTest);
 
         Assert.Equal(expected, $"{finding?.Code} {finding?.Severity}".Trim());
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(130)]
+    public void Judge_OnlyAJobThatWasStartedByHandHasSucceeded_NamesTheSchedule(int? scheduledMinutesAgo)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(57);
+        var history = new JobHistory("a", now.AddDays(-1), TimeSpan.FromHours(2), LastSuccess: now, LastFailure: null)
+        {
+            LastScheduled = scheduledMinutesAgo is { } minutes ? now.AddMinutes(-minutes) : null,
+        };
+
+        var finding = history.Judge(now, isTest: false);
+
+        Assert.Equal(Severity.Error, finding?.Severity);
+        Assert.StartsWith("The schedule hasn't started a Job", finding?.Text);
     }
 }
