@@ -11,6 +11,14 @@ namespace RedisInfra.Components;
 internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomResourceOptions options)
     : RedisInfraResource<BackupCheck, BackupCheck.Args>(name, args, options)
 {
+    /// <inheritdoc cref="BackupSettings.RequiredKey"/>
+    [Output("requiredKey")]
+    public Output<string?> RequiredKey { get; private set; } = null!;
+
+    /// <summary>The identity of the Kubernetes cluster. Mocks of users' tests return none.</summary>
+    [Output("clusterIdentity")]
+    public Output<string?> ClusterIdentity { get; private set; } = null!;
+
     internal sealed class Args(Input<BackupCheckSpec> spec) : SpecArgs<BackupCheckSpec>(spec)
     {
         /// <summary>The Job that the CronJob will have after this update.</summary>

@@ -18,6 +18,7 @@ internal sealed class BackupJobs
     private readonly RedisBackupArgs _args;
     private readonly BackupPod _pod;
     private readonly IReadOnlyList<BackupSource> _sources;
+    private readonly List<BackupCheck> _checks = [];
 
     private BackupJobs(RedisScope scope, RedisBackupArgs args, IReadOnlyList<BackupSource> sources)
     {
@@ -38,8 +39,8 @@ internal sealed class BackupJobs
             return null;
 
         var backups = new BackupJobs(scope, args, sources);
-        var checks = sources.Select(backups.DeclareCheck).ToList();
-        scope.LaterChildrenWaitFor(checks[^1]);
+        backups._checks.AddRange(sources.Select(backups.DeclareCheck));
+        scope.LaterChildrenWaitFor(backups._checks[^1]);
         scope.BackupMonitoring = BackupAlerts.Create(scope.Name, [.. sources.Select(backups.NameOf)], args);
         return backups;
     }
@@ -52,16 +53,17 @@ internal sealed class BackupJobs
     public void DeclareCronJobs()
     {
         Resource[] servers = [.. _scope.Children];
-        foreach (var source in _sources)
+        foreach (var (source, check) in _sources.Zip(_checks))
         {
             var name = NameOf(source);
             var testName = BackupLayout.TestOf(name);
-            DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand), servers);
-            DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand), servers);
+            var settings = Output.Tuple(SettingsOf(source), check.RequiredKey, check.ClusterIdentity).Apply(
+                values => values.Item1 with { RequiredKey = values.Item2, ClusterIdentity = values.Item3 ?? "" });
+            DeclareCronJob(name, _args.Schedule, _pod.JobOf(source, BackupLayout.RunCommand, settings), servers);
+            DeclareCronJob(
+                testName, _args.TestSchedule, _pod.JobOf(source, BackupLayout.TestCommand, settings), servers);
         }
     }
-
-    private JobSpecArgs JobOf(BackupSource source, string command) => _pod.JobOf(source, command, SettingsOf(source));
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {
@@ -87,12 +89,13 @@ internal sealed class BackupJobs
             {
                 Needs = values.Item2,
                 Identity = values.Item3,
+                KeyFingerprint = _args.KeyFingerprint,
                 BeforeChanges = _args.BeforeChanges,
             });
         var args = new BackupCheck.Args(spec)
         {
             Kubernetes = _scope.Kubernetes,
-            Job = JobOf(source, BackupLayout.RunCommand),
+            Job = _pod.JobOf(source, BackupLayout.RunCommand, SettingsOf(source)),
         };
         return new($"{NameOf(source)}-check", args, _scope.ChildAfterAll());
     }

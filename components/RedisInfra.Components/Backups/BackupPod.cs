@@ -10,9 +10,6 @@ namespace RedisInfra.Components;
 /// <summary>The pods of backups and restores: the agent, with rclone and a temporary server as sidecars.</summary>
 internal sealed class BackupPod
 {
-    /// <summary>The key of the entry in the encryption Secret, and the name of that Secret's volume.</summary>
-    private const string KeyEntry = "key";
-
     private const string RestoreVolume = "restore";
     private const string RunVolume = "run";
     private const string ScratchVolume = "scratch";
@@ -55,7 +52,7 @@ internal sealed class BackupPod
 
     /// <summary>The Secrets that must exist before a pod can start.</summary>
     public IEnumerable<Output<JobNeed>> Secrets => _args.EncryptionSecret is { } secret
-        ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, KeyEntry)))
+        ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, BackupKey.Entry)))
         : Remote.Needs;
 
     private RcloneRemote Remote { get; }
@@ -155,7 +152,11 @@ internal sealed class BackupPod
         }
 
         if (_args.EncryptionSecret is not null)
-            mounts.Add(new VolumeMountArgs { Name = KeyEntry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
+        {
+            mounts.Add(
+                new VolumeMountArgs { Name = BackupKey.Entry, MountPath = BackupLayout.KeyFolder, ReadOnly = true });
+        }
+
         var pod = new AgentPod(_scope, _args.Resources)
         {
             AgentResources = _args.Resources,
@@ -222,7 +223,7 @@ internal sealed class BackupPod
         {
             volumes.Add(new VolumeArgs
             {
-                Name = KeyEntry,
+                Name = BackupKey.Entry,
                 Secret =
                     new SecretVolumeSourceArgs { SecretName = secret, DefaultMode = PodCredentials.ReadableByGroup },
             });

@@ -34,6 +34,7 @@ internal static partial class BackupRules
         violations.RequireAtLeast("Backups.KeepDaily", args.KeepDaily, 0);
         violations.RequireAtLeast("Backups.KeepWeekly", args.KeepWeekly, 0);
         violations.RequireAtLeast("Backups.KeepMonthly", args.KeepMonthly, 0);
+        KeyFingerprint(args, violations);
         Jobs("Backups", args, violations);
         Target("Backups.To", args.To, violations);
         foreach (var (pool, config) in sources)
@@ -77,6 +78,34 @@ internal static partial class BackupRules
             violations.Add(
                 ArgumentErrors.ManagedDirective, argument, $"The directive \"{SyncDelay}\" isn't allowed with backups.",
                 "The snapshot of a backup must begin at once.", "Remove the directive.");
+        }
+    }
+
+    private static void KeyFingerprint(RedisBackupArgs args, Violations violations)
+    {
+        const string Argument = "Backups.KeyFingerprint";
+        if (args.KeyFingerprint is not { } fingerprint)
+            return;
+
+        var meansNoKey = fingerprint == BackupKey.None;
+        if (!meansNoKey && !BackupKey.IsFingerprint(fingerprint))
+        {
+            // The value isn't quoted, because it may be the key itself.
+            violations.Add(
+                ArgumentErrors.Malformed, Argument, "The value isn't a fingerprint.",
+                remedy: $"Write what redisinfra backup fingerprint prints, or {BackupKey.None}.");
+        }
+        else if (meansNoKey && args.EncryptionSecret is not null)
+        {
+            violations.AddConflict(
+                Argument, "`Backups.EncryptionSecret` is set", $"The value {BackupKey.None} means no key.",
+                "Write what redisinfra backup fingerprint prints for the key.");
+        }
+        else if (!meansNoKey && args.EncryptionSecret is null)
+        {
+            violations.AddConflict(
+                Argument, "`Backups.EncryptionSecret` isn't set", "The backups wouldn't be encrypted.",
+                $"Set `Backups.EncryptionSecret`. To turn encryption off, write {BackupKey.None}.");
         }
     }
 

@@ -8,6 +8,14 @@ public sealed class RedisBackupArgs : RedisJobArgs
     [OnChange(ChangeKind.Live)]
     public required RedisBackupTarget To { get; set; }
 
+    /// <summary>
+    /// The fingerprint that the encryption key must have. Set it to confirm that the key is changed, added or removed:
+    /// otherwise such a change is refused. <c>redisinfra backup fingerprint</c> computes it.
+    /// </summary>
+    /// <value>A fingerprint, or none for no key; the fingerprint of the first key unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public string? KeyFingerprint { get; set; }
+
     /// <summary>When a backup is taken.</summary>
     /// <value>A cron schedule in UTC; every hour unless set.</value>
     [OnChange(ChangeKind.Live)]

@@ -15,9 +15,11 @@ internal static class BackupCommand
         var settings = BackupJson.Read<BackupSettings>(JobPod.Variable(BackupLayout.Settings))!;
         try
         {
+            var key = JobKey.Read(settings);
+            settings = settings with { KeyFingerprint = key?.Signer.Fingerprint };
             using var rclone = new Rclone(settings.Place);
             await rclone.CheckCertificateAsync(settings);
-            await work(settings, new BackupStore(settings, rclone));
+            await work(settings, new BackupStore(settings, rclone, key));
             return 0;
         }
         catch (DiagnosticException failure)
@@ -28,10 +30,11 @@ internal static class BackupCommand
         }
     }
 
-    public static async Task ListAsync(BackupSettings _, BackupStore store)
+    public static async Task ListAsync(BackupSettings settings, BackupStore store)
     {
         var stored = await store.ListAsync();
-        var rows = stored.Select(BackupRow.From).OfType<BackupRow>().OrderBy(row => row.Time);
+        var rows = stored.Select(backup => BackupRow.From(backup, settings)).OfType<BackupRow>()
+            .OrderBy(row => row.Time);
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
     }
 

@@ -18,9 +18,10 @@ internal static class BackupRun
         JobPod.Log.Write(
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
         await store.AddAsync(id, manifest, folder);
+        var left = "";
         try
         {
-            await DeleteExpiredAsync(settings, store, new(id, manifest));
+            left = await DeleteExpiredAsync(settings, store, new(id, manifest));
         }
         catch (DiagnosticException failure)
         {
@@ -29,7 +30,7 @@ internal static class BackupRun
             JobPod.Log.Write("keep", failure.Message);
         }
 
-        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}");
+        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}");
     }
 
     private static async Task<(BackupManifest Manifest, string Folder)> TakeSnapshotsAsync(BackupSettings settings)
@@ -86,7 +87,8 @@ internal static class BackupRun
             throw new DiagnosticException(UnfinishedRestore.Finding(settings.Deployment, summary));
     }
 
-    private static async Task DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)
+    /// <returns>The note about the backups that retention never deletes.</returns>
+    private static async Task<string> DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
@@ -97,5 +99,7 @@ internal static class BackupRun
             JobPod.Log.Write("delete", $"no rule keeps {id}");
             await store.DeleteAsync(id);
         }
+
+        return LeftBackups.Note(stored, settings);
     }
 }

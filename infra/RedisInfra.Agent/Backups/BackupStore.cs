@@ -7,7 +7,7 @@ using static RedisInfra.Agent.BackupCommand;
 namespace RedisInfra.Agent;
 
 /// <summary>The backups in a backup storage. A backup's manifest is written last and deleted first.</summary>
-internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
+internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey? key)
 {
     private const string Encrypted = "encrypted";
 
@@ -17,7 +17,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     private readonly BackupFolders _folders = new(settings.Target, rclone);
 
     /// <summary>Signs and verifies manifests and test results; null if no encryption key is declared.</summary>
-    private BackupSigner? Signer => field ??= settings.IsEncrypted ? new(ReadKey()) : null;
+    private BackupSigner? Signer => key?.Signer;
 
     /// <summary>
     /// All folders that have the name of a backup, oldest first. A backup that can't be read is marked as unreadable,
@@ -26,11 +26,10 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     public async Task<IReadOnlyList<StoredBackup>> ListAsync()
     {
         var ids = await _folders.ListIdsAsync();
-        var signer = ids is [] ? null : Signer;
         var stored = new StoredBackup[ids.Count];
         await Parallel.ForAsync(
             0, ids.Count, new ParallelOptions { MaxDegreeOfParallelism = ParallelReads },
-            async (i, _) => stored[i] = StoredBackup.Parse(ids[i], await _folders.ReadAsync(ids[i]), signer));
+            async (i, _) => stored[i] = StoredBackup.Parse(ids[i], await _folders.ReadAsync(ids[i]), Signer));
         return stored;
     }
 
@@ -57,15 +56,13 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
         var backup = candidates.MaxBy(candidate => candidate.Manifest?.Time ?? StoredBackup.TimeOf(candidate.Id));
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
-        if (backup?.Manifest?.IsEncrypted == true && !settings.IsEncrypted)
-            throw new DiagnosticException(NoKey());
         if (backup is { Manifest: not null })
             return backup;
 
         var wanted = id is null ? $"The newest backup of {settings.Deployment}" : $"Backup {id}";
         var reason = backup?.IsUnreadable == true
             ? $"{backup.Id} is unreadable, because {backup.UnreadableReason}"
-            : "there is no such backup";
+            : $"there is no such backup{LeftBackups.Note(stored, settings)}";
         throw new DiagnosticException(
             BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));
     }
@@ -135,9 +132,12 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
 
     private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
 
-    /// <summary>An unreadable backup counts, so that an older backup isn't silently used instead of it.</summary>
+    /// <summary>
+    /// An unreadable backup counts, so that an older backup isn't silently used instead of it. A backup with another
+    /// key doesn't: the Job has checked its own key.
+    /// </summary>
     private bool MayBeOfDeployment(StoredBackup backup) =>
-        backup.Manifest is null ? backup.IsUnreadable : backup.Manifest.Deployment == settings.Deployment;
+        settings.IsOwn(backup) || backup is { Manifest: null, IsUnreadable: true, NeedsOtherKey: false };
 
     private Task WriteSignedAsync<T>(string path, T content)
     {
@@ -166,28 +166,16 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone)
     {
         if (!isEncrypted)
             return settings.Target;
+        var password = key?.Text ?? throw JobKey.Missing(settings);
         await rclone.CallAsync(
             "set the key", "config/create",
             new
             {
                 name = Encrypted,
                 type = "crypt",
-                parameters = new { remote = settings.Target, password = ReadKey(), filename_encryption = "off" },
+                parameters = new { remote = settings.Target, password, filename_encryption = "off" },
                 opt = new { obscure = true, noOutput = true },
             });
         return $"{Encrypted}:";
     }
-
-    private string ReadKey()
-    {
-        // Files and kubectl add a line break that nobody means to be part of the key.
-        var key = JobPod.Files.Read(JobPod.PathOf(BackupLayout.Key))?.TrimEnd('\r', '\n');
-        if (string.IsNullOrEmpty(key))
-            throw new DiagnosticException(NoKey());
-        return key;
-    }
-
-    private Diagnostic NoKey() => BackupErrors.WrongKey.At(
-        settings.Place, "Encrypted backups need a key, and the pod has none, or an empty one.",
-        remedy: "Set encryptionSecret to the Secret with the key.");
 }

@@ -55,7 +55,10 @@ internal sealed class BackupCommands(IAnsiConsole console)
         verify.SetAction((parsed, cancellationToken) =>
             ReportAsync(parsed, [BackupLayout.TestCommand, .. IdOf(parsed)], cancellationToken));
         download.SetAction(DownloadAsync);
-        return new("backup", "List, take, test and download backups.") { _stack, _json, list, run, verify, download };
+        return new("backup", "List, take, test and download backups.")
+        {
+            _stack, _json, list, run, verify, download, FingerprintCommand.Create(_json),
+        };
     }
 
     private static DeployedBackups Choose(IReadOnlyList<DeployedBackups> records, string? name)
@@ -156,12 +159,15 @@ internal sealed class BackupCommands(IAnsiConsole console)
             console.WriteLine($"{row.Id}: {row.Test!.Summary}");
         foreach (var row in rows.Where(row => row is { Unreadable: not null, SignatureFault: null }))
             console.WriteLine($"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.");
-        foreach (var row in rows.Where(row => row.SignatureFault is not null))
+        foreach (var row in rows.Where(row => row is { SignatureFault: not null, LeftBecause: null }))
         {
             console.WriteLine(row.SignatureFault == SignatureFault.Missing
                 ? $"{row.Id} isn't signed, so it is neither used nor deleted ({BackupErrors.NotSigned.Code})."
                 : $"{row.Id} isn't signed with this key, so it is neither used nor deleted "
                     + $"({BackupErrors.WrongKey.Code}).");
         }
+
+        foreach (var line in OriginNotes.For(rows))
+            console.WriteLine(line);
     }
 }

@@ -59,7 +59,7 @@ internal sealed class BackupDownload(string parent)
 
             await File.WriteAllTextAsync(
                 Path.Combine(partial, BackupManifest.FileName),
-                BackupJson.Write(manifest with { IsEncrypted = false }), cancellationToken);
+                BackupJson.Write(manifest with { IsEncrypted = false, KeyFingerprint = null }), cancellationToken);
             Directory.Move(partial, Folder);
         }
         catch

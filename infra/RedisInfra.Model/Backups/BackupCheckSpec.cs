@@ -18,6 +18,10 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// <summary>The bytes of memory that the servers in the pod of a test restore have together.</summary>
     public long TestMemory { get; init; }
 
+    /// <summary>The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
+    /// </summary>
+    public string? KeyFingerprint { get; init; }
+
     /// <summary>Whether a backup is taken before a risky change.</summary>
     public bool BeforeChanges { get; init; } = true;
 }

@@ -26,8 +26,17 @@ public sealed record BackupRow(
     /// </summary>
     public string? Unreadable { get; init; }
 
+    /// <summary>The fingerprint of the key that it needs; null if it isn't encrypted, or if that isn't known.</summary>
+    public string? KeyFingerprint { get; init; }
+
+    /// <summary>The identity of the Kubernetes cluster that it is from; null if that isn't known.</summary>
+    public string? ClusterIdentity { get; init; }
+
+    /// <summary>See <see cref="LeftBackups.ReasonFor"/>.</summary>
+    public string? LeftBecause { get; init; }
+
     /// <summary>Null for a folder without a manifest, which is no backup.</summary>
-    public static BackupRow? From(StoredBackup backup)
+    public static BackupRow? From(StoredBackup backup, BackupSettings settings)
     {
         if (backup is { Manifest: null, IsUnreadable: false })
             return null;
@@ -37,6 +46,9 @@ public sealed record BackupRow(
         {
             SignatureFault = backup.SignatureFault == Backups.SignatureFault.None ? null : backup.SignatureFault,
             Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
+            KeyFingerprint = backup.NamedKey == BackupKey.None ? null : backup.NamedKey,
+            ClusterIdentity = backup.Manifest?.ClusterIdentity,
+            LeftBecause = LeftBackups.ReasonFor(backup, settings),
         };
     }
 

@@ -29,8 +29,12 @@ public sealed record BackupSettings(
     public bool IsEncrypted { get; init; }
 
     /// <summary>
-    /// The fingerprint that the key must have; null without a key, and for a restore, which may use any key.
+    /// The fingerprint that the key must have, or <see cref="BackupKey.None"/>. It is the declared fingerprint, or else
+    /// the one that the deployment has used so far. Null for a restore, and until a new deployment's key is checked.
     /// </summary>
+    public string? RequiredKey { get; init; }
+
+    /// <summary>The fingerprint of the key that the Job has read; null without a key. The agent sets it.</summary>
     public string? KeyFingerprint { get; init; }
 
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021); "" for a restore.</summary>
@@ -73,6 +77,8 @@ public sealed record BackupSettings(
             risks.Add("the ring changes");
         if (Consent != "" && Consent != running.Consent)
             risks.Add("data may be lost");
+        if (running.RequiredKey is not null && RequiredKey != running.RequiredKey)
+            risks.Add("the key changes");
         return risks;
     }
 

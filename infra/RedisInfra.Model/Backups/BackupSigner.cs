@@ -14,6 +14,7 @@ public sealed class BackupSigner(string encryptionKey)
     private const string Prefix = "{\n  \"hmac\": \"";
     private const string Suffix = "\",";
     private const int SignatureLength = 2 * HMACSHA256.HashSizeInBytes;
+    private const int FingerprintDigits = 16;
 
     /// <summary>
     /// Anybody who can read the backup storage can test guesses of the key against a signature, so deriving the key
@@ -24,6 +25,19 @@ public sealed class BackupSigner(string encryptionKey)
     private readonly byte[] _key = Rfc2898DeriveBytes.Pbkdf2(
         encryptionKey, "redisinfra backup signature 1"u8, Iterations, HashAlgorithmName.SHA256,
         HMACSHA256.HashSizeInBytes);
+
+    /// <summary>
+    /// Names the key, such as "3f9a-1c07-55be-d210". It is no secret: it comes from the derived key, so testing a guess
+    /// against it is as slow as testing one against a signature.
+    /// </summary>
+    public string Fingerprint
+    {
+        get
+        {
+            var digits = Convert.ToHexStringLower(SHA256.HashData(_key))[..FingerprintDigits];
+            return string.Join('-', digits.Chunk(4).Select(group => new string(group)));
+        }
+    }
 
     /// <summary>Adds the signature to a JSON object that has at least one property.</summary>
     /// <param name="path">The path of its file in the folder of the backups: "ID/manifest.json".</param>

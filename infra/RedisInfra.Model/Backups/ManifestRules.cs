@@ -48,7 +48,7 @@ public static class ManifestRules
 
     private static IEnumerable<string?> NamesIn(BackupManifest manifest) =>
     [
-        manifest.Deployment, manifest.Image,
+        manifest.Deployment, manifest.Image, manifest.ClusterIdentity, manifest.KeyFingerprint ?? "",
         .. manifest.Files.SelectMany(file => file.Modules.Concat([file.Name, file.Shard, file.Server])),
     ];
 

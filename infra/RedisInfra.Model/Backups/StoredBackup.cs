@@ -32,6 +32,15 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>What is wrong with the signature of its manifest. Nothing in such a manifest is read.</summary>
     public SignatureFault SignatureFault { get; init; }
 
+    /// <summary>
+    /// The fingerprint that its manifest names, or <see cref="BackupKey.None"/>; null if that isn't known. It is also
+    /// read without a valid signature, so it must never be a reason to use or to delete a backup.
+    /// </summary>
+    public string? NamedKey { get; init; }
+
+    /// <summary>Whether it names the fingerprint of a key that this Job doesn't have.</summary>
+    public bool NeedsOtherKey { get; init; }
+
     /// <summary>Reads the files of a folder.</summary>
     /// <param name="id">The folder's name.</param>
     /// <param name="files">The folder's files. A file is only left out if it is certain that it doesn't exist.</param>
@@ -51,8 +60,11 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             manifest = manifest! with { Time = timeOfId };
 
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
+        var namedKey = KeyNamedIn(Find(BackupManifest.FileName));
         return new(id, manifest, test)
         {
+            NamedKey = namedKey,
+            NeedsOtherKey = namedKey is not (null or BackupKey.None) && namedKey != signer?.Fingerprint,
             IsUnreadable = reasons.Count > 0,
             UnreadableReason = reasons.FirstOrDefault(""),
             SignatureFault = Check(Find(BackupManifest.FileName)),
@@ -81,15 +93,22 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         }
     }
 
-    /// <summary>The refusal of a backup that the declared key hasn't signed; null for any other backup.</summary>
+    /// <summary>
+    /// The refusal of a backup that needs another key, or that the declared key hasn't signed; null for any other.
+    /// </summary>
     /// <param name="location">The backup's folder in messages.</param>
     public Diagnostic? SignatureRefusal(string location) => SignatureFault switch
     {
+        _ when NeedsOtherKey => BackupErrors.WrongKey.At(
+            location, $"Backup {Id} needs {BackupKey.Describe(NamedKey!)}.",
+            cause: SignatureFault == SignatureFault.None ? "No key is declared." : "The declared key is another one.",
+            remedy: "To restore it, set restore.encryptionSecret to a Secret with that key. The command redisinfra "
+                + "backup fingerprint prints the fingerprint of a key."),
         SignatureFault.Missing => BackupErrors.NotSigned.At(
             location, $"Backup {Id} isn't signed, although an encryption key is declared."),
         SignatureFault.Wrong => BackupErrors.WrongKey.At(
             location, $"The signature of backup {Id} doesn't match.",
-            cause: "It was signed with another key, or somebody has changed its manifest."),
+            cause: "Somebody has changed its manifest, or has renamed its folder."),
         _ => null,
     };
 
@@ -107,4 +126,13 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
         return isTime ? time : null;
     }
+
+    private static string? KeyNamedIn(StoredFile? manifest) => BackupJson.Read<KeyFields>(manifest?.Text ?? "") switch
+    {
+        { IsEncrypted: false } => BackupKey.None,
+        { KeyFingerprint: { } fingerprint } when BackupKey.IsFingerprint(fingerprint) => fingerprint,
+        _ => null,
+    };
+
+    private sealed record KeyFields(bool IsEncrypted, string? KeyFingerprint = null);
 }

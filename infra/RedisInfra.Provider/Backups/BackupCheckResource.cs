@@ -1,12 +1,14 @@
 using System.Runtime.CompilerServices;
 using k8s.Models;
 using Pulumi;
+using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -26,11 +28,16 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// </summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
 
+    private const string RequiredKeyOutput = "requiredKey";
+
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var stuck = await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken);
-        yield return stuck.Count > 0 ? Drift.Work : Drift.None;
+        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var key = await BackupKeyCheck.ReadAsync(objects, inputs, recorded: null, cancellationToken);
+        var hasKeyChanged = key.Refusal(inputs.Settings.Place) is not null;
+        yield return stuck.Count > 0 || hasKeyChanged ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
@@ -45,7 +52,11 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 var needs = change.Inputs.Spec.Needs;
                 foreach (var missing in await objects.MissingAsync(change.Inputs.Job, needs, cancellationToken))
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
-                if (await PlanAsync(objects, change, cancellationToken) is { } needed)
+                var settings = change.Inputs.Settings with
+                {
+                    RequiredKey = await PreviewKeyAsync(objects, change, cancellationToken),
+                };
+                if (await PlanAsync(objects, change, settings, cancellationToken) is { } needed)
                 {
                     await log.InfoAsync(
                         change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
@@ -70,23 +81,33 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             await log.WarnAsync(change.Urn, warning.ToString());
         }
 
+        var key = await ReadKeyAsync(objects, change, cancellationToken);
+        if (key.Refusal(inputs.Settings.Place) is { } refusal)
+            throw new DiagnosticException(refusal);
+        var owner = await environment.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
+        var settings = inputs.Settings with { RequiredKey = key.Next, ClusterIdentity = owner.Cluster };
         if (change.OldInputs is null || !inputs.HasSameStorageAs(change.OldInputs))
         {
             if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
                 throw new DiagnosticException(missing);
-            await RunAsync(
-                inputs.Job, BackupLayout.CheckCommand, $"{Untouched}. Correct the cause, and run up again.");
+            var check = inputs.Job.With(settings with { RequiredKey = key.Required });
+            var remedy = $"{Untouched}. Correct the cause, and run up again.";
+            await log.InfoAsync(change.Urn, await RunAsync(check, BackupLayout.CheckCommand, remedy));
         }
 
         if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
             await ReleasePvcAsync(objects, inputs.Job, cancellationToken);
-        if (await PlanAsync(objects, change, cancellationToken) is { } backup)
+        if (await PlanAsync(objects, change, settings, cancellationToken) is { } backup)
         {
             var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
                 + "backups.beforeChanges to false to go on without one.";
             var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
             await log.InfoAsync(change.Urn, result);
         }
+
+        change.Outputs[RequiredKeyOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
+        // The IdentityGuard sets the identity afterwards.
+        change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
 
         async Task<string> RunAsync(BackupJob job, string command, string remedy)
         {
@@ -101,12 +122,40 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         }
     }
 
-    /// <summary>The backup Job that must run before the change, and the reason; null if no backup is needed.</summary>
-    private static async Task<(BackupJob Job, string Why)?> PlanAsync(
+    private static Task<BackupKeyCheck> ReadKeyAsync(
+        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
+        BackupKeyCheck.ReadAsync(objects, change.Inputs, change.OldOutputs.Text(RequiredKeyOutput), cancellationToken);
+
+    /// <summary>Refuses a changed key.</summary>
+    /// <returns>The key that the Jobs will require; null if that isn't known yet.</returns>
+    private async Task<string?> PreviewKeyAsync(
         IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
+        var key = await ReadKeyAsync(objects, change, cancellationToken);
+        if (key.Refusal(change.Inputs.Settings.Place) is { } refusal)
+        {
+            if (!key.IsSecretBehind)
+                throw new DiagnosticException(refusal);
+            // This update may write the new key into the Secret.
+            await log.WarnAsync(change.Urn, $"{refusal with { Severity = Severity.Warning }}");
+        }
+
+        if (key.Required is { } required)
+            change.Outputs[RequiredKeyOutput] = new(required);
+        return key.Next;
+    }
+
+    /// <summary>The backup Job that must run before the change, and the reason; null if no backup is needed.</summary>
+    /// <param name="objects">The Kubernetes cluster.</param>
+    /// <param name="change">The update.</param>
+    /// <param name="settings">The declared settings, with the required key and the cluster's identity.</param>
+    /// <param name="cancellationToken">Cancels the reads.</param>
+    private static async Task<(BackupJob Job, string Why)?> PlanAsync(
+        IKubernetesObjects objects, Change<DeclaredBackups> change, BackupSettings settings,
+        CancellationToken cancellationToken)
+    {
         var inputs = change.Inputs;
-        var declared = inputs.Job;
+        var declared = inputs.Job.With(settings);
         if (!inputs.Spec.BeforeChanges)
             return null;
         var cronJob = await objects.GetAsync(
@@ -114,10 +163,10 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var deployed = cronJob is null ? null : BackupJob.From(cronJob);
         if (deployed?.ReadSettings() is { } running)
         {
-            var risks = inputs.Settings.RisksAfter(running);
+            var risks = settings.RisksAfter(running);
             if (risks.Count == 0)
                 return null;
-            var job = declared.With(inputs.Settings.Before(running)) with { Owner = deployed.Owner };
+            var job = declared.With(settings.Before(running)) with { Owner = deployed.Owner };
             return (job, string.Join(" and ", risks));
         }
 

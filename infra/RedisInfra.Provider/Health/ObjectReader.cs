@@ -73,6 +73,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
             Backups = [.. Backups(declaration)],
             UnfinishedRestores = [.. UnfinishedRestores(declaration)],
+            BackupKeys = [.. declaration.OfKind(Kinds.CronJob).Select(KeyOf).OfType<ObservedBackupKey>().Distinct()],
         };
 
         Task GetAllAsync(string kind, IEnumerable<string> names) => Concurrently.ForEachAsync(
@@ -185,6 +186,19 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         var jobs = All<V1Job>().ToImmutableArray();
         return declaration.OfKind(Kinds.CronJob).Select(declared => Find<V1CronJob>(declared.Name)).OfType<V1CronJob>()
             .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs));
+    }
+
+    /// <summary>Null without a key. A CronJob or a Secret that is missing or unreadable has its own finding.</summary>
+    private ObservedBackupKey? KeyOf(DeclaredObject declared)
+    {
+        if (!_found.TryGetValue((Kinds.CronJob, declared.Name), out var cronJob))
+            return null;
+        var job = BackupJob.From(cronJob);
+        if (KeySecrets.NameIn(job) is not { } name || !_found.TryGetValue((Kinds.Secret, name), out var secret))
+            return null;
+        return job.ReadSettings()?.RequiredKey is { } required
+            ? new(name, KeySecrets.FingerprintOf(secret), required)
+            : null;
     }
 
     private Task ListAsync(string kind, CancellationToken cancellationToken) => RequestAsync(

@@ -18,7 +18,7 @@ internal sealed class IdentityGuard(
     /// <summary>
     /// The name of the output with the cluster's identity. Every resource in a Kubernetes cluster has this output.
     /// </summary>
-    private const string Output = "clusterIdentity";
+    public const string Output = "clusterIdentity";
 
     /// <summary>The time in which Kubernetes gives a new namespace its ServiceAccount.</summary>
     private static readonly TimeSpan s_accountTimeout = TimeSpan.FromMinutes(1);

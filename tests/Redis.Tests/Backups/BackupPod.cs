@@ -94,6 +94,8 @@ internal sealed class BackupPod : IAsyncDisposable
         Settings = Settings with
         {
             Deployment = "new/orders",
+            ClusterIdentity = "",
+            RequiredKey = null,
             Topology = servers.Topology,
             Servers = servers.Declared,
             Restore = (request ?? new() { Backup = RestoreRequest.Latest }) with

@@ -112,10 +112,10 @@ public sealed class StoreTests : IDisposable
         await pod.BackUpAsync();
 
         pod.Encrypt("the-second-key");
-        await pod.FailsAsync(TestCommand, "RI7003 .* signature .* match");
+        await pod.FailsAsync(TestCommand, "RI7004 .* 1 backup taken with the key with the fingerprint");
 
         Assert.DoesNotContain("second-key", pod.Log);
-        await pod.FailsAsync(CheckCommand, "RI7003 .* signature .* match");
+        await pod.FailsAsync(CheckCommand, "RI7050 .* The newest backup");
         pod.Encrypt("the-first-key");
         Assert.True(await pod.RunAsync(CheckCommand) == 0, pod.Log);
         Assert.Single(Directory.GetFileSystemEntries(pod.Folder));
@@ -164,7 +164,7 @@ public sealed class StoreTests : IDisposable
         var plain = await pod.BackUpAsync();
         await servers.SendAsync(0, "FLUSHALL");
         pod.Encrypt("the key");
-        pod.Settings = pod.Settings with { Keep = new(Last: 2) };
+        pod.Settings = pod.Settings with { Keep = new(Last: 2), RequiredKey = new BackupSigner("the key").Fingerprint };
         var signed = await pod.BackUpAsync();
         var folder = Directory.CreateDirectory($"{pod.Folder}/{Forged}").FullName;
         var manifest = pod.ManifestOf(plain) with { Time = StoredBackup.TimeOf(Forged)!.Value };

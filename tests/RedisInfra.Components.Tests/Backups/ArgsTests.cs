@@ -29,6 +29,7 @@ public sealed class ArgsTests
     internal static Dictionary<string, Action<RedisBackupArgs>> Changes { get; } = new(Common<RedisBackupArgs>())
     {
         ["To"] = args => args.To = s_claim,
+        ["KeyFingerprint"] = args => args.KeyFingerprint = "none",
         ["Schedule"] = args => args.Schedule = "@daily",
         ["TestSchedule"] = args => args.TestSchedule = "0 4 * * sun",
         ["KeepLast"] = args => args.KeepLast = 1,

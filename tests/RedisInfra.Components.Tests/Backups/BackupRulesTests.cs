@@ -43,6 +43,25 @@ public sealed class BackupRulesTests
     }
 
     [Theory]
+    [InlineData("3f9a-1c07-55be-d210", "backup-key", "")]
+    [InlineData("none", null, "")]
+    [InlineData("none", "backup-key", "RI2020")]
+    [InlineData("3f9a-1c07-55be-d210", null, "RI2020")]
+    [InlineData("the-key-itself", "backup-key", "RI2022")]
+    public async Task KeyFingerprint_MustMatchWhetherThereIsAKey(string fingerprint, string? secret, string code)
+    {
+        var backups = ArgsTests.Usual();
+        backups.KeyFingerprint = fingerprint;
+        if (secret is not null)
+            backups.EncryptionSecret = secret;
+
+        var found = await RedisStandaloneValidation.Check("cache", new() { Backups = backups }).AllAsync();
+
+        Assert.Equal(code, string.Concat(found.Select(finding => finding.Code)));
+        Assert.DoesNotContain("the-key-itself", string.Concat(found));
+    }
+
+    [Theory]
     [InlineData("*/5 * * * *", 5)]
     [InlineData("@hourly", 60)]
     [InlineData("0 9-17 * * mon-fri", 64 * 60)]

@@ -51,7 +51,8 @@ public sealed class ManifestRulesTests
         var backup = Parse(manifest.ToJsonString());
 
         Assert.Null(backup.Manifest);
-        Assert.Contains(reason, BackupRow.From(backup)!.Unreadable);
+        var settings = new BackupSettings("shop/orders", BackupTopology.Standalone, [], "", "", new(Last: 1));
+        Assert.Contains(reason, BackupRow.From(backup, settings)!.Unreadable);
     }
 
     [Theory]

@@ -154,6 +154,17 @@ public sealed class OutsideChangeTests
         _cache.AssertFindings("RI4909 AtRisk Warn cache-1, old-0");
     }
 
+    [Theory]
+    [InlineData("aaaa-aaaa-aaaa-aaaa", false)]
+    [InlineData("bbbb-bbbb-bbbb-bbbb", true)]
+    [InlineData(null, true)]
+    public void Evaluate_KeyOfTheBackupsHasChangedOrIsEmpty_IsAtRisk(string? found, bool isAtRisk)
+    {
+        _cache.Seen = _cache.Seen with { BackupKeys = [new("backup-key", found, "aaaa-aaaa-aaaa-aaaa")] };
+
+        _cache.AssertFindings(isAtRisk ? ["RI7050 AtRisk Fail"] : []);
+    }
+
     [Fact]
     public void Evaluate_BackupsAreSuspended_IsOneFindingThatIsReverted()
     {

@@ -44,6 +44,9 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The declared restores that have begun and haven't finished, each with its summary.</summary>
     public ImmutableArray<(string Name, string Summary)> UnfinishedRestores { get; init; } = [];
 
+    /// <summary>The keys of the declared CronJobs whose Secrets could be read.</summary>
+    public ImmutableArray<ObservedBackupKey> BackupKeys { get; init; } = [];
+
     /// <summary>What the servers say about each other; empty if they weren't asked.</summary>
     public ImmutableArray<ObservedTopology> Topologies { get; init; } = [];
 

@@ -20,6 +20,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         .. MountedSecrets(),
         .. NodesUnderPressure(),
         .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
+        .. observation.BackupKeys.Select(ChangedKey).OfType<Finding>(),
         .. observation.Backups.Select(FailingBackups).OfType<Finding>(),
         .. DeclaredRisks(),
     ];
@@ -96,6 +97,17 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         return Finding.About(
             $"Secret {certificate.Secret}", HealthLevel.AtRisk, HealthErrors.CertificateExpires,
             $"The certificate {certificate.Key} expires on {PodRules.Format(certificate.NotAfter)}.");
+    }
+
+    private static Finding? ChangedKey(ObservedBackupKey key)
+    {
+        var where = $"Secret {key.Secret}";
+        var refusal = key.Found is { } found
+            ? BackupKey.Check(where, found, key.Required)
+            : BackupKeyErrors.KeyChanged.At(
+                where, $"The entry \"{BackupKey.Entry}\" is missing or empty.", cause: "No backup is taken without it.",
+                remedy: $"Put {BackupKey.Describe(key.Required)} back.");
+        return refusal is null ? null : new Finding(HealthLevel.AtRisk, refusal) { Action = UpAction.Fail };
     }
 
     private Finding? FailingBackups(JobHistory history)

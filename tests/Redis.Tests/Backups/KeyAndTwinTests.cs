@@ -1,0 +1,92 @@
+using RedisInfra.Model.Backups;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A changed key stops backups, and retention leaves the backups of other keys and clusters alone.</summary>
+public sealed class KeyAndTwinTests : IDisposable
+{
+    private static readonly string s_old = new BackupSigner("old").Fingerprint;
+    private static readonly string s_new = new BackupSigner("new").Fingerprint;
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [Fact]
+    public async Task Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET a 1");
+        pod.Encrypt("old");
+        pod.Settings = pod.Settings with { Keep = new(Last: 1), RequiredKey = s_old };
+        var old = await pod.BackUpAsync();
+        Assert.Equal(s_old, pod.ManifestOf(old).KeyFingerprint);
+
+        pod.Encrypt("new");
+        foreach (var command in new[] { RunCommand, TestCommand, CheckCommand })
+            await pod.FailsAsync(command, $"RI7050 .*{s_old}.*{s_new}");
+        Assert.Equal([old], pod.Ids);
+
+        pod.Settings = pod.Settings with { RequiredKey = s_new };
+        await pod.BackUpAsync();
+        Assert.Matches($"never deletes 1 backup taken with the key .* {s_old}", await pod.SucceedsAsync(RunCommand));
+        await pod.PassesAsync();
+        var rows = BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
+        Assert.Equal([s_old, s_new], rows.Select(row => row.KeyFingerprint));
+
+        await servers.SendAsync(0, "FLUSHALL");
+        pod.RestoreInto(servers, new() { Backup = old });
+        await pod.FailsAsync(PlanCommand, $"RI7003 .* needs the key with the fingerprint {s_old}");
+        pod.Settings = pod.Settings with { IsEncrypted = false };
+        await pod.FailsAsync(PlanCommand, $"RI7003 .* needs the key with the fingerprint {s_old}");
+        pod.Encrypt("old");
+        await pod.SucceedsAsync(RestoreCommand);
+        Assert.Equal(1, (await servers.InfoAsync(0)).KeyCount);
+    }
+
+    [Fact]
+    public async Task Key_SomebodyWritesToTheTarget_NeitherStopsBackupsNorHidesAChange()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Encrypt("old");
+        pod.Settings = pod.Settings with { RequiredKey = s_old };
+        var manifest = pod.PathOf(await pod.BackUpAsync(), BackupManifest.FileName);
+        var forged = (await File.ReadAllTextAsync(manifest, Token)).Replace(s_old, s_new);
+        await File.WriteAllTextAsync(manifest, forged, Token);
+
+        await pod.SucceedsAsync(CheckCommand);
+        pod.Encrypt("new");
+        await pod.FailsAsync(RunCommand, "RI7050 ");
+        pod.Encrypt("old");
+        await pod.BackUpAsync();
+        await pod.PassesAsync();
+    }
+
+    [Fact]
+    public async Task Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        var production = pod.Settings with { ClusterIdentity = "production" };
+        pod.Settings = production;
+        string[] first = [await pod.BackUpAsync(), await pod.BackUpAsync()];
+
+        pod.Settings = production with { ClusterIdentity = "drill", Keep = new(Last: 1) };
+        Assert.Contains("2 backups taken in the Kubernetes cluster production", await pod.SucceedsAsync(CheckCommand));
+        await pod.FailsAsync(TestCommand, "RI7004 .* there is no such backup");
+        await pod.BackUpAsync();
+        var ofDrill = await pod.BackUpAsync();
+        Assert.Equal([.. first, ofDrill], pod.Ids);
+
+        pod.Settings = production;
+        Assert.Contains(first[1], await pod.SucceedsAsync(TestCommand));
+        pod.RestoreInto(servers);
+        await pod.FailsAsync(PlanCommand, $"RI7004 .*{ofDrill}.*{first[1]}");
+    }
+}
