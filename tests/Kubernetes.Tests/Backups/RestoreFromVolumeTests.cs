@@ -7,7 +7,7 @@ public sealed class RestoreFromVolumeTests : BackupLab
     private const string Fill = "EVAL \"for i = 1, 100 do redis.call('SET', 'k' .. i, i) end\" 0";
 
     [LabFact]
-    public async Task SomebodyRanFlushAll_TheKeysComeBackInPlace_OrBesideNewerOnes()
+    public async Task SingleServerWithTls_OneDatabaseIsFlushed_OnlyItsKeysComeBack()
     {
         await Project.CreateClaimAsync("backups");
         const string From = "from: { claim: { name: backups, folder: orders } }";
@@ -15,26 +15,33 @@ public sealed class RestoreFromVolumeTests : BackupLab
         Project.WriteDeployments($"{server} }}");
         (await Project.UpAsync()).Succeeded();
         await Project.RedisAsync("orders-0", Fill);
+        await Project.RedisAsync("orders-0", $"-n 3 {Fill}");
+        const string Marker = "#!lua name=redisinfra_restore\\n-- half\\nredis.register_function('f', function() end)";
+        await Project.RedisAsync("orders-0", $"FUNCTION LOAD \"$(printf \"{Marker}\")\"");
         (await Project.RunAsync("backup", "run")).Succeeded();
         var (id, uid) = ((await ListAsync())[0]!["id"], await Project.UidAsync("orders-0"));
+        foreach (var command in new[] { "DEL k1", "-n 3 FLUSHDB", "-n 3 SET k1 newer" })
+            await Project.RedisAsync("orders-0", command);
 
         Project.WriteDeployments($"{server}, restore: {{ {From}, backup: {id} }} }}");
-        (await Project.RunAsync("up", "--yes")).Failed("RI7030", "orders-0 has 100 keys");
-        await Project.RedisAsync("orders-0", "FLUSHALL");
-        (await Project.RunAsync("up", "--yes")).Succeeded().Says($"restores backup {id}");
-        Assert.Equal("100", await Project.RedisAsync("orders-0", "DBSIZE"));
-        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
-        const string Note = "#!lua name=redisinfra_restore\\n-- half\\nredis.register_function('f', function() end)";
-        await Project.RedisAsync("orders-0", $"FUNCTION LOAD \"$(printf \"{Note}\")\"");
-        (await Project.RunAsync("status")).ExitedWith(1, "RI7033 orders-0", "FUNCTION DELETE redisinfra_restore");
-        await Project.RedisAsync("orders-0", "FUNCTION DELETE redisinfra_restore");
+        (await Project.RunAsync("preview")).Failed("RI7030", "orders-0 has 100 keys", "databases: [3]");
+        Project.WriteDeployments($"{server}, restore: {{ {From}, backup: {id}, databases: [3] }} }}");
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says($"restores the keys of database 3 from backup {id}");
 
-        Project.WriteDeployments($$"""
-            {{server}} }
-            rescue: { topology: cluster, replicasPerShard: 0, {{Sized}}, restore: { {{From}}, backup: {{id}} } }
-            """);
+        Assert.Equal("99", await Project.RedisAsync("orders-0", "DBSIZE"));
+        Assert.Equal("100", await Project.RedisAsync("orders-0", "-n 3 DBSIZE"));
+        Assert.Equal("newer", await Project.RedisAsync("orders-0", "-n 3 GET k1"));
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
+
+        // This is what an interrupted restore leaves in its record.
+        await Project.KubectlAsync(
+            "patch", "secret", "orders-restore", "-p", """{ "stringData": { "unfinished": "backup one" } }""");
+        (await Project.RunAsync("status")).ExitedWith(1, "RI7033 orders-restore");
+        (await Project.RunAsync("backup", "run")).Failed("RI7033");
+
+        Project.WriteDeployments($"{server} }}");
         (await Project.UpAsync()).Succeeded();
-        Assert.Equal("42", await Project.RedisAsync("rescue-0-0", "-c GET k42"));
+        (await Project.RunAsync("backup", "run")).Succeeded();
         Assert.Equal(uid, await Project.UidAsync("orders-0"));
         Assert.DoesNotContain((await Project.ObjectsAsync()).Keys, name => name.Contains("orders-restore"));
         Assert.DoesNotContain("redisinfra-restore", await Project.RedisAsync("orders-0", "ACL USERS"));

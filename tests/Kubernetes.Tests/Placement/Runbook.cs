@@ -4,17 +4,18 @@ using RedisInfra.Cli.Common;
 namespace Kubernetes.Tests.Placement;
 
 /// <summary>
-/// The commands of a how-to page, which are the lines of its blocks of "sh". A test runs them in their order, as a user
-/// in the project's folder who answers yes to each plan.
+/// The commands of a how-to page, which are the lines of its blocks of "sh". An indented line continues a command. A
+/// test runs them in their order, as a user in the project's folder who answers yes to each plan.
 /// </summary>
 internal sealed partial class Runbook
 {
     /// <summary>$0 is the launcher.</summary>
     private const string Prelude = """
         redisinfra() {
-          [ "$1" = status ] || set -- "$@" --yes
+          [ "$1" = status ] || [ "$1" = backup ] || set -- "$@" --yes
           "$0" "$@"
         }
+        kubectl() { command kubectl --namespace "$NAMESPACE" "$@"; }
         """;
 
     private readonly CliProject _project;
@@ -23,29 +24,36 @@ internal sealed partial class Runbook
 
     /// <param name="project">The deployed project.</param>
     /// <param name="page">The path of the page in the repository.</param>
-    public Runbook(CliProject project, string page)
+    /// <param name="section">The heading of the only section to follow; null for the whole page.</param>
+    public Runbook(CliProject project, string page, string? section = null)
     {
         _project = project;
         _page = page;
         var text = File.ReadAllText(Path.Combine(Repository.Root, page));
-        _commands = new Queue<string>(Block().Matches(text).SelectMany(
-            block => block.Groups["text"].Value.Split('\n', StringSplitOptions.RemoveEmptyEntries)));
+        if (section is not null)
+            text = text.Split("\n## ").Single(part => part.StartsWith($"{section}\n", StringComparison.Ordinal));
+        var commands = Block().Matches(text).SelectMany(block => EndOfCommand().Split(block.Groups["text"].Value));
+        _commands = new Queue<string>(commands.Where(command => command != ""));
     }
 
     /// <summary>The shell variables that the page asks its reader to set.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
+    /// <summary>The folder in which the commands run.</summary>
+    public string Folder => Path.GetDirectoryName(_project.StackFile)!;
+
     /// <summary>Runs the next command of the page, which must begin with this text.</summary>
     public Task<CliResult> RunAsync(string beginning) => RunInShellAsync(TakeNext(beginning));
 
     /// <summary>Does the same for a command that the page says to repeat while it is refused.</summary>
-    public async Task<CliResult> RepeatAsync(string beginning)
+    /// <param name="beginning">The beginning of the command.</param>
+    /// <param name="refused">The exit code of a refusal.</param>
+    public async Task<CliResult> RepeatAsync(string beginning, int refused = 2)
     {
-        const int Refused = 2;
         var command = TakeNext(beginning);
-        var result = new CliResult(Refused, "");
+        var result = new CliResult(refused, "");
         await Poll.UntilAsync(
-            async () => (result = await RunInShellAsync(command)).Exit != Refused, TimeSpan.FromMinutes(1),
+            async () => (result = await RunInShellAsync(command)).Exit != refused, TimeSpan.FromMinutes(1),
             () => result.Output);
         return result;
     }
@@ -65,12 +73,13 @@ internal sealed partial class Runbook
         var environment = new Dictionary<string, string?>(_project.Environment)
         {
             ["PULUMI_STACK"] = CliProject.Stack,
+            ["NAMESPACE"] = _project.Namespace,
         };
         foreach (var (name, value) in Variables)
             environment[name] = value;
 
         Timeline.Print($"{_page}: {command}");
-        var script = $"{Prelude}\ncd '{Path.GetDirectoryName(_project.StackFile)}'\n{command}";
+        var script = $"{Prelude}\ncd '{Folder}'\n{command}";
         await using var run = new CliRun("bash", ["-uec", script, CliRun.Launcher], environment);
         var result = await run.EndAsync(CliProject.Limit);
         Console.WriteLine(result.Output);
@@ -79,4 +88,7 @@ internal sealed partial class Runbook
 
     [GeneratedRegex("```sh\n(?<text>.*?)```", RegexOptions.Singleline)]
     private static partial Regex Block();
+
+    [GeneratedRegex("\n(?! )")]
+    private static partial Regex EndOfCommand();
 }
