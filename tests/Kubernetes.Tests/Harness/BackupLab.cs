@@ -46,14 +46,14 @@ public abstract class BackupLab : IAsyncLifetime
     }
 
     /// <summary>Starts an S3 server with the bucket "backups".</summary>
-    private protected async Task<CliRun> ServeBucketAsync()
+    private protected async Task<CliRun> ServeBucketAsync(params string[] options)
     {
         Directory.CreateDirectory(Path.Combine(Export, "backups"));
         var s3 = new CliRun(
             "nsenter",
             [
                 "--net=/run/netns/k8s", await Rclone.FindAsync(CancellationToken.None), "serve", "s3", Export,
-                "--addr", _address, "--auth-key", "test,test", "--dir-cache-time", "0s",
+                "--addr", _address, "--auth-key", "test,test", "--dir-cache-time", "0s", .. options,
             ],
             Project.Environment);
         await s3.WaitForAsync(_address, Poll.Healing);
