@@ -11,11 +11,13 @@ namespace RedisInfra.Agent;
 internal class ServerSupervisor : RedisSupervisor
 {
     private readonly ServerPlanner _planner;
+    private readonly HeadroomKeeper _headroom;
     private State _state;
 
     public ServerSupervisor(Pod pod, ServerKind kind, ServerPlanner planner) : base(pod, kind)
     {
         _planner = planner;
+        _headroom = new HeadroomKeeper(Files, Server);
         // A server must not lose its clients only because its agent has restarted.
         var isServing = Files.State is { HasLoaded: true, Conversion: Conversion.None } && Files.IsServerRunning;
         _state = new(new ServerDecision(isServing ? ServerStep.Serve : ServerStep.Wait, "the agent has just started"));
@@ -94,7 +96,11 @@ internal class ServerSupervisor : RedisSupervisor
         }
 
         if (decision.Step == ServerStep.Serve)
+        {
             await SaveFenceAsync();
+            await _headroom.AdjustAsync();
+        }
+
         return decision.Step switch
         {
             ServerStep.Prepare or ServerStep.Open => TimeSpan.Zero,

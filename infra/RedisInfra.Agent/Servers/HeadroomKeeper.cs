@@ -1,0 +1,74 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Gives a server the <see cref="RestoreHeadroom"/> while it has the marker of a declared restore. The restore's Job
+/// doesn't do that itself: its user would need CONFIG SET, which can also change passwords, and a Job that is killed
+/// couldn't lower maxmemory again.
+/// </summary>
+internal sealed class HeadroomKeeper(ServerFiles files, LocalServer server)
+{
+    private const string Setting = "maxmemory";
+
+    private bool IsRestoreDeclared =>
+        files.Access.Users.Contains($"user {BackupLayout.RestoreUser} reset on ", StringComparison.Ordinal);
+
+    /// <summary>Raises or lowers maxmemory if that is due. A value that was changed by hand is left alone.</summary>
+    public async Task AdjustAsync()
+    {
+        // The baseline remembers the raised value across restarts of the agent, and keeps it from counting as drift.
+        if (files.State.DriftBaseline is not { } baseline || !baseline.Settings.TryGetValue(Setting, out var expected))
+            return;
+
+        var declared = DeclaredServers.AmountOf(files.DeclaredValue(Setting, "0")) ?? 0;
+        var usual = $"{declared}";
+        var raised = $"{RestoreHeadroom.Raise(declared)}";
+        if (declared == 0 || (!IsRestoreDeclared && expected != raised))
+            return;
+
+        var current = (await server.GetSettingsAsync(Setting)).GetValueOrDefault(Setting);
+        if (current != usual && current != raised)
+            return;
+
+        // The marker alone isn't enough, because an application can write it.
+        if (IsRestoreDeclared && await HasMarkerAsync())
+        {
+            Expect(raised);
+            await SetAsync(raised, "a restore fills the server");
+        }
+        else
+        {
+            await SetAsync(usual, "the restore has ended");
+            Expect(usual);
+        }
+
+        void Expect(string value)
+        {
+            if (value == expected)
+                return;
+            var settings = new Dictionary<string, string>(baseline.Settings) { [Setting] = value };
+            files.Save(files.State with { DriftBaseline = baseline with { Settings = settings } });
+        }
+
+        async Task SetAsync(string value, string reason)
+        {
+            if (value == current)
+                return;
+            await server.SetAsync(Setting, value);
+            files.Pod.Log.Write("headroom", $"{reason}, so maxmemory is {value}");
+        }
+    }
+
+    private async Task<bool> HasMarkerAsync()
+    {
+        var replies = await server.SendManyAsync([ServerMarker.Restore.Read]);
+        // A busy server must not lose its headroom.
+        if (replies[0].IsError)
+            throw new RedisErrorException("FUNCTION LIST", replies[0].Text);
+        return ServerMarker.TextOf(replies[0]) != "";
+    }
+}
