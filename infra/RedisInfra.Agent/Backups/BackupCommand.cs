@@ -6,6 +6,11 @@ namespace RedisInfra.Agent;
 /// <summary>The agent as the main container of a Job.</summary>
 internal static class BackupCommand
 {
+    /// <summary>The file whose content Kubernetes copies into the status of the pod, up to 4 KiB.</summary>
+    private const string TerminationLog = "/dev/termination-log";
+
+    private const int MaxReasonLength = 600;
+
     /// <summary>The pod of the Job. Its commands aren't simulated, so they use the real pod.</summary>
     public static Pod JobPod => CurrentPod.Instance;
 
@@ -26,6 +31,7 @@ internal static class BackupCommand
         {
             var decision = failure is UnreachableException ? LogLine.Unreachable : LogLine.Fail;
             JobPod.Log.Write(decision, failure.Message, failure.Diagnostics);
+            LeaveReason(new(decision, Summarize(failure.Diagnostics)));
             return 1;
         }
     }
@@ -45,5 +51,26 @@ internal static class BackupCommand
         if (Directory.Exists(folder))
             Directory.Delete(folder, recursive: true);
         return Directory.CreateDirectory(folder).FullName;
+    }
+
+    /// <summary>Lets status say why a scheduled Job has failed.</summary>
+    private static void LeaveReason(LogLine lastLine)
+    {
+        var path = JobPod.PathOf(TerminationLog);
+        try
+        {
+            File.WriteAllText(path, BackupJson.Line(lastLine));
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // The log has the reason, too.
+        }
+    }
+
+    /// <summary>The first finding usually has the cause, and the last one has the consequence.</summary>
+    private static string Summarize(IReadOnlyList<Diagnostic> findings)
+    {
+        var text = string.Join(' ', findings.Take(1).Union(findings.TakeLast(1)).Select(finding => finding.Text));
+        return text.Length <= MaxReasonLength ? text : $"{text[..MaxReasonLength]}...";
     }
 }

@@ -1,5 +1,6 @@
 using k8s.Models;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes.Backups;
 
@@ -10,7 +11,8 @@ public static class CronJobs
     private const string ScheduledAt = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     /// <param name="jobs">The Jobs of the CronJob. Other Jobs are ignored.</param>
-    public static JobHistory HistoryOf(V1CronJob cronJob, IEnumerable<V1Job> jobs)
+    /// <param name="pods">The pods of these Jobs. Other pods are ignored.</param>
+    public static JobHistory HistoryOf(V1CronJob cronJob, IEnumerable<V1Job> jobs, IEnumerable<V1Pod> pods)
     {
         var ownJobs = jobs.Where(job => job.HasOwner(cronJob.Uid())).ToList();
         _ = long.TryParse(cronJob.GetAnnotation(BackupLayout.OverdueAfter), out var overdueSeconds);
@@ -19,7 +21,8 @@ public static class CronJobs
         // The CronJob only notices the success of a Job a moment later.
         var lastSuccess = ownJobs.Select(job => job.Status?.CompletionTime)
             .Append(cronJob.Status?.LastSuccessfulTime).Max();
-        var lastFailure = ownJobs.Where(HasFailed).Max(job => job.Status?.StartTime);
+        var failed = ownJobs.Where(HasFailed).MaxBy(job => job.Status?.StartTime);
+        var lastFailure = failed?.Status?.StartTime;
 
         // A Job starts later than scheduled if the Job before it was still running.
         var lastScheduled = ownJobs.Where(job => job.GetAnnotation(ScheduledAt) is not null)
@@ -27,7 +30,23 @@ public static class CronJobs
         return new(cronJob.Name(), createdAt ?? default, TimeSpan.FromSeconds(overdueSeconds), lastSuccess, lastFailure)
         {
             LastScheduled = lastScheduled,
+            FailureReason = failed is null ? "" : ReasonOf(failed, pods),
         };
+    }
+
+    /// <summary>The agent's last words, or else what Kubernetes says about the Job.</summary>
+    private static string ReasonOf(V1Job job, IEnumerable<V1Pod> pods)
+    {
+        var lastPod = pods.Where(pod => pod.HasOwner(job.Uid())).MaxBy(pod => pod.CreationTimestamp());
+        var agent = lastPod?.Status?.ContainerStatuses?.FirstOrDefault(container => container.Name == PodLayout.Agent);
+        var end = agent?.State?.Terminated;
+        if (BackupJson.Read<LogLine>(end?.Message ?? "") is { IsLast: true } lastLine)
+            return lastLine.Reason;
+        if (end?.Reason == "OOMKilled")
+            return "Its agent ran out of memory.";
+
+        var message = lastPod?.Status?.Message ?? job.Condition("Failed")?.Message;
+        return string.IsNullOrWhiteSpace(message) ? "" : $"{message.TrimEnd('.', ' ')}.";
     }
 
     private static bool HasFailed(V1Job job) =>

@@ -18,6 +18,9 @@ public sealed record JobHistory(
     /// </summary>
     public DateTimeOffset? LastScheduled { get; init; }
 
+    /// <summary>Why the last Job that failed has failed, as sentences; "" if that isn't known.</summary>
+    public string FailureReason { get; init; } = "";
+
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {
@@ -33,6 +36,7 @@ public sealed record JobHistory(
         }
 
         var remedy = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails.";
+        var cause = LastSuccess >= LastFailure ? "" : FailureReason;
         var age = now - (LastSuccess ?? Created);
         if (age > OverdueAfter)
         {
@@ -40,13 +44,13 @@ public sealed record JobHistory(
                 Name,
                 $"No Job has succeeded for {Amounts.About(age)}, although one runs every "
                 + $"{Amounts.About(OverdueAfter / 2)}.",
-                remedy: remedy);
+                cause, remedy);
         }
 
         if (LastFailure is not { } failedAt || failedAt <= LastSuccess)
             return null;
         var failure = BackupErrors.ScheduleFailing.At(
-            Name, $"The last Job failed {Amounts.About(now - failedAt)} ago.", remedy: remedy);
+            Name, $"The last Job failed {Amounts.About(now - failedAt)} ago.", cause, remedy);
         return failure with { Severity = isTest ? Severity.Error : Severity.Warning };
     }
 }

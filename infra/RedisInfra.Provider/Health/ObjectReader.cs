@@ -185,7 +185,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     {
         var jobs = All<V1Job>().ToImmutableArray();
         return declaration.OfKind(Kinds.CronJob).Select(declared => Find<V1CronJob>(declared.Name)).OfType<V1CronJob>()
-            .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs));
+            .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs, All<V1Pod>()));
     }
 
     /// <summary>Null without a key. A CronJob or a Secret that is missing or unreadable has its own finding.</summary>

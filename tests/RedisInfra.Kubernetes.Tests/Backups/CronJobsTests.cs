@@ -1,0 +1,36 @@
+using k8s.Models;
+using RedisInfra.Kubernetes.Backups;
+
+namespace RedisInfra.Kubernetes.Tests.Backups;
+
+public sealed class CronJobsTests
+{
+    [Theory]
+    [InlineData("""{"decision":"fail","reason":"The keys need more."}""", "Error", "The keys need more.")]
+    [InlineData("", "OOMKilled", "Its agent ran out of memory.")]
+    [InlineData("the end of a log", "Error", "Job was active longer than specified deadline.")]
+    public void FailedTest_IsReportedWithItsReason(string message, string reason, string expected)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(57);
+        var cronJob = new V1CronJob { Metadata = new() { Name = "test", Uid = "cron" } };
+        var failed = new V1JobCondition
+        {
+            Type = "Failed",
+            Status = "True",
+            Message = "Job was active longer than specified deadline",
+        };
+        var job = new V1Job
+        {
+            Metadata = new() { Uid = "job", OwnerReferences = [new() { Uid = "cron" }] },
+            Status = new() { StartTime = now.UtcDateTime, Conditions = [failed] },
+        };
+        var end = new V1ContainerStateTerminated { Message = message, Reason = reason };
+        var pod = new V1Pod
+        {
+            Metadata = new() { OwnerReferences = [new() { Uid = "job" }] },
+            Status = new() { ContainerStatuses = [new() { Name = "agent", State = new() { Terminated = end } }] },
+        };
+
+        Assert.Equal(expected, CronJobs.HistoryOf(cronJob, [job], [pod]).Judge(now, isTest: true)?.Cause);
+    }
+}
