@@ -35,7 +35,8 @@ internal static class BackupAlerts
             new(
                 "RedisRestoreTestFailed", $"max({failed}) > ({LastSuccess(ns, test)} or vector(0))", "0m",
                 AlertSeverity.Critical, $"The last test restore of {name} has failed",
-                "Don't rely on that backup. redisinfra backup list shows the reason, and which backups have passed."),
+                "That backup may not be restorable. redisinfra status says why, and redisinfra backup list shows which "
+                    + "backups have passed."),
             new(
                 "RedisRestoreTestOverdue", Overdue(test, args.TestSchedule), "5m", AlertSeverity.Warning,
                 $"{test} hasn't succeeded for two of its intervals, or its schedule starts no Jobs",

@@ -60,8 +60,9 @@ internal sealed class BackupJobs
             var settings = Output.Tuple(SettingsOf(source), check.RequiredKey, check.ClusterIdentity).Apply(
                 values => values.Item1 with { RequiredKey = values.Item2, ClusterIdentity = values.Item3 ?? "" });
             DeclareCronJob(name, _args.Schedule, _pod.JobOf(source, BackupLayout.RunCommand, settings), servers);
-            DeclareCronJob(
-                testName, _args.TestSchedule, _pod.JobOf(source, BackupLayout.TestCommand, settings), servers);
+            var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
+                .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });
+            DeclareCronJob(testName, _args.TestSchedule, _pod.JobOf(source, BackupLayout.TestCommand, test), servers);
         }
     }
 

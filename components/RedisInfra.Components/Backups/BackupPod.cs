@@ -94,6 +94,9 @@ internal sealed class BackupPod
             pod.InitContainers.Add(TemporaryServer(source, command));
         }
 
+        if (command == BackupLayout.TestCommand)
+            pod.InitContainers.Add(TestServer(source));
+
         return new JobSpecArgs
         {
             ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
@@ -192,8 +195,26 @@ internal sealed class BackupPod
     private ContainerArgs TemporaryServer(BackupSource source, string command)
     {
         var resources = command == BackupLayout.PlanCommand ? _args.Resources : source.Server.Resources;
+        if (command == BackupLayout.TestCommand)
+        {
+            var memory = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TemporaryServer);
+            resources = new() { Memory = memory, Cpu = resources.Cpu, CpuLimit = resources.CpuLimit };
+        }
+
         var server = Sidecar(BackupLayout.Server, _scope.Args.Engine.Program(), _scope.Args.Image, resources);
         server.Args = source.LoadArguments.Apply(more => BackupLayout.ServerArguments.Concat(more).ToArray());
+        return server;
+    }
+
+    /// <summary>The server into which a test restores. It has the limits of the deployment's servers.</summary>
+    private ContainerArgs TestServer(BackupSource source)
+    {
+        var declared = source.Server.Resources;
+        var server = Sidecar(BackupLayout.TestServer, _scope.Args.Engine.Program(), _scope.Args.Image, declared);
+        var arguments = BackupLayout.TestServerArguments(RestoreTestSpec.DefaultPort, source.Topology);
+        server.Args = source.TestArguments.Apply(more => arguments.Concat(more).ToArray());
+        var request = RestoreSettings.TestMemoryOf(_scope, source).Apply(known => known.TestServerRequest);
+        server.Resources = ContainerBuilder.Resources(declared, request);
         return server;
     }
 

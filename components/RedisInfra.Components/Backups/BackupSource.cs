@@ -33,8 +33,11 @@ internal sealed record BackupSource(
     public string Suffix => Pool is null ? "" : $"/{Pool}";
 
     /// <summary>The command-line arguments that a temporary server needs to load the files of these servers.</summary>
-    public Output<ImmutableArray<string>> LoadArguments =>
-        Server.Config.Apply(config => DatabaseArguments(config).Concat(ModuleArguments()).ToImmutableArray());
+    public Output<ImmutableArray<string>> LoadArguments => ArgumentsWith("--databases");
+
+    /// <summary>The command-line arguments that the test server needs, because it can't change them later.</summary>
+    public Output<ImmutableArray<string>> TestArguments =>
+        ArgumentsWith(Topology == BackupTopology.Cluster ? "--cluster-databases" : "--databases");
 
     /// <param name="scope">The component's scope.</param>
     /// <param name="topology">The topology of the deployment.</param>
@@ -64,9 +67,15 @@ internal sealed record BackupSource(
             .Apply(config => Naming.Digest(server.AllowDataLoss + config, DigestLength));
     }
 
-    private static IEnumerable<string> DatabaseArguments(ImmutableDictionary<string, string> config) => config
-        .Where(directive => directive.Key.Equals("databases", StringComparison.OrdinalIgnoreCase))
-        .SelectMany(directive => new[] { "--databases", directive.Value });
+    private static bool CountsDatabases(string directive) =>
+        directive.ToLowerInvariant() is "databases" or "cluster-databases";
+
+    /// <param name="databasesOption">The option that gets the declared number of databases, if there is one.</param>
+    private Output<ImmutableArray<string>> ArgumentsWith(string databasesOption) => Server.Config.Apply(config => config
+        .Where(directive => CountsDatabases(directive.Key))
+        .SelectMany(directive => new[] { databasesOption, directive.Value })
+        .Concat(ModuleArguments())
+        .ToImmutableArray());
 
     private IEnumerable<string> ModuleArguments() =>
         Server.Modules.SelectMany(module => ConfigText.Lines($"--loadmodule {module.Path} {module.Args}").Single());

@@ -21,8 +21,7 @@ public sealed class RedisBackupArgs : RedisJobArgs
     [OnChange(ChangeKind.Live)]
     public string Schedule { get; set; } = "0 * * * *";
 
-    /// <summary>When the newest backup is loaded into a temporary server, which needs the memory of one shard.
-    /// </summary>
+    /// <summary>When the newest backup is restored into a test server that has the settings of one shard.</summary>
     /// <value>A cron schedule in UTC; every day at 04:30 unless set.</value>
     [OnChange(ChangeKind.Live)]
     public string TestSchedule { get; set; } = "30 4 * * *";

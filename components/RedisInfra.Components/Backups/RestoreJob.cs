@@ -93,13 +93,11 @@ internal sealed class RestoreJob
     private Output<BackupSettings> CreateSettings(string? ring)
     {
         var folder = _args.From.Folder ?? _scope.Name + _source.Suffix;
-        var request = ServerConfig.ValuesOf(_scope.Namespace, _source.Server).Apply(config => new RestoreRequest
+        var request = RestoreSettings.RequestOf(_scope, _source).Apply(known => known with
         {
             Backup = _args.Backup,
             Files = _args.Files,
             Scope = new() { Shards = _args.Shards, Databases = _args.Databases },
-            MaxMemory = config.Budget.Data,
-            Databases = DatabasesOf(_source.Topology, config.RestartDirectives),
             Ring = ring,
         });
         return Output.Tuple(_pod.SettingsOf(_source, folder), request)

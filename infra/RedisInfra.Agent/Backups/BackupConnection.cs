@@ -18,6 +18,9 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
     /// <summary>The options for a connection, with the password and the certificates that are mounted now.</summary>
     public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
     {
+        if (settings.Test is not null)
+            return TestServer.OptionsOf(server);
+
         var access = JobPod.Access;
         var isRestore = settings.Restore is not null;
         return new()

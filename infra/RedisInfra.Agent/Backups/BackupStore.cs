@@ -14,6 +14,10 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     /// <summary>How many backups are read at once. In a bucket, each file takes several round trips.</summary>
     private const int ParallelReads = 16;
 
+    /// <summary>What rclone says about bytes that it has read and can't decrypt (backend/crypt/cipher.go).</summary>
+    private static readonly string[] s_decryptionErrors =
+        ["failed to authenticate decrypted block", "bad magic string", "too short to be encrypted", "truncated block"];
+
     private readonly BackupFolders _folders = new(settings.Target, rclone);
 
     /// <summary>Signs and verifies manifests and test results; null if no encryption key is declared.</summary>
@@ -92,8 +96,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     /// <returns>The path of the copy.</returns>
     public async Task<string> DownloadAsync(StoredBackup? backup, string file, string name)
     {
-        await rclone.CallAsync(
-            $"read {PathOf(backup, file)}", "operations/copyfile",
+        var reply = await rclone.TryCallAsync(
+            "operations/copyfile",
             new
             {
                 srcFs = await RootAsync(backup?.Manifest!.IsEncrypted == true),
@@ -101,8 +105,20 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
                 dstFs = JobPod.PathOf(BackupLayout.Scratch),
                 dstRemote = name,
                 _config = new { IgnoreTimes = true },
-            });
-        return JobPod.PathOf($"{BackupLayout.Scratch}/{name}");
+            },
+            CancellationToken.None);
+        if (reply.Result is not null)
+            return JobPod.PathOf($"{BackupLayout.Scratch}/{name}");
+
+        // The signature of the manifest has shown that the key is right.
+        if (s_decryptionErrors.Any(reply.Error.Contains))
+        {
+            throw new DiagnosticException(BackupErrors.FileDamaged.At(
+                PathOf(backup, file), "The file has changed since it was encrypted.",
+                remedy: "Choose another backup."));
+        }
+
+        throw rclone.Failure($"read {PathOf(backup, file)}", reply);
     }
 
     /// <summary>

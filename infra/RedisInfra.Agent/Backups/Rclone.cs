@@ -38,9 +38,12 @@ internal sealed class Rclone(string target) : IDisposable
             return result;
         if (reply.IsMissing && missing is not null)
             return missing;
-        throw new UnreachableException(
-            BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {reply.Error}."));
+        throw Failure(what, reply);
     }
+
+    /// <summary>The exception for an operation that has failed.</summary>
+    public UnreachableException Failure(string what, Reply reply) =>
+        new(BackupErrors.TargetUnusable.At(target, $"Rclone couldn't {what}: {reply.Error}."));
 
     /// <summary>Calls an operation, and returns its failure instead of throwing.</summary>
     public async Task<Reply> TryCallAsync(string operation, object arguments, CancellationToken cancellationToken)

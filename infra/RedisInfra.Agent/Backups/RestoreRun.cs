@@ -40,11 +40,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     {
         var files = await RestoreFiles.FindAsync(settings, store);
         var planner = new RestorePlanner(settings);
-        await using var server = await TemporaryServer.ConnectAsync();
-        var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(server.Keys);
-        List<Diagnostic> faults = [.. planner.Check(files.All, supportsFieldExpiry).OfType<Diagnostic>()];
-        if (planner.CheckRoom(files.All) is { } lackOfMemory)
-            faults.Add(lackOfMemory);
+        await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
+        var faults = await CheckAsync(settings, files, server);
         if (settings.Restore!.Occupied is { } occupied)
             faults.AddRange(OccupiedServers.Compare(settings, occupied, files.All));
         if (faults.Count > 0)
@@ -58,6 +55,17 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(plan));
     }
 
+    /// <summary>What the files need according to their manifest, and the declared deployment lacks.</summary>
+    public static async Task<List<Diagnostic>> CheckAsync(
+        BackupSettings settings, RestoreFiles files, TemporaryServer server)
+    {
+        var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(server.Keys);
+        List<Diagnostic> faults = [.. new RestorePlanner(settings).Check(files.All, supportsFieldExpiry)];
+        if (new RestoreRoom(settings, files.Backup?.Id, files.All).CheckDeclared() is { } lackOfMemory)
+            faults.Add(lackOfMemory);
+        return faults;
+    }
+
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
         RestoreRun? run = null;
@@ -65,7 +73,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         {
             var files = await RestoreFiles.FindAsync(settings, store);
             await files.DownloadAsync(store);
-            await using var server = await TemporaryServer.ConnectAsync();
+            await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
             run = new RestoreRun(settings, new RestoreSource(files, server));
             JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
         }
@@ -114,6 +122,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         try
         {
             var survey = await BeginAsync(target);
+            await target.UntilHeadroomAsync();
             await CopyAsync(target, survey);
             JobPod.Log.Write("keep", "waiting for disks and replicas");
             var summary = Verify(target, survey, await target.SettleAsync());
@@ -210,11 +219,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     {
         var writers = target.Masters.Select(master => master.Writer).ToList();
         var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
-        if (evicted > 0)
-            throw Unfinished($"the servers have evicted {Amounts.Count(evicted, "key")}", "Give them more memory");
+        if (survey.Room.CheckResult(masters, evicted) is { } eviction)
+            throw new DiagnosticException(eviction);
         var expectedKeys = writers.Sum(writer => writer.PersistentKeys) - survey.Files.Sum(file => file.ExpiringHashes);
         var persistentKeys = masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
-        var missing = expectedKeys - persistentKeys;
+        var missing = expectedKeys - persistentKeys - evicted;
         if (missing > 0)
         {
             throw Unfinished(
@@ -232,6 +241,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             summary.Add($"{Amounts.Count(expired)} more had expired");
         if (survey.MisplacedKeys > 0)
             summary.Add($"{Amounts.Count(survey.MisplacedKeys)} more were left out: their shard didn't serve them");
+        summary.AddRange(survey.Room.Summarize(masters, evicted));
         return string.Join("; ", summary.Concat(_libraries.Summary));
 
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");

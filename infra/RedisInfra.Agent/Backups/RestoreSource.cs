@@ -44,13 +44,13 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
                 _loaded = (index, await temporary.LoadAsync(RestoreFiles.PathOf(index)));
             var info = _loaded.Info!;
             if (info.KeyCount < files.All[index].Keys)
-                throw Failure(index, $"it has {info.KeyCount} of {files.All[index].Keys} keys");
+                throw new DiagnosticException(LoadFailure.LacksKeys(files.All[index], info.KeyCount));
             return info;
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            throw new DiagnosticException(
-                TemporaryServerLog.ExplainLoad(files.All[index].Name, RestoreFiles.PathOf(index), exception));
+            throw new DiagnosticException(TemporaryServerLog.ExplainLoad(
+                files.All[index], RestoreFiles.PathOf(index), temporary.Version, exception));
         }
     }
 

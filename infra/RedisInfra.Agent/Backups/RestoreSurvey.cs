@@ -21,6 +21,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>The files, as the temporary server has found them.</summary>
     public List<BackupFile> Files { get; } = [];
 
+    public RestoreRoom Room => new(settings, source.Files.Backup?.Id, Files);
+
     /// <summary>The keys that will be copied.</summary>
     public long Keys { get; private set; }
 
@@ -38,6 +40,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
             {
                 Keys = info.KeyCount,
                 Databases = [.. info.Databases.Where(settings.Restore!.Scope.HasDatabase)],
+                PersistentKeys = info.PersistentKeys,
                 ExpiringHashes = info.ExpiringHashCount,
             });
             if (settings.Restore!.Scope.HasLibraries())
@@ -47,9 +50,13 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
 
         var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(target.Masters[0].Server);
         _faults.AddRange(new RestorePlanner(settings).Check(Files, supportsFieldExpiry));
-        _faults.AddRange(
-            target.Masters.Zip(_memory, (master, memory) => RestorePlanner.CheckRoom(master.Reading, (long)memory))
-                .OfType<Diagnostic>());
+        foreach (var (master, memory) in target.Masters.Zip(_memory))
+        {
+            var keys = Keys * memory / Math.Max(1, _memory.Sum());
+            if (Room.Check(master.Reading, (long)memory, (long)keys) is { } lackOfMemory)
+                _faults.Add(lackOfMemory);
+        }
+
         if (_faults is not [])
             throw new DiagnosticException([.. _faults.Distinct()]);
     }

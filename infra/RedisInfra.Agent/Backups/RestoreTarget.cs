@@ -4,6 +4,7 @@ using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
@@ -13,6 +14,11 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 {
     /// <summary>A server may be busy with a large key, or with its disk.</summary>
     private static readonly TimeSpan s_commandTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>An agent looks at its server once a second.</summary>
+    private static readonly TimeSpan s_headroomTimeout = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly List<RespConnection> _connections = [];
 
@@ -73,6 +79,24 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
                 await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
                     keys => unlinks.AddRange(keys.Select(key => RespCommand.FromWords("UNLINK", key))), default);
                 await server.ExecuteAsync(unlinks, default);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Waits until the agents of the masters have seen the marker, and have given them the
+    /// <see cref="RestoreHeadroom"/>. Most restores don't need the headroom, so a restore goes on without it.
+    /// </summary>
+    public async Task UntilHeadroomAsync()
+    {
+        var declared = settings.Restore!.MaxMemory;
+        var wait = new Wait("the masters to raise maxmemory", s_headroomTimeout, s_pollInterval, TimeProvider.System);
+        foreach (var master in Masters)
+        {
+            while (declared > 0 && (await master.Server.InfoAsync("memory", default)).Number("maxmemory") == declared)
+            {
+                if (!await wait.TryPauseAsync(CancellationToken.None))
+                    return;
             }
         }
     }

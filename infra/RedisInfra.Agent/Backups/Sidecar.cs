@@ -1,4 +1,7 @@
 using System.Net.Sockets;
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
@@ -11,6 +14,30 @@ internal static class Sidecar
     public static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>The options for a Redis server that listens at a Unix socket.</summary>
+    public static RespConnectionOptions OptionsOf(string name, string socket) => new()
+    {
+        Name = name,
+        Connect = async _ => new NetworkStream(await ConnectAsync(socket), ownsSocket: true),
+        ConnectTimeout = StartTimeout,
+        CommandTimeout = Retention.LongestRun,
+    };
+
+    /// <summary>Loads the modules of a server's image, as the agent does for every other server.</summary>
+    public static async Task LoadModulesAsync(KeyServer server)
+    {
+        var processId = (await server.InfoAsync("server", default)).Number("process_id");
+        var modules = await server.ExecuteAsync(RespCommand.Create("MODULE", "LIST"), default);
+        var loaded = modules.Items.SelectMany(module => module.Items).Select(field => field.Text);
+        var paths = JobPod.Processes.ListModules((int)processId).Except(loaded);
+        await server.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
+    }
+
+    /// <summary>Gives a server those of the settings that it accepts.</summary>
+    public static Task TrySetAsync(KeyServer server, IEnumerable<KeyValuePair<string, string>> settings) =>
+        server.SendAsync(
+            [.. settings.Select(setting => RespCommand.Create("CONFIG", "SET", setting.Key, setting.Value))], default);
 
     public static async Task<Socket> ConnectAsync(string socket)
     {

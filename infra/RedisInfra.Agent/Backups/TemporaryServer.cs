@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Copying;
@@ -14,16 +13,19 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
 {
     public KeyServer Keys { get; } = KeyServer.From(connection);
 
+    /// <summary>The server's version. It is read at the start, because the server may not survive a file.</summary>
+    public ServerVersion Version { get; private set; } = null!;
+
     /// <summary>
-    /// Connects, and loads the modules of the server's image, as the agent does for every other server.
+    /// Connects, and gives the server the modules of its image. It also gets the deployment's encodings, so that keys
+    /// take the same memory as they will there.
     /// </summary>
-    public static async Task<TemporaryServer> ConnectAsync()
+    public static async Task<TemporaryServer> ConnectAsync(RestoreRequest request)
     {
         var server = new TemporaryServer(await OpenAsync());
-        var processId = (await server.Keys.InfoAsync("server", default)).Number("process_id");
-        var loaded = (await server.ModulesAsync()).SelectMany(module => module.Items);
-        var paths = JobPod.Processes.ListModules((int)processId).Except(loaded.Select(field => field.Text));
-        await server.Keys.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
+        server.Version = ServerVersion.Parse(ServerVersion.TextOf(await server.Keys.InfoAsync("server", default)));
+        await Sidecar.LoadModulesAsync(server.Keys);
+        await Sidecar.TrySetAsync(server.Keys, request.Encodings());
         return server;
     }
 
@@ -56,13 +58,7 @@ internal sealed class TemporaryServer(RespConnection connection) : IAsyncDisposa
     {
         try
         {
-            return await RespConnection.ConnectAsync(new()
-            {
-                Name = "the temporary server",
-                Connect = async _ => new NetworkStream(await Sidecar.ConnectAsync(PodLayout.Socket), ownsSocket: true),
-                ConnectTimeout = Sidecar.StartTimeout,
-                CommandTimeout = Retention.LongestRun,
-            });
+            return await RespConnection.ConnectAsync(Sidecar.OptionsOf("the temporary server", PodLayout.Socket));
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

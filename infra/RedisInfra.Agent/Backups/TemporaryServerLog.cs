@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
 
@@ -18,14 +19,16 @@ internal static class TemporaryServerLog
     public static void Clear() => File.Delete(LogFile);
 
     /// <summary>The finding for a file that the server has just failed to load.</summary>
-    /// <param name="name">The file's name in messages.</param>
+    /// <param name="file">The file as its manifest describes it.</param>
     /// <param name="path">The file on the scratch volume.</param>
+    /// <param name="server">The server's version.</param>
     /// <param name="failure">The failure of <see cref="TemporaryServer.LoadAsync"/>.</param>
-    public static Diagnostic ExplainLoad(string name, string path, Exception failure)
+    public static Diagnostic ExplainLoad(BackupFile file, string path, ServerVersion server, Exception failure)
     {
         var reply = failure is RedisConnectionException ? null : failure.Message;
-        using var file = File.OpenRead(path);
-        return LoadFailure.Explain(Read(), reply).ToDiagnostic(name, SnapshotHead.Read(file));
+        var explained = LoadFailure.Explain(Read(), reply);
+        using var copy = File.OpenRead(path);
+        return explained.ProofOfDamage(file, server) ?? explained.ToDiagnostic(file.Name, SnapshotHead.Read(copy));
     }
 
     /// <summary>The finding for a server that doesn't start. Its container's own log is empty.</summary>

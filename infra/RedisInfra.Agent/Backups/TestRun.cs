@@ -1,60 +1,104 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Files;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>A test restore: a temporary server loads each file of a backup, one after another.</summary>
-internal static class TestRun
+/// <summary>
+/// A test restore: the checks of a preview, and then a real restore of one file after another into the test server.
+/// </summary>
+internal sealed class TestRun(BackupSettings settings, BackupStore store, StoredBackup backup)
 {
+    /// <summary>The test server has no failovers to wait for. If it restarts, it has lost its user.</summary>
+    private static readonly TimeSpan s_reconnectTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly List<Diagnostic> _findings = [];
+    private readonly List<FunctionLibrary> _libraries = [];
+
+    private IReadOnlyList<BackupFile> Files => backup.Manifest!.Files;
+
+    private RestoreRequest Request => settings.Test!.Request with { Backup = backup.Id };
+
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupSettings settings, BackupStore store, string? id)
     {
         var backup = await store.FindAsync(id);
-        var manifest = backup.Manifest!;
-        List<string> failures = [];
-        foreach (var file in manifest.Files)
+        var findings = await new TestRun(settings, store, backup).FindFaultsAsync();
+        var now = TimeProvider.System.GetUtcNow();
+        if (findings is [])
         {
-            JobPod.Log.Write("load", $"{backup.Id}/{file.Name} should have {Amounts.Count(file.Keys, "key")}");
-            if (await FailureAsync(store, backup, file) is { } failure)
-                failures.Add(failure);
+            var contents = backup.Manifest!.Contents();
+            await store.RecordTestAsync(backup.Id, new(now, HasPassed: true, contents));
+            JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} restores {contents}");
+            return;
         }
 
-        var summary = failures is [] ? manifest.Contents() : string.Join("; ", failures);
-        await store.RecordTestAsync(backup.Id, new(TimeProvider.System.GetUtcNow(), failures is [], summary));
-        if (failures is not [])
-        {
-            throw new DiagnosticException(BackupErrors.TestRestoreFailed.At(
-                settings.Place, $"The test restore of backup {backup.Id} has failed: {summary}."));
-        }
-
-        JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} restores {summary}");
+        var failure = new TestFailure(settings.Place, backup.Id, findings);
+        if (failure.Damage is { } damage)
+            await store.RecordTestAsync(backup.Id, new(now, HasPassed: false, damage));
+        throw new DiagnosticException(failure.Report());
     }
 
-    private static async Task<string?> FailureAsync(BackupStore store, StoredBackup backup, BackupFile file)
+    private async Task<List<Diagnostic>> FindFaultsAsync()
     {
         try
         {
-            var path = await store.DownloadAsync(backup, file.Name, "tested.rdb");
-            await using var downloaded = new FileStream(
-                path, new FileStreamOptions { Options = FileOptions.DeleteOnClose });
-            if (SnapshotFormat.Sha256(downloaded) != file.Sha256)
-                return $"{file.Name} has changed since it was stored";
-            await using var server = await TemporaryServer.ConnectAsync();
-            var keys = (await server.LoadAsync(path)).KeyCount;
-            return keys >= file.Keys ? null : $"{file.Name} has {keys} of {Amounts.Count(file.Keys, "key")}";
+            await using var server = await TemporaryServer.ConnectAsync(Request);
+            var deployment = settings with { Restore = Request };
+            _findings.AddRange(await RestoreRun.CheckAsync(deployment, new(backup, [backup], Files), server));
+            foreach (var file in Files)
+                await TestAsync(file, server);
+            CompareLibraries();
         }
         catch (DiagnosticException failure)
         {
-            return $"{file.Name} can't be read: {failure.Diagnostics[0].Text.TrimEnd('.')}";
+            _findings.AddRange(failure.Diagnostics);
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {
-            return $"{file.Name} doesn't load ({exception.Message}). It needs {file.Server} or newer, "
-                + $"{string.Concat(file.Modules.Select(module => $"module {module}, "))}"
-                + $"and {Amounts.Bytes(file.UsedMemory)} of memory";
+            _findings.Add(BackupErrors.RestoreStopped.At(
+                settings.Deployment, $"The restore has stopped: {exception.Message.TrimEnd('.')}."));
         }
+
+        return _findings;
+    }
+
+    private async Task TestAsync(BackupFile file, TemporaryServer server)
+    {
+        JobPod.Log.Write("test", $"{backup.Id}/{file.Name} should have {Amounts.Count(file.Keys, "key")}");
+        var restore = settings with
+        {
+            Topology = settings.Topology == BackupTopology.Cluster ? BackupTopology.Cluster : BackupTopology.Standalone,
+            Servers = [new(file.Shard, BackupLayout.Loopback, settings.Test!.Port)],
+            Timeout = s_reconnectTimeout,
+            Restore = Request with { Ring = null },
+        };
+        var files = new RestoreFiles(backup, [backup], [file]);
+        await files.DownloadAsync(store);
+        await TestServer.ResetAsync(restore);
+        try
+        {
+            JobPod.Log.Write("test", await RestoreRun.RestoreAsync(restore, files, server));
+            _libraries.AddRange(await TestServer.ReadLibrariesAsync());
+        }
+        catch (DiagnosticException failure) when (failure.Diagnostics.All(TestFailure.IsMisfit))
+        {
+            // Another file may still be damaged.
+            _findings.AddRange(failure.Diagnostics);
+        }
+
+        File.Delete(RestoreFiles.PathOf(0));
+    }
+
+    /// <summary>A restore gives all masters the same functions, but the test server only gets those of one file.
+    /// </summary>
+    private void CompareLibraries()
+    {
+        var conflicts = _libraries.GroupBy(library => library.Name.Text)
+            .Where(versions => versions.DistinctBy(library => library.Code.Text).Count() > 1);
+        _findings.AddRange(conflicts.Select(versions => BackupErrors.LibraryConflict.At(
+            settings.Place, $"The files have different versions of the library {versions.Key}.")));
     }
 }

@@ -43,7 +43,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
     {
         Command list = new("list", "Show the backups in the target.") { _name };
         Command run = new("run", "Take a backup now.") { _name };
-        Command verify = new("verify", "Test a restore: load a backup into a temporary server.") { _name, _backup };
+        Command verify = new("verify", "Restore a backup into a test server.") { _name, _backup };
         Command download = new("download", "Copy a backup to this machine, as RDB files.") { _name, _backup, _to };
         list.SetAction(async (parsed, cancellationToken) =>
         {

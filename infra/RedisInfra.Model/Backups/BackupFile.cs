@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Info;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>The snapshot (RDB) of one shard.</summary>
@@ -39,4 +41,7 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
 
     /// <summary>The hashes with fields that expire.</summary>
     public long ExpiringHashes { get; init; }
+
+    /// <summary>The version of <see cref="Server"/>; 0.0 for a plain file.</summary>
+    public ServerVersion WriterVersion() => ServerVersion.Parse(Server.Replace("redis ", "", StringComparison.Ordinal));
 }

@@ -47,6 +47,15 @@ public static class BackupLayout
     /// <summary>The container of the temporary server.</summary>
     public const string Server = "server";
 
+    /// <summary>The container of the server into which a test restores.</summary>
+    public const string TestServer = "test-server";
+
+    /// <summary>The Unix socket at which the agent sets that server up.</summary>
+    public const string TestSocket = $"{PodLayout.RunFolder}/test-server.sock";
+
+    /// <summary>The only address at which that server listens.</summary>
+    public const string Loopback = "127.0.0.1";
+
     /// <summary>The annotation of a CronJob with <see cref="JobHistory.OverdueAfter"/> in seconds.</summary>
     public const string OverdueAfter = "redisinfra.io/overdue-after";
 
@@ -99,13 +108,24 @@ public static class BackupLayout
     /// <summary>
     /// The arguments of the temporary server. It is a replica of nobody, because a master would drop the keys and
     /// fields that have expired since the backup, and they couldn't be counted. If a client has asked for a load, the
-    /// server only logs a missing module or a corrupt value at the level verbose.
+    /// server only logs a missing module or a corrupt value at the level verbose. It checks the structure of each
+    /// value, because the deployment's servers accept a damaged value, and crash when a client reads it.
     /// </summary>
     public static IReadOnlyList<string> ServerArguments { get; } =
     [
         "--port", "0", "--unixsocket", PodLayout.Socket, "--dir", Scratch, "--dbfilename", Loaded, "--save", "",
         "--enable-debug-command", "yes", "--enable-module-command", "yes", "--replicaof", "127.0.0.1", "1",
-        "--logfile", ServerLog, "--loglevel", "verbose",
+        "--sanitize-dump-payload", "yes", "--logfile", ServerLog, "--loglevel", "verbose",
+    ];
+
+    /// <summary>
+    /// The arguments of the test server. It saves no files, and the agent gives it the deployment's settings.
+    /// </summary>
+    public static IReadOnlyList<string> TestServerArguments(int port, BackupTopology topology) =>
+    [
+        "--bind", Loopback, "--port", $"{port}", "--unixsocket", TestSocket, "--dir", Scratch,
+        "--dbfilename", "test-server.rdb", "--save", "", "--enable-module-command", "yes",
+        "--cluster-enabled", topology == BackupTopology.Cluster ? "yes" : "no",
     ];
 
     /// <summary>The name of the CronJob that tests the backups of the given CronJob.</summary>

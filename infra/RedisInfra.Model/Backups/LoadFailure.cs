@@ -1,6 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups;
 
@@ -36,6 +37,9 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
         ("crashed by signal", LoadFault.Corrupt),
     ];
 
+    /// <summary>Parts of the messages that may as well come from a bug of the server, or from a module.</summary>
+    private static readonly string[] s_doubts = ["Guru Meditation", "ASSERTION FAILED", "crashed by signal", "module"];
+
     /// <param name="log">What the server has logged since the load began.</param>
     /// <param name="reply">The server's error; null if it has closed the connection.</param>
     public static LoadFailure Explain(IReadOnlyList<string> log, string? reply)
@@ -55,6 +59,24 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
     {
         var message = Printable(line.Split(' ', 7)[^1]);
         return message[..Math.Min(message.Length, MaxQuotedLength)];
+    }
+
+    /// <summary>The finding for a file of a backup that loads, but has fewer keys than its server had.</summary>
+    public static Diagnostic LacksKeys(BackupFile file, long keys) => BackupErrors.DataDamaged.At(
+        file.Name, $"The file has {Amounts.Count(keys)} of {Amounts.Count(file.Keys, "key")}.");
+
+    /// <summary>
+    /// The finding for a file of a backup if nothing but damage explains the failure; otherwise null. A server logs the
+    /// same about a type that it doesn't know as about damage, so it must be able to read the files of their writer.
+    /// </summary>
+    public Diagnostic? ProofOfDamage(BackupFile file, ServerVersion server)
+    {
+        if (Fault != LoadFault.Corrupt || Message is null || s_doubts.Any(Message.Contains))
+            return null;
+        if (file.Server == "" || !server.CanRead(file.WriterVersion()))
+            return null;
+        return BackupErrors.DataDamaged.At(
+            file.Name, "The data in the file is corrupt.", $"The server said: {Message.TrimEnd('.')}.");
     }
 
     /// <param name="file">The file's name.</param>

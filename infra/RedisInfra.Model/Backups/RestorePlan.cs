@@ -18,6 +18,9 @@ public sealed record RestorePlan(string Summary, TimeSpan Time, long ServerMemor
     /// </summary>
     public string Run { get; init; } = "";
 
+    /// <summary>The keys that won't fit, and whose loss the user has allowed; null if all keys fit.</summary>
+    public string? Loss { get; init; }
+
     /// <summary>What the user should know first. Each is a sentence.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 }

@@ -88,9 +88,10 @@ public sealed class RestorePlanner(BackupSettings settings)
         return new(
             Summary: $"backup {backup.Id} of {manifest.Deployment}: {manifest.Contents()}",
             Time: EstimateTime(Keys(backup), files.Sum(file => Math.Max(file.Bytes, file.DataMemory))),
-            ServerMemory: ServerReserve + WithHeadroom(files.Max(file => file.UsedMemory)))
+            ServerMemory: ServerMemoryFor(files.Max(file => file.UsedMemory)))
         {
             Id = backup.Id,
+            Loss = new RestoreRoom(settings, backup.Id, files).ExpectedLoss(),
             FileBytes = files.Sum(file => file.Bytes),
             Warnings = warnings,
         };
@@ -135,33 +136,8 @@ public sealed class RestorePlanner(BackupSettings settings)
         }
     }
 
-    /// <summary>Why the keys in these files don't fit into the declared maxmemory; null if they fit.</summary>
-    public Diagnostic? CheckRoom(IReadOnlyList<BackupFile> files)
-    {
-        var needed = files.Sum(file => file.DataMemory);
-        // Only the Job can measure the keys of some shards or databases.
-        if (Request.Scope.IsPartial())
-            return null;
-        return Room > 0 && needed > Room ? TooLittleMemory(settings.Deployment, needed, Room) : null;
-    }
-
-    /// <summary>Why a master can't get its keys; null if it can. A server that evicts would drop them silently.
-    /// </summary>
-    public static Diagnostic? CheckRoom(ServerReading master, long needed)
-    {
-        var info = master.Info;
-        // FLUSHALL doesn't free what scripts have left behind.
-        var held = info.KeyCount == 0 ? info.DataMemory : 0;
-        var room = info.Number("maxmemory") - info.Number("used_memory_startup")
-            - (info.Number("repl_backlog_active") * info.Number("repl_backlog_size"));
-        if (info.Number("maxmemory") == 0 || needed <= room - held)
-            return null;
-        return TooLittleMemory(master.Server.Shard, needed, Math.Max(0, room - held));
-    }
-
-    private static Diagnostic TooLittleMemory(string where, long needed, long room) => BackupErrors.KeysDoNotFit.At(
-        where, $"The keys need {Amounts.Bytes(needed)} of memory, and maxmemory leaves room for {Amounts.Bytes(room)}.",
-        remedy: "Give the servers more memory, or declare more shards.");
+    /// <summary>The bytes of memory that a temporary server needs for the file of a server that used so many.</summary>
+    public static long ServerMemoryFor(long usedMemory) => ServerReserve + WithHeadroom(usedMemory);
 
     /// <summary>
     /// Finds the newest backup with more than twice as many keys; null if there is none. After a FLUSHALL, the latest

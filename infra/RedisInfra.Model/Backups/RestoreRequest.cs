@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Files;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>What should be restored, and how much memory and how many databases the deployment has for it.</summary>
@@ -5,6 +7,8 @@ public sealed record RestoreRequest
 {
     /// <summary>The word for the newest backup.</summary>
     public const string Latest = "latest";
+
+    private static readonly string[] s_encodings = ["listpack", "ziplist", "intset", "list-compress-depth"];
 
     /// <summary>
     /// The id of a backup, or <see cref="Latest"/>; null if <see cref="Files"/> are restored instead.
@@ -45,4 +49,8 @@ public sealed record RestoreRequest
 
     /// <summary>The declared ring of a pool, as in <see cref="BackupManifest.Ring"/>; null for others.</summary>
     public string? Ring { get; init; }
+
+    /// <summary>The directives in <see cref="Config"/> that decide how values are stored in memory.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Encodings() =>
+        ConfigText.Settings(Config).Where(directive => s_encodings.Any(directive.Key.Contains));
 }

@@ -1,9 +1,12 @@
 namespace RedisInfra.Model.Backups;
 
-/// <summary>The result of the latest test restore of a backup. It is stored beside the manifest.</summary>
+/// <summary>
+/// The result of the latest test restore that has found out something about a backup: see <see cref="TestFailure"/>.
+/// It is stored beside the manifest.
+/// </summary>
 /// <param name="Time">When it ended.</param>
-/// <param name="HasPassed">Whether all files were intact, could be loaded, and had their keys.</param>
-/// <param name="Summary">What was loaded, or what is wrong.</param>
+/// <param name="HasPassed">True if all files were restored; false if a file is damaged.</param>
+/// <param name="Summary">What was restored, or what is wrong.</param>
 public sealed record RestoreTest(DateTimeOffset Time, bool HasPassed, string Summary)
 {
     /// <summary>Its name in the folder of its backup.</summary>

@@ -5,6 +5,8 @@ namespace RedisInfra.Model.Backups;
 /// <param name="UserRules">The ACL permissions of the user that restores.</param>
 public sealed record RestoreTestSpec(RestoreRequest Request, string UserRules)
 {
+    public const int DefaultPort = 6379;
+
     /// <summary>The port of the test server on the pod's loopback interface.</summary>
-    public int Port { get; init; } = 6379;
+    public int Port { get; init; } = DefaultPort;
 }

@@ -35,9 +35,10 @@ public static class BackupErrors
 
     public static readonly DiagnosticDescriptor TestRestoreFailed = new(
         "RI7005",
-        Text: "A test restore has failed.",
+        Text: "A test restore has found that a backup is damaged.",
         Cause: "",
-        Remedy: "Don't rely on this backup until a test passes. Take a new backup, and test that.");
+        Remedy: "Don't rely on this backup. Take a new backup, and test it. If that is damaged too, see "
+            + "docs/how-to/backups.md#when-a-test-fails.");
 
     public static readonly DiagnosticDescriptor JobFailed = new(
         "RI7006",
@@ -134,4 +135,26 @@ public static class BackupErrors
             + "in the backup.",
         Cause: "",
         Remedy: "Correct restore.shards or restore.databases. Both are numbered from 0.");
+
+    public static readonly DiagnosticDescriptor DataDamaged = new(
+        "RI7075",
+        Text: "A file of a backup has the right checksum, but a value in it is damaged, or keys are missing.",
+        Cause: "",
+        Remedy: "Choose another backup, or remove the damaged key from a copy of the file: see "
+            + "docs/how-to/backups.md#when-a-test-fails.");
+
+    public static readonly DiagnosticDescriptor BackupDoesNotFit = new(
+        "RI7076",
+        Text: "A test restore has found that a backup can't be restored into the deployment as it is declared now.",
+        Cause: "No damage was found, so nothing was recorded, and the backup is kept like any other.",
+        Remedy: "If the deployment has changed since this backup, take a new backup, and test it. Otherwise declare "
+            + "the memory, the databases and the modules that the keys need, and load the same functions on all "
+            + "masters.");
+
+    public static readonly DiagnosticDescriptor TestUnfinished = new(
+        "RI7077",
+        Text: "A test restore hasn't finished, for a reason that may not lie in the backup.",
+        Cause: "Nothing was recorded, so an earlier result stays.",
+        Remedy: "Correct the cause, and run redisinfra backup verify. If a server has closed the connection, kubectl "
+            + "describe pod shows whether its container ran out of memory.");
 }

@@ -252,6 +252,8 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             ? $"the restore of {record.Plan.Summary} continues"
             : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}";
         await log.InfoAsync(urn, EffectKind.Data, summary);
+        if (record.Plan.Loss is { } loss)
+            await log.WarnAsync(urn, EffectKind.DataLoss, $"the restore loses {loss}");
         foreach (var warning in record.Plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
     }

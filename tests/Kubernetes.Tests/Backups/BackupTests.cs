@@ -45,8 +45,8 @@ public sealed class BackupTests : BackupLab
         await File.WriteAllBytesAsync(file, bytes);
         (await Project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7002", "shard-0.rdb");
         Assert.Empty(Directory.GetFileSystemEntries($"{copies}/damaged"));
-        (await Project.RunAsync("backup", "verify")).Failed("RI7005", "shard-0.rdb can't be read");
-        (await Project.RunAsync("status")).ExitedWith(3, "RI7010 orders-backup-test");
+        (await Project.RunAsync("backup", "verify")).Failed("RI7005", "has changed since it was encrypted");
+        (await Project.RunAsync("status")).ExitedWith(3, "RI7010 orders-backup-test", "is damaged");
         (await Project.RunAsync("destroy", "--yes")).Succeeded();
         Assert.Equal(2, Directory.GetFiles(bucket, "manifest.json", SearchOption.AllDirectories).Length);
     }

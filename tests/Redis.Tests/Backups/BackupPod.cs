@@ -27,12 +27,21 @@ internal sealed class BackupPod : IAsyncDisposable
         foreach (var (name, value) in BackupLayout.Runtime)
             Environment[name] = value;
         _pod.MountAgent();
-        foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch })
+        foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch, "/dev" })
             Directory.CreateDirectory(_pod.PathOf(folder));
         Mount(servers);
     }
 
     public BackupSettings Settings { get; set; }
+
+    /// <summary>The deployment's servers as a test restore knows them.</summary>
+    public RestoreRequest Declared { get; set; } = new() { Databases = 16 };
+
+    /// <summary>More arguments of the test server.</summary>
+    public string[] TestServerArguments { get; set; } = [];
+
+    /// <summary>What the last Job that failed has left for the status of its pod.</summary>
+    public string TerminationMessage => File.ReadAllText(_pod.PathOf("/dev/termination-log"));
 
     /// <summary>The variables of all containers.</summary>
     public Dictionary<string, string> Environment => _pod.Environment;
@@ -145,7 +154,15 @@ internal sealed class BackupPod : IAsyncDisposable
     {
         Kill();
         Array.ForEach([_pod.PathOf("/log"), .. Directory.GetFiles(_pod.PathOf(PodLayout.RunFolder))], File.Delete);
-        Environment[BackupLayout.Settings] = BackupJson.Line(Settings);
+        var isTest = command.StartsWith(BackupLayout.TestCommand, StringComparison.Ordinal);
+        var test = isTest ? new RestoreTestSpec(Declared, SystemUser.Restore.Rules!) { Port = FreePorts.Next() } : null;
+        Environment[BackupLayout.Settings] = BackupJson.Line(Settings with { Test = test });
+        if (test is not null)
+        {
+            var arguments = BackupLayout.TestServerArguments(test.Port, Settings.Topology);
+            Launch(_pod.ServerProgram, [.. arguments, "--logfile", "/dev/null", .. TestServerArguments]);
+        }
+
         var prefix = ObeysPermissions && System.Environment.IsPrivilegedProcess ? WithoutRootAccess : "";
         Launch(prefix + await Rclone.FindAsync(_token), BackupLayout.RcloneArguments);
         if (command.Contains("restore", StringComparison.Ordinal))

@@ -62,9 +62,9 @@ public sealed class StoreTests : IDisposable
     }
 
     [Theory]
-    [InlineData(null, "shard-1.rdb", "has changed since it was stored")]
-    [InlineData("a key\n", "shard-1.rdb.bin", "can't be read: .*failed to authenticate")]
-    public async Task Test_ByteIsFlippedOrFileIsMissing_Fails(string? key, string name, string reason)
+    [InlineData(null, "shard-1.rdb", "wrong checksum")]
+    [InlineData("a key\n", "shard-1.rdb.bin", "changed since it was encrypted")]
+    public async Task Test_RecordsAFlippedByte_ButNotAFailedDownload(string? key, string name, string reason)
     {
         await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
         await using var pod = new BackupPod(servers, Token);
@@ -76,13 +76,15 @@ public sealed class StoreTests : IDisposable
         var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, name), Token);
         Assert.Equal(key is null, Encoding.ASCII.GetString(bytes).Contains("4111-1111"));
 
+        var passed = pod.TestOf(id);
+        File.Delete(pod.PathOf(id, name));
+        await pod.FailsAsync(TestCommand, "RI7002 .*shard-1.rdb.*not found.*RI7077 ");
+        Assert.Equal(passed, pod.TestOf(id));
+
         bytes[^12] ^= 1;
         await File.WriteAllBytesAsync(pod.PathOf(id, name), bytes, Token);
-        await pod.FailsAsync(TestCommand, $"RI7005 .* shard-1.rdb {reason}");
+        await pod.FailsAsync(TestCommand, $"RI7017 .*shard-1.rdb: .*{reason}.*RI7005 ");
         Assert.False(pod.TestOf(id).HasPassed);
-
-        File.Delete(pod.PathOf(id, name));
-        await pod.FailsAsync(TestCommand, "RI7005 .* shard-1.rdb can't be read: .*not found");
     }
 
     [Fact]
@@ -93,9 +95,10 @@ public sealed class StoreTests : IDisposable
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, $"MODULE LOAD {Module}");
         await servers.SendAsync(0, "FT.CREATE books SCHEMA title TEXT");
-        await pod.BackUpAsync();
+        var id = await pod.BackUpAsync();
 
-        await pod.FailsAsync(TestCommand, "RI7005 .* doesn't load .* module ");
+        await pod.FailsAsync(TestCommand, "RI7023 .* needs a module .*RI7077 ");
+        Assert.False(File.Exists(pod.PathOf(id, RestoreTest.FileName)));
         File.CreateSymbolicLink($"{Directory.CreateDirectory(pod.ImageModules).FullName}/search.so", Module);
         await pod.PassesAsync();
     }

@@ -56,28 +56,13 @@ public sealed class RestorePlannerTests
     [Fact]
     public void Check_ReportsAllThatDoesNotFit()
     {
-        BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1, DataMemory = 1001 }];
+        BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1 }];
 
         Assert.Collection(
             Planner().Check(files, false),
             fault => Assert.Matches("^RI7018 .* database 1", $"{fault}"),
             fault => Assert.Matches("^RI7018 .* hash fields", $"{fault}"));
         Assert.Empty(Planner().Check([files[0] with { Databases = [0] }], true));
-        Assert.Equal("RI7018", Planner().CheckRoom(files)?.Code);
-        Assert.Null(Planner().CheckRoom([files[0] with { DataMemory = 1000 }]));
-    }
-
-    [Theory]
-    [InlineData(600, "", null)]
-    [InlineData(601, "", "Give the servers more memory")]
-    [InlineData(900, "db0:keys=1", null)]
-    [InlineData(901, "", "Give the servers more memory")]
-    public void CheckRoom_CountsWhatAnEmptyServerHolds(long needed, string keys, string? fix)
-    {
-        var master = new ServerReading(
-            new("a", "a", 1), $"maxmemory:1000\nused_memory_startup:100\nused_memory:400\n{keys}");
-
-        Assert.Equal(fix, RestorePlanner.CheckRoom(master, needed)?.Remedy[..(fix?.Length ?? 0)]);
     }
 
     private static RestorePlanner Planner(string backup = RestoreRequest.Latest) => new(

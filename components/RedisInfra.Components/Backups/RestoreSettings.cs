@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using Pulumi;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Rollout;
+
+namespace RedisInfra.Components;
+
+/// <summary>Describes the servers of a deployment to a restore, and to the test restore that imitates them.</summary>
+internal static class RestoreSettings
+{
+    private const long Mebibyte = 1 << 20;
+
+    /// <summary>
+    /// Parts of the names of directives that a Job doesn't get. They need files or replicas that its pod lacks, or
+    /// their values may be secret.
+    /// </summary>
+    private static readonly string[] s_leftOut = ["tls-", "min-replicas-", "min-slaves-", "pass", "secret"];
+
+    /// <summary>The request of a restore into these servers, without a backup or files.</summary>
+    public static Output<RestoreRequest> RequestOf(RedisScope scope, BackupSource source)
+    {
+        var server = source.Server;
+        return Output
+            .Tuple(
+                ServerConfig.ValuesOf(scope.Namespace, server), server.Config.ToOutput(),
+                server.MaxMemoryPolicy.ToOutput(), source.Servers)
+            .Apply(values =>
+            {
+                var (config, directives, policy, servers) = values;
+                var hasReplicas = servers.DistinctBy(known => known.Shard).Count() < servers.Length;
+                var backlog = config.AmountOf("repl-backlog-size") ?? MemoryBudget.Backlog(config.Budget.Data);
+                return new RestoreRequest
+                {
+                    MaxMemory = config.Budget.Data,
+                    Backlog = hasReplicas ? backlog : 0,
+                    Policy = policy,
+                    Config = Render(config, directives),
+                    AllowDataLoss = server.AllowDataLoss ?? "",
+                    Databases = RestoreJob.DatabasesOf(source.Topology, config.RestartDirectives),
+                };
+            });
+    }
+
+    /// <summary>The limits of a server, followed by the declared directives, which override them.</summary>
+    public static string Render(ServerConfigValues values, ImmutableDictionary<string, string> directives)
+    {
+        var conf = new RedisConf();
+        conf.Memory(values);
+        conf.AddModulesAndDirectives(directives.RemoveRange(directives.Keys.Where(IsLeftOut)), modules: []);
+        return conf.ToString();
+
+        static bool IsLeftOut(string name) =>
+            s_leftOut.Any(part => name.Contains(part, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <summary>
+    /// The memory of the servers in the pod of a test restore. The temporary server gets what a restore of a full
+    /// shard would plan. The test server has the limit of a master, but requests less, because it saves no files.
+    /// </summary>
+    public static Output<(Quantity TemporaryServer, Quantity TestServerRequest)> TestMemoryOf(
+        RedisScope scope, BackupSource source) => ServerConfig.ValuesOf(scope.Namespace, source.Server).Apply(config =>
+    {
+        var planned = RestorePlanner.ServerMemoryFor(config.Budget.Data);
+        var memory = Quantity.Mebibytes((int)((planned + Mebibyte - 1) / Mebibyte));
+        return (memory, memory.CompareTo(config.Memory) < 0 ? memory : config.Memory);
+    });
+}

@@ -1,0 +1,49 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>
+/// Decides what a failed test restore says about its backup. A recorded failure keeps a backup from being restored as
+/// the latest one, so only bytes that were read and are bad count against a backup.
+/// </summary>
+/// <param name="Place">The folder of the backups.</param>
+/// <param name="BackupId">The tested backup.</param>
+/// <param name="Findings">Why restores of its files have failed.</param>
+public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Diagnostic> Findings)
+{
+    /// <summary>The summary to record as a failed test; null if nothing is known against the backup.</summary>
+    public string? Damage => Findings.FirstOrDefault(IsDamage) is { } damage ? $"{damage.Where}: {damage.Text}" : null;
+
+    /// <summary>Whether a finding is about the deployment's settings, so that other files can still be tested.
+    /// </summary>
+    public static bool IsMisfit(Diagnostic finding) =>
+        finding.Is(BackupErrors.KeysDoNotFit) || finding.Is(BackupErrors.LibraryConflict);
+
+    /// <summary>The findings with which the Job fails. The last one says what follows for the backup.</summary>
+    public IReadOnlyList<Diagnostic> Report() => [.. Findings.Distinct().Select(WithoutAdviceForRestores), Verdict()];
+
+    private static bool IsDamage(Diagnostic finding) =>
+        finding.Is(BackupErrors.FileDamaged) || finding.Is(BackupErrors.DataDamaged);
+
+    /// <summary>A test has no arguments of a restore, and up doesn't continue it.</summary>
+    private static Diagnostic WithoutAdviceForRestores(Diagnostic finding)
+    {
+        var advisesRestore = IsDamage(finding) || IsMisfit(finding) || finding.Is(BackupErrors.RestoreStopped)
+            || finding.Is(BackupErrors.FileDoesNotLoad);
+        return advisesRestore ? finding with { Remedy = "" } : finding;
+    }
+
+    private Diagnostic Verdict()
+    {
+        if (Damage is not null)
+            return BackupErrors.TestRestoreFailed.At(Place, $"Backup {BackupId} is damaged, and has failed its test.");
+        if (Findings.Any(IsMisfit))
+        {
+            return BackupErrors.BackupDoesNotFit.At(
+                Place, $"Backup {BackupId} can't be restored into the deployment as it is declared now.");
+        }
+
+        return BackupErrors.TestUnfinished.At(Place, $"The test restore of backup {BackupId} hasn't finished.");
+    }
+}

@@ -1,0 +1,145 @@
+using System.Text.RegularExpressions;
+using Redis.Tests.Agents;
+using Redis.Tests.Servers;
+using RedisInfra.Components;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A full server can be restored into itself. A smaller server needs consent to evict keys.</summary>
+public sealed class FullCacheTests : IDisposable
+{
+    private const long MaxMemory = 12 << 20;
+    private const string Valkey = "valkey-9.1.0";
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(NewerServers.System, Standalone, 1, 0, "noeviction")]
+    [InlineData(Valkey, BackupTopology.Sentinel, 1, 1, "allkeys-lru")]
+    [InlineData("8.6", Cluster, 3, 0, "volatile-lru")]
+    [InlineData(NewerServers.System, Cluster, 3, 0, "allkeys-lfu")]
+    [InlineData(NewerServers.System, Twemproxy, 1, 0, "allkeys-random")]
+    public async Task FullServers_PassTheTestAndThePreview_AndGetAllKeysBack(
+        string version, BackupTopology topology, int shards, int replicas, string policy)
+    {
+        await using var servers = await BackedUpServers.StartAsync(topology, shards, replicas, Token, version);
+        await using var pod = new BackupPod(servers, Token);
+        var keys = 0L;
+        for (var shard = 0; shard < shards; shard++)
+            keys += await FillAsync(servers, shard, policy);
+        await pod.BackUpAsync();
+        pod.Declared = RequestFor(MaxMemory, policy);
+
+        await pod.PassesAsync();
+        for (var shard = 0; shard < shards; shard++)
+        {
+            await servers.SendAsync(shard, "FLUSHALL SYNC");
+            // These servers have no agents.
+            await servers.SendAsync(
+                shard, $"CONFIG SET maxmemory {RestoreHeadroom.Raise(MaxMemory)} maxmemory-policy {policy}");
+        }
+
+        pod.RestoreInto(servers, pod.Declared);
+        Assert.Null(BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!.Loss);
+        await pod.SucceedsAsync(RestoreCommand);
+
+        var masters = await Task.WhenAll(Enumerable.Range(0, shards).Select(servers.InfoAsync));
+        Assert.Equal(keys, masters.Sum(master => master.KeyCount));
+    }
+
+    [Fact]
+    public async Task SmallerCache_IsRefused_UntilTheLossIsAllowed()
+    {
+        const long Smaller = MaxMemory / 2;
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await FillAsync(servers, 0, "allkeys-lru");
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL SYNC");
+        await servers.SendAsync(
+            0, $"CONFIG SET maxmemory {RestoreHeadroom.Raise(Smaller)} maxmemory-policy allkeys-lru");
+        var request = RequestFor(Smaller, "allkeys-lru");
+        pod.RestoreInto(servers, request);
+
+        await pod.FailsAsync(PlanCommand, "RI7018 .* allowDataLoss");
+        var code = Regex.Match(pod.Log, "change-[0-9a-f]{8}").Value;
+        await pod.FailsAsync(RestoreCommand, $"RI7018 .*{code}");
+        Assert.Equal(0, (await servers.InfoAsync(0)).KeyCount);
+        pod.RestoreInto(servers, request with { AllowDataLoss = code });
+
+        Assert.StartsWith("about ", BackupJson.Read<RestorePlan>(await pod.SucceedsAsync(PlanCommand))!.Loss);
+        Assert.Contains("the servers have evicted", await pod.SucceedsAsync(RestoreCommand));
+    }
+
+    [Fact]
+    public async Task Agent_RaisesMaxMemory_OnlyWhileADeclaredRestoreIsUnfinished()
+    {
+        await using var pod = new LocalPod();
+        var user = UserLines.Format(SystemUser.Restore.Name, SystemUser.Restore.Rules!, "secret");
+        var declared = pod.Values.Budget.Data;
+        pod.Mount(user);
+        await pod.StartAsync(RedisPersistence.None, Token);
+
+        await pod.SendAsync(Token, ServerMarker.Restore.Write("a restore"));
+        await UntilMaxMemoryAsync(RestoreHeadroom.Raise(declared));
+        Assert.Empty((await pod.CallAsync(new AgentCall.FindDrift(), Token)).Drift!);
+        await pod.SendAsync(Token, ServerMarker.Restore.Delete);
+        await UntilMaxMemoryAsync(declared);
+
+        // The restore is given up, while the agent restarts.
+        await pod.SendAsync(Token, ServerMarker.Restore.Write("a restore"));
+        await UntilMaxMemoryAsync(RestoreHeadroom.Raise(declared));
+        pod.Mount();
+        await pod.StartAgentAsync(Token);
+        await UntilMaxMemoryAsync(declared);
+
+        Task UntilMaxMemoryAsync(long bytes) => pod.UntilAsync(
+            async () =>
+            {
+                var replies = await pod.SendAsync(Token, RespCommand.Create("INFO", "memory"));
+                return InfoText.Parse(replies[0].Text).Number("maxmemory") == bytes;
+            },
+            Token);
+    }
+
+    private static RestoreRequest RequestFor(long maxMemory, string policy) => new()
+    {
+        Backup = RestoreRequest.Latest,
+        MaxMemory = maxMemory,
+        Policy = policy,
+        Config = $"repl-backlog-size {MemoryBudget.Backlog(maxMemory)}",
+    };
+
+    /// <summary>Writes until the server is a little above maxmemory, or has evicted keys.</summary>
+    /// <returns>The number of its keys.</returns>
+    private static async Task<long> FillAsync(BackedUpServers servers, int shard, string policy)
+    {
+        await servers.SendAsync(shard, $"CONFIG SET repl-backlog-size {MemoryBudget.Backlog(MaxMemory)}");
+        await servers.SendAsync(shard, $"CONFIG SET maxmemory {MaxMemory} maxmemory-policy {policy}");
+        // In a cluster, the server refuses the keys of other shards.
+        for (var batch = 0; true; batch++)
+        {
+            var replies = await servers.SendAsync(
+                shard,
+                [.. Enumerable.Range(0, 1000).Select(i => RespCommand.Create("SET", $"{batch}:{i}", new('x', 400)))]);
+            var info = await servers.InfoAsync(shard);
+            if (replies.Any(reply => reply.ErrorCode == "OOM") || info.Number("evicted_keys") > 0)
+                break;
+        }
+
+        // The connection of the backup would evict a few more keys between this count and the snapshot.
+        await servers.SendAsync(shard, "CONFIG SET maxmemory-policy noeviction");
+        return (await servers.InfoAsync(shard)).KeyCount;
+    }
+}

@@ -1,0 +1,112 @@
+using Redis.Tests.Servers;
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A test restore fails if a real one would, and only records what it knows about the backup.</summary>
+public sealed class TestRestoreTests : IDisposable
+{
+    private const string Valkey = "valkey-9.1.0";
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [NewerServersTheory(Valkey)]
+    [InlineData(NewerServers.System)]
+    [InlineData("8.6")]
+    [InlineData(Valkey)]
+    public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(string version)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var pod = new BackupPod(servers, Token);
+        foreach (var line in new[] { "CONFIG SET rdbcompression no", "HSET hash field value other thing", "SET a 1" })
+            await servers.SendAsync(0, line);
+        var id = await pod.BackUpAsync();
+        var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), Token);
+        // The length of an entry of the listpack.
+        bytes[bytes.AsSpan().IndexOf("value"u8) - 1] += 0x20;
+        await File.WriteAllBytesAsync($"{pod.Folder}/plain.rdb", [.. bytes[..^8], .. new byte[8]], Token);
+        BitConverter.GetBytes(SnapshotFormat.Checksum(bytes.AsSpan(..^8))).CopyTo(bytes, bytes.Length - 8);
+        await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes, Token);
+        var manifest = pod.ManifestOf(id);
+        var file = manifest.Files[0] with { Sha256 = SnapshotFormat.Sha256(new MemoryStream(bytes)) };
+        await File.WriteAllTextAsync(
+            pod.PathOf(id, BackupManifest.FileName), BackupJson.Write(manifest with { Files = [file] }), Token);
+        await servers.SendAsync(0, "FLUSHALL");
+
+        await pod.FailsAsync(TestCommand, "RI7075 shard-0.rdb: .*RI7005 ");
+        Assert.False(pod.TestOf(id).HasPassed);
+        pod.RestoreInto(servers, new() { Backup = id });
+        await pod.FailsAsync(RestoreCommand, "RI7075 shard-0.rdb: ");
+        pod.RestoreInto(servers, new() { Files = ["plain.rdb"] });
+        await pod.FailsAsync(RestoreCommand, "RI7023 plain.rdb: .* is corrupt");
+
+        Assert.True((await servers.InfoAsync(0)).Contents is { Keys: 0, HasFunctions: false });
+    }
+
+    [Fact]
+    public async Task DeploymentCannotTakeTheBackup_OrTheTestBreaks_FailsAndKeepsTheEarlierResult()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(1, "DEBUG POPULATE 60000");
+        await servers.SendAsync(1, "MOVE key:1 3");
+        var id = await pod.BackUpAsync();
+        await pod.PassesAsync();
+        var (passed, declared) = (pod.TestOf(id), pod.Declared);
+
+        // Both shards together have room, so only the restore into one of them finds it.
+        pod.Declared = declared with { MaxMemory = 5 << 20 };
+        await pod.FailsAsync(TestCommand, "RI7018 shard-1: .* maxmemory .*RI7076 ");
+        Assert.Matches("The keys need .* can't be restored", BackupJson.Read<LogLine>(pod.TerminationMessage)!.Reason);
+        pod.Declared = declared with { Databases = 1 };
+        await pod.FailsAsync(TestCommand, "RI7018 .* database 3.*RI7076 ");
+        pod.Declared = declared;
+        pod.TestServerArguments = ["--rename-command", "RESTORE", ""];
+        await pod.FailsAsync(TestCommand, "RI7025 .*RI7077 ");
+
+        Assert.DoesNotContain("up again", pod.Log);
+        Assert.Equal(passed, pod.TestOf(id));
+    }
+
+    [Fact]
+    public async Task ShardsWithDifferentFunctions_FailLikeTheirRestore()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        foreach (var shard in new[] { 0, 1 })
+        {
+            var code = $"#!lua name=mine\nredis.register_function('which', function() return {shard} end)";
+            await servers.SendAsync(shard, RespCommand.Create("FUNCTION", "LOAD", code));
+        }
+
+        await pod.BackUpAsync();
+
+        await pod.FailsAsync(TestCommand, "RI7022 .* library mine.*RI7076 ");
+    }
+
+    [Fact]
+    public async Task DeclaredEncodings_ApplyToBothServers()
+    {
+        const string Encoding = "hash-max-listpack-entries 1000";
+        const string Fill = "for i = 1, 250 do "
+            + "for field = 1, 800 do redis.call('HSET', i, field, 1) end end";
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, $"CONFIG SET {Encoding}");
+        await servers.SendAsync(0, [RespCommand.Create("EVAL", Fill, "0")]);
+        await pod.BackUpAsync();
+
+        // As hash tables, the keys would take twice as much.
+        pod.Declared = new() { MaxMemory = 5 << 20, Config = $"{Encoding}\nio-threads 2\n" };
+
+        await pod.PassesAsync();
+    }
+}
