@@ -2,6 +2,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;

@@ -2,6 +2,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Redis.Resp.RespCommand;
 

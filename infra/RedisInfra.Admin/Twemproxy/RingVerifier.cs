@@ -3,6 +3,7 @@ using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Twemproxy;
 

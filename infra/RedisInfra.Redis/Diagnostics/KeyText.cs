@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace RedisInfra.Admin.Servers;
+namespace RedisInfra.Redis.Diagnostics;
 
 /// <summary>Formats keys for messages.</summary>
 internal static class KeyText
