@@ -32,6 +32,8 @@ internal static class RestoreSettings
                 return new RestoreRequest
                 {
                     MaxMemory = config.Budget.Data,
+                    MemoryLimit = config.Memory.Bytes,
+                    HasAof = server.Persistence.AppendOnly != AofSync.Off,
                     Backlog = hasReplicas ? backlog : 0,
                     Policy = policy,
                     Config = Render(config, directives),

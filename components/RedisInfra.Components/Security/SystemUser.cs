@@ -71,7 +71,7 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
     public static SystemUser Restore { get; } = new(
         "restore",
         "resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select"
-        + " +info +function +cluster|info +cluster|nodes +bgsave +config|get",
+        + " +info +function +cluster|info +cluster|nodes +bgsave +config|get +get +getbit +client|no-evict",
         null);
 
     public string Name => Prefix + Task;

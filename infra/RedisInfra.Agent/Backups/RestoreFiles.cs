@@ -47,20 +47,18 @@ internal sealed record RestoreFiles(
     /// <summary>The copy of a file on the scratch volume.</summary>
     public static string PathOf(int index) => JobPod.PathOf($"{BackupLayout.Scratch}/restored-{index}.rdb");
 
-    /// <summary>Copies all files to the scratch volume, and verifies their checksums.</summary>
-    public async Task DownloadAsync(BackupStore store)
+    /// <summary>Copies a file to the scratch volume, and verifies its checksum.</summary>
+    public async Task DownloadAsync(BackupStore store, int index)
     {
-        foreach (var (index, file) in All.Index())
-        {
-            JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
-            var path = await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index)));
-            await using var copy = File.OpenRead(path);
-            if (Backup is null && !SnapshotFormat.IsSnapshot(copy))
-                throw new DiagnosticException(Damaged(Backup, file, "it isn't an RDB file, or it is compressed"));
-            var isIntact = Backup is null ? SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) == file.Sha256;
-            if (!isIntact)
-                throw new DiagnosticException(Damaged(Backup, file, "it is incomplete, or has a wrong checksum"));
-        }
+        var file = All[index];
+        JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
+        var path = await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index)));
+        await using var copy = File.OpenRead(path);
+        if (Backup is null && !SnapshotFormat.IsSnapshot(copy))
+            throw new DiagnosticException(Damaged(Backup, file, "it isn't an RDB file, or it is compressed"));
+        var isIntact = Backup is null ? SnapshotFormat.IsIntact(copy) : SnapshotFormat.Sha256(copy) == file.Sha256;
+        if (!isIntact)
+            throw new DiagnosticException(Damaged(Backup, file, "it is incomplete, or has a wrong checksum"));
     }
 
     private static Diagnostic Damaged(StoredBackup? backup, BackupFile file, string why) => BackupErrors.FileDamaged.At(

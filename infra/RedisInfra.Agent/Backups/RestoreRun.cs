@@ -1,5 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -9,8 +10,8 @@ using static RedisInfra.Agent.BackupCommand;
 namespace RedisInfra.Agent;
 
 /// <summary>
-/// A restore. It only adds keys, so after any fault it simply copies all files again. A marker in the masters says
-/// that they were empty when the restore began. See docs/adr/0029-restores.md.
+/// A restore. It only adds keys, so after any fault it simply copies the unfinished files again. A marker in the
+/// masters says that they were empty when the restore began. See docs/adr/0029-restores.md.
 /// </summary>
 internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 {
@@ -72,9 +73,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         try
         {
             var files = await RestoreFiles.FindAsync(settings, store);
-            await files.DownloadAsync(store);
             await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
-            run = new RestoreRun(settings, new RestoreSource(files, server));
+            using var source = new RestoreSource(files, server, store);
+            run = new RestoreRun(settings, source);
             JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
         }
         catch (DiagnosticException failure) when (run is not { _hasWritten: true })
@@ -89,8 +90,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     /// another, each time with the same temporary server and an emptied test server as the only master.
     /// </summary>
     /// <returns>A summary.</returns>
-    public static Task<string> RestoreAsync(BackupSettings settings, RestoreFiles files, TemporaryServer server) =>
-        new RestoreRun(settings, new RestoreSource(files, server)).RepeatAsync();
+    public static async Task<string> RestoreAsync(BackupSettings settings, RestoreFiles files, TemporaryServer server)
+    {
+        using var source = new RestoreSource(files, server, store: null);
+        return await new RestoreRun(settings, source).RepeatAsync();
+    }
 
     private async Task<string> RepeatAsync()
     {
@@ -104,7 +108,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 return await AttemptAsync(target);
             }
             catch (Exception exception)
-                when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
+                when (exception is not DiagnosticException
+                    && (Supervisor.IsExpected(exception) || exception is OperationCanceledException))
             {
                 if (exception.Message != reportedReason)
                     JobPod.Log.Write("wait", exception.Message);
@@ -121,11 +126,15 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     {
         try
         {
-            var survey = await BeginAsync(target);
+            var journal = await ReadJournalAsync(target);
+            var survey = await BeginAsync(target, journal);
             await target.UntilHeadroomAsync();
-            await CopyAsync(target, survey);
+            await new RestoreCopy(Scope, source, target, survey, journal).RunAsync();
             JobPod.Log.Write("keep", "waiting for disks and replicas");
-            var summary = Verify(target, survey, await target.SettleAsync());
+            var masters = await target.SettleAsync();
+            // If keys are missing, the next run must copy all files.
+            var wasEmptied = !await journal.DeleteAsync();
+            var summary = Verify(target, journal.Counts, masters, wasEmptied);
             // An application may have deleted the marker.
             await target.SendAsync(ServerMarker.Restore.Delete);
             return summary;
@@ -138,23 +147,39 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
     }
 
+    private async Task<RestoreJournal> ReadJournalAsync(RestoreTarget target)
+    {
+        var files = source.Files.All;
+        var restore = RestoreProgress.Identify(settings, files, target.Masters.Select(master => master.Reading));
+        var journal = await RestoreJournal.ReadAsync(target, restore, files.Count, master => master.Restore == Marker);
+        var left = journal.FilesLeft.Count;
+        if (left < files.Count)
+            JobPod.Log.Write("continue", $"continuing with {left} of {Amounts.Count(files.Count, "file")}");
+        return journal;
+    }
+
     /// <summary>Runs all checks, and only then writes the libraries of functions and the marker.</summary>
-    private async Task<RestoreSurvey> BeginAsync(RestoreTarget target)
+    private async Task<RestoreSurvey> BeginAsync(RestoreTarget target, RestoreJournal journal)
     {
         if (_survey is null)
-        {
             RefuseKeysOfOthers([.. target.Masters.Select(master => master.Reading)]);
+
+        // A file that seemed finished is left again if a master has lost its keys.
+        if (_survey is null || !journal.FilesLeft.All(_survey.Files.ContainsKey))
+        {
             var survey = new RestoreSurvey(settings, source, target);
-            await survey.RunAsync();
+            await survey.RunAsync(journal.FilesLeft);
             _survey = survey;
         }
 
         // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.
         await target.DeleteUnfinishedAsync();
         await _libraries.LoadAsync(target.Masters.Select(master => master.Server), _survey.Libraries);
+        await journal.PrepareAsync([.. _survey.Files.Values.SelectMany(file => file.Databases).Distinct()]);
         // The marker only lets a later Job continue, so it may fail if an application has a function with its name.
         await target.SendAsync(ServerMarker.Restore.Write(Marker));
         _hasWritten = true;
+        await journal.BeginAsync();
         return _survey;
     }
 
@@ -174,54 +199,19 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     }
 
     /// <summary>
-    /// Copies the keys of all files. The last file comes first, because the survey has left it loaded.
-    /// </summary>
-    private async Task CopyAsync(RestoreTarget target, RestoreSurvey survey)
-    {
-        var copiedKeys = 0L;
-        var reportedPercent = -1L;
-        foreach (var (index, file) in survey.Files.Index().Reverse())
-        {
-            await source.LoadAsync(index);
-            var copier = source.CopierOf(file, target);
-            foreach (var select in file.Databases.Select(database => RespCommand.FromWords("SELECT", database)))
-            {
-                await Task.WhenAll(source.Server.ExecuteAsync(select, default), target.ExecuteAsync(select));
-                await copier.EachPartAsync(
-                    async (part, cancellationToken) =>
-                    {
-                        var isOfAnotherShard = part.Owner == target.Masters.Count;
-                        if (isOfAnotherShard)
-                            return;
-                        await target.Masters[part.Owner].Writer.AddAsync(
-                            source.Server, copier, part, cancellationToken);
-                        copiedKeys += part.Keys.Count;
-                        ReportProgress();
-                    },
-                    default);
-            }
-        }
-
-        void ReportProgress()
-        {
-            var percent = 100 * copiedKeys / Math.Max(1, survey.Keys);
-            if (percent != reportedPercent)
-                JobPod.Log.Write("copy", $"restoring {Amounts.Count(survey.Keys, "key")}: {percent} %");
-            reportedPercent = percent;
-        }
-    }
-
-    /// <summary>
     /// Checks that no key is missing, and returns a summary. Keys that expire can't be counted, and neither can hashes
     /// with fields that expire.
     /// </summary>
-    private string Verify(RestoreTarget target, RestoreSurvey survey, List<ServerReading> masters)
+    private string Verify(
+        RestoreTarget target, IReadOnlyList<KeyCounts> counts, List<ServerReading> masters, bool wasEmptied)
     {
-        var writers = target.Masters.Select(master => master.Writer).ToList();
         var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
-        if (survey.Room.CheckResult(masters, evicted) is { } eviction)
+        if (_survey!.Room.CheckResult(masters, evicted) is { } eviction)
             throw new DiagnosticException(eviction);
-        var expectedKeys = writers.Sum(writer => writer.PersistentKeys) - survey.Files.Sum(file => file.ExpiringHashes);
+        // A server may also have evicted the record of the progress.
+        if (wasEmptied && evicted == 0)
+            throw Unfinished("a database was emptied meanwhile", "Stop clients that delete keys");
+        var expectedKeys = counts.Sum(count => count.Persistent);
         var persistentKeys = masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
         var missing = expectedKeys - persistentKeys - evicted;
         if (missing > 0)
@@ -231,17 +221,18 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
                 "Stop clients that delete keys, and check that no two files have the same key");
         }
 
-        var added = writers.Sum(writer => writer.Added);
-        var existing = writers.Sum(writer => writer.Existing);
-        var expired = survey.Files.Sum(file => file.Keys) - survey.MisplacedKeys - added - existing;
+        var added = counts.Sum(count => count.Added);
+        var existing = counts.Sum(count => count.Existing);
+        var expired = counts.Sum(count => count.Expired);
+        var misplaced = counts.Sum(count => count.Misplaced);
         List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_origin}"];
         if (existing > 0)
             summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
         if (expired > 0)
             summary.Add($"{Amounts.Count(expired)} more had expired");
-        if (survey.MisplacedKeys > 0)
-            summary.Add($"{Amounts.Count(survey.MisplacedKeys)} more were left out: their shard didn't serve them");
-        summary.AddRange(survey.Room.Summarize(masters, evicted));
+        if (misplaced > 0)
+            summary.Add($"{Amounts.Count(misplaced)} more were left out: their shard didn't serve them");
+        summary.AddRange(_survey.Room.Summarize(masters, evicted));
         return string.Join("; ", summary.Concat(_libraries.Summary));
 
         static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");

@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Agent.BackupCommand;
@@ -11,103 +12,107 @@ namespace RedisInfra.Agent;
 /// <summary>Checks before the first write that the servers can read every key, and have memory for all keys.</summary>
 internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource source, RestoreTarget target)
 {
+    /// <summary>The estimated size from which the temporary server is asked how much memory a key takes.</summary>
+    private const long MeasuredBytes = 64 << 10;
+
+    /// <summary>Roughly what a server needs for a key beside its name and its value.</summary>
+    private const int MemoryPerKey = 48;
+
     private readonly double[] _memory = new double[target.Masters.Count];
-    private readonly HashSet<string> _types = [];
+    private readonly long[] _keys = new long[target.Masters.Count];
+    private readonly List<RestoreTrials> _trials =
+        [.. target.Masters.Select((_, i) => new RestoreTrials(settings, target, i))];
+    private readonly Dictionary<(int File, long Offset), SnapshotKey> _largeKeys = [];
     private readonly List<Diagnostic> _faults = [];
 
     /// <summary>The code of each library of functions, by its name.</summary>
     public Dictionary<string, RespValue> Libraries { get; } = [];
 
-    /// <summary>The files, as the temporary server has found them.</summary>
-    public List<BackupFile> Files { get; } = [];
+    /// <summary>The files by their index, as the temporary server has found them.</summary>
+    public Dictionary<int, BackupFile> Files { get; } = [];
 
-    public RestoreRoom Room => new(settings, source.Files.Backup?.Id, Files);
+    public RestoreRoom Room => new(
+        settings, source.Files.Backup?.Id, [.. source.Files.All.Select((file, i) => Files.GetValueOrDefault(i, file))]);
 
-    /// <summary>The keys that will be copied.</summary>
-    public long Keys { get; private set; }
+    /// <summary>The keys that are <see cref="KeyTransfer.Large"/>, with the largest first.</summary>
+    public IEnumerable<(int File, SnapshotKey Key)> LargeKeys => _largeKeys
+        .OrderByDescending(entry => entry.Value.Value.Bytes).Select(entry => (entry.Key.File, entry.Value));
 
-    /// <summary>The keys that are left out, because their shard didn't serve them.</summary>
-    public long MisplacedKeys { get; private set; }
+    public bool IsAmongLargeKeys(int file, SnapshotKey key) => _largeKeys.ContainsKey((file, key.Value.Offset));
 
+    /// <param name="indexes">The files to check.</param>
     /// <exception cref="DiagnosticException">All reasons why the restore can't be done.</exception>
-    public async Task RunAsync()
+    public async Task RunAsync(IReadOnlyList<int> indexes)
     {
-        foreach (var (index, file) in source.Files.All.Index())
+        source.StartDownloads(indexes);
+        foreach (var index in indexes)
         {
             JobPod.Log.Write("check", $"checking file {index + 1} of {source.Files.All.Count}");
             var info = await source.LoadAsync(index);
-            Files.Add(file with
+            Files[index] = source.Files.All[index] with
             {
                 Keys = info.KeyCount,
                 Databases = [.. info.Databases.Where(settings.Restore!.Scope.HasDatabase)],
                 PersistentKeys = info.PersistentKeys,
                 ExpiringHashes = info.ExpiringHashCount,
-            });
+            };
             if (settings.Restore!.Scope.HasLibraries())
                 await ReadLibrariesAsync();
-            await MeasureAsync(file, info);
+            await MeasureAsync(index, info);
         }
 
         var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(target.Masters[0].Server);
-        _faults.AddRange(new RestorePlanner(settings).Check(Files, supportsFieldExpiry));
-        foreach (var (master, memory) in target.Masters.Zip(_memory))
-        {
-            var keys = Keys * memory / Math.Max(1, _memory.Sum());
-            if (Room.Check(master.Reading, (long)memory, (long)keys) is { } lackOfMemory)
-                _faults.Add(lackOfMemory);
-        }
-
+        var lacksOfRoom = target.Masters
+            .Select((master, i) => Room.Check(master.Reading, (long)_memory[i], _keys[i])).ToList();
+        foreach (var (trials, lackOfRoom) in _trials.Zip(lacksOfRoom))
+            _faults.AddRange(await trials.RunAsync(hasRoom: lackOfRoom is null));
+        _faults.AddRange(new RestorePlanner(settings).Check([.. Files.Values], supportsFieldExpiry));
+        _faults.AddRange(lacksOfRoom.OfType<Diagnostic>());
         if (_faults is not [])
             throw new DiagnosticException([.. _faults.Distinct()]);
     }
 
     /// <summary>Divides the file's memory among the masters, in proportion to the sizes of their keys.</summary>
-    private async Task MeasureAsync(BackupFile file, InfoText info)
+    private async Task MeasureAsync(int index, InfoText info)
     {
-        // The last element is for the keys outside of the scope.
+        // The last element is for the keys that are left out.
         var bytes = new long[_memory.Length + 1];
-        var copier = source.CopierOf(file, target, onMisplacedKey: () => MisplacedKeys++);
-        foreach (var database in info.Databases)
+        var filter = new RestoreKeyFilter(settings.Restore!.Scope, source.Files, index, target);
+        await source.EachKeyAsync(index, async key =>
         {
-            await source.Server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
-            await copier.EachPartAsync(
-                (part, cancellationToken) =>
-                {
-                    var isInScope = part.Owner < _memory.Length && settings.Restore!.Scope.HasDatabase(database);
-                    bytes[isInScope ? part.Owner : _memory.Length] += part.Bytes;
-                    if (!isInScope)
-                        return Task.CompletedTask;
-                    Keys += part.Keys.Count;
-                    return CheckTypesAsync(copier, part, cancellationToken);
-                },
-                default);
-        }
+            if (key.Value.Memory > MeasuredBytes)
+                key = key with { Value = key.Value with { Memory = await MemoryOfAsync(index, key) } };
+            var master = filter.MasterOf(key);
+            bytes[master ?? _memory.Length] += MemoryPerKey + key.Name.Length + key.Value.Memory;
+            if (master is not null)
+                await NoteAsync(index, key, master.Value);
+        });
 
         for (var i = 0; i < _memory.Length; i++)
             _memory[i] += (double)info.DataMemory * bytes[i] / Math.Max(1, bytes.Sum());
     }
 
-    /// <summary>Tries one key of each type that can't be rebuilt by commands.</summary>
-    private async Task CheckTypesAsync(KeyCopier copier, KeyPart part, CancellationToken cancellationToken)
+    private async Task<long> MemoryOfAsync(int index, SnapshotKey key)
     {
-        var types = await source.Server.ExecuteAsync(
-            [.. part.Keys.Select(key => RespCommand.FromWords("TYPE", key))], cancellationToken);
-        foreach (var (key, type) in part.Keys.Zip(types.Select(type => type.Text)))
-        {
-            if (KeyRebuilder.Knows(type) || _types.Contains(type))
-                continue;
-            var dumps = await copier.DumpAsync([key], "PEXPIRETIME", cancellationToken);
-            if (dumps.Single() is not { IsGone: false } dumped)
-                continue;
+        var server = await source.SelectAsync(index, key.Database);
+        var usage = RespCommand.FromWords("MEMORY", "USAGE", key.Name, "SAMPLES", 0);
+        var measured = (await server.ExecuteAsync(usage, default)).Integer;
+        // A module doesn't have to report the memory of its keys.
+        return Math.Max(measured, key.Value.Bytes);
+    }
 
-            _types.Add(type);
-            if (!await target.Masters[part.Owner].Writer.CanReadAsync(dumped, cancellationToken))
-            {
-                _faults.Add(BackupErrors.KeysDoNotFit.At(
-                    settings.Deployment, $"The files have keys of type {type}, which the servers can't read.",
-                    remedy: "Restore into servers with the version and the modules of the old ones."));
-            }
-        }
+    private async ValueTask NoteAsync(int index, SnapshotKey key, int master)
+    {
+        _keys[master]++;
+        var writer = target.Masters[master].Writer;
+        var isLarge = writer.TransferOf(key.Value) == KeyTransfer.Large;
+        if (isLarge && source.IsReadDirectly(index))
+            _largeKeys[(index, key.Value.Offset)] = key;
+
+        // A master that has a large key doesn't get it again, and may have no room for a trial.
+        var mayHaveKey = isLarge && target.Masters[master].Reading.Info.Databases.Contains(key.Database);
+        if (!mayHaveKey || !await writer.HasAsync(key, default))
+            _trials[master].Add(key);
     }
 
     private async Task ReadLibrariesAsync()

@@ -28,9 +28,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     /// <summary>Gives the index of a key's master; the count of the masters for a key of another shard.</summary>
     public KeyRouter Route { get; private set; } = null!;
 
-    /// <summary>
-    /// The size in bytes up to which a key is sent whole. The server's client buffer must be able to hold such a key.
-    /// </summary>
+    /// <summary>The size in bytes up to which a server gets a key whole without a noticeable need for memory.</summary>
     public long MaxKeyBytes { get; } = ComputeMaxKeyBytes(settings.Restore!.MaxMemory);
 
     /// <summary>Whether a server knows HPEXPIREAT. Without arguments, that command changes nothing.</summary>
@@ -51,6 +49,9 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
                 BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_commandTimeout });
             _connections.Add(connection);
             var server = KeyServer.From(connection);
+
+            // A large key may exceed maxmemory-clients. This exemption ends with the connection.
+            await server.SendAsync([RespCommand.Create("CLIENT", "NO-EVICT", "ON")], default);
             var functions = await server.ExecuteAsync(RespCommand.Create("FUNCTION", "DUMP"), default);
             Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), MaxKeyBytes)));
         }

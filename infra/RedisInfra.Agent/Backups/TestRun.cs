@@ -76,7 +76,7 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
             Restore = Request with { Ring = null },
         };
         var files = new RestoreFiles(backup, [backup], [file]);
-        await files.DownloadAsync(store);
+        await files.DownloadAsync(store, index: 0);
         await TestServer.ResetAsync(restore);
         try
         {

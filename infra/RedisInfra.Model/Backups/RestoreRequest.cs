@@ -32,6 +32,12 @@ public sealed record RestoreRequest
     /// <summary>The bytes that each shard may use (maxmemory); 0 for no limit.</summary>
     public long MaxMemory { get; init; }
 
+    /// <summary>The memory limit of each server's container in bytes; 0 for no limit.</summary>
+    public long MemoryLimit { get; init; }
+
+    /// <summary>Whether the servers write an AOF.</summary>
+    public bool HasAof { get; init; }
+
     /// <summary>The part of <see cref="MaxMemory"/> that the replication backlog takes; 0 without replicas.</summary>
     public long Backlog { get; init; }
 

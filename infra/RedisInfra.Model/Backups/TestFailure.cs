@@ -18,7 +18,8 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
     /// <summary>Whether a finding is about the deployment's settings, so that other files can still be tested.
     /// </summary>
     public static bool IsMisfit(Diagnostic finding) =>
-        finding.Is(BackupErrors.KeysDoNotFit) || finding.Is(BackupErrors.LibraryConflict);
+        finding.Is(BackupErrors.KeysDoNotFit) || finding.Is(BackupErrors.KeyTooLarge)
+        || finding.Is(BackupErrors.LibraryConflict);
 
     /// <summary>The findings with which the Job fails. The last one says what follows for the backup.</summary>
     public IReadOnlyList<Diagnostic> Report() => [.. Findings.Distinct().Select(WithoutAdviceForRestores), Verdict()];

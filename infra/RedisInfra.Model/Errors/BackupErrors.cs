@@ -136,6 +136,12 @@ public static class BackupErrors
         Cause: "",
         Remedy: "Correct restore.shards or restore.databases. Both are numbered from 0.");
 
+    public static readonly DiagnosticDescriptor KeyTooLarge = new(
+        "RI7070",
+        Text: "A key of a restore is too large for a limit of its server.",
+        Cause: "Arrays, the keys of modules, and single elements of other keys can't be sent in pieces.",
+        Remedy: "Raise the setting that the message names, and run up again. You can lower it after the restore.");
+
     public static readonly DiagnosticDescriptor DataDamaged = new(
         "RI7075",
         Text: "A file of a backup has the right checksum, but a value in it is damaged, or keys are missing.",

@@ -17,7 +17,7 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// <summary>
     /// The reserve of a server that is loading its files. It is smaller, because the server has no clients yet.
     /// </summary>
-    private const long ReserveToLoad = 16 << 20;
+    public const long ReserveToLoad = 16 << 20;
 
     private const long LargestBacklog = 16 << 20;
 

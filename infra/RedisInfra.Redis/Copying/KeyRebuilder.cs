@@ -15,8 +15,9 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
     /// <summary>The first part of the names of keys that aren't whole yet.</summary>
     public const string Unfinished = "redisinfra:unfinished:";
 
+    public const int DefaultMaxElements = 1000;
+
     private const int PieceBytes = 256 * 1024;
-    private const int MaxElements = 1000;
 
     /// <summary>For each type, the commands that give its length, read it, and add to it.</summary>
     private static readonly Dictionary<string, (string Length, string Read, string Add)> s_types = new()
@@ -32,7 +33,10 @@ internal sealed class KeyRebuilder(KeyServer source, KeyServer target, Cancellat
     /// <summary>A temporary name for each slot. Two processes never use the same names.</summary>
     private static readonly Lazy<byte[]?[]> s_names = new(FindNameForEachSlot);
 
-    /// <summary>Whether a type is built into Redis, and doesn't come from a module.</summary>
+    /// <summary>The most elements in a piece.</summary>
+    public long MaxElements { get; init; } = DefaultMaxElements;
+
+    /// <summary>Whether keys of a type can be rebuilt. Arrays and the types of modules can't.</summary>
     public static bool Knows(string type) => s_types.ContainsKey(type);
 
     /// <summary>The name under which a key is built.</summary>

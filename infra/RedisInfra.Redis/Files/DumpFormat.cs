@@ -9,9 +9,12 @@ namespace RedisInfra.Redis.Files;
 /// <param name="Version">Redis 7.0 has 10, 7.2 has 11, 7.4 has 12; Valkey 9 has 80.</param>
 public readonly record struct DumpFormat(int Version)
 {
-    private const int FooterBytes = 10;
+    internal const int FooterBytes = 10;
+    internal const int FirstOfValkey = 80;
+    internal const int LastCommonType = 21;
+
     private const int LastCommon = 11;
-    private const int FirstOfValkey = 80;
+    private const int LastTypeOfRedis70 = 19;
 
     /// <summary>The format of a reply to DUMP or FUNCTION DUMP.</summary>
     public static DumpFormat Parse(ReadOnlySpan<byte> payload) =>
@@ -24,19 +27,27 @@ public readonly record struct DumpFormat(int Version)
     public ReadOnlyMemory<byte>? Convert(ReadOnlyMemory<byte> payload)
     {
         var from = Parse(payload.Span).Version;
+        if (VersionFor(from, payload.Span[0]) is not { } version)
+            return null;
+        if (version == from)
+            return payload;
+
+        var copy = payload.ToArray();
+        BinaryPrimitives.WriteUInt16LittleEndian(copy.AsSpan(^FooterBytes), (ushort)version);
+        BinaryPrimitives.WriteUInt64LittleEndian(copy.AsSpan(^8), SnapshotFormat.Checksum(copy.AsSpan(..^8)));
+        return copy;
+    }
+
+    /// <summary>The version under which this format reads a value; null if this format doesn't have its type.</summary>
+    internal int? VersionFor(int from, byte type)
+    {
         var isSameProduct = (from >= FirstOfValkey) == (Version >= FirstOfValkey);
         var hasSameTypes = from <= LastCommon || isSameProduct;
         if (from <= Version && hasSameTypes)
-            return payload;
+            return from;
 
-        var lastCommonType = Version >= LastCommon ? 21 : 19;
-        if (payload.Span[0] > lastCommonType)
-            return null;
-
-        // The value is written the same way in both formats, so only the footer changes.
-        var copy = payload.ToArray();
-        BinaryPrimitives.WriteUInt16LittleEndian(copy.AsSpan(^FooterBytes), (ushort)Math.Min(Version, LastCommon));
-        BinaryPrimitives.WriteUInt64LittleEndian(copy.AsSpan(^8), SnapshotFormat.Checksum(copy.AsSpan(..^8)));
-        return copy;
+        // A value of a common type is written the same way in both formats, so only the footer changes.
+        var lastKnownType = Version >= LastCommon ? LastCommonType : LastTypeOfRedis70;
+        return type <= lastKnownType ? Math.Min(Version, LastCommon) : null;
     }
 }

@@ -23,6 +23,9 @@ public sealed class RespCommand
     /// <summary>The bytes as they are sent.</summary>
     internal byte[] Encoded { get; }
 
+    /// <summary>What is sent after <see cref="Encoded"/>; null if that is the whole command.</summary>
+    internal (StreamedWord Word, byte[] Encoded)? Rest { get; private init; }
+
     /// <summary>A command of strings.</summary>
     public static RespCommand Create(params ReadOnlySpan<string> words)
     {
@@ -56,6 +59,20 @@ public sealed class RespCommand
         for (var i = 0; i < words.Length; i++)
             arguments[i] = words[i].Bytes;
         return Encode(arguments);
+    }
+
+    /// <summary>A command whose last word but one is streamed. It can't be part of a pipeline.</summary>
+    internal static RespCommand FromWords(ReadOnlySpan<RespWord> first, StreamedWord streamed, RespWord last)
+    {
+        var head = $"*{first.Length + 2}\r\n";
+        return new([.. Ascii(head), .. WithoutCount(FromWords(first)), .. Ascii($"${streamed.Bytes}\r\n")])
+        {
+            Rest = (streamed, WithoutCount(FromWords(last))),
+        };
+
+        static byte[] Ascii(string text) => Encoding.ASCII.GetBytes(text);
+
+        static byte[] WithoutCount(RespCommand words) => words.Encoded[Array.IndexOf(words.Encoded, (byte)'$')..];
     }
 
     private string ReadName()

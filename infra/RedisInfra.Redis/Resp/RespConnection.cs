@@ -108,7 +108,7 @@ public sealed class RespConnection : IRedisConnection
             return [];
         cancellationToken.ThrowIfCancellationRequested();
         var batch = new Batch(commands.Count);
-        var limit = timeout ?? _options.CommandTimeout;
+        var limit = (timeout ?? _options.CommandTimeout) + (commands[0].Rest?.Word.Time ?? TimeSpan.Zero);
         using var deadline = new CancellationTokenSource(limit, _options.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         string Describe() =>
@@ -174,10 +174,16 @@ public sealed class RespConnection : IRedisConnection
             if (commands.Count == 1)
             {
                 await _stream.WriteAsync(commands[0].Encoded, cancellationToken);
+                if (commands[0].Rest is { } rest)
+                {
+                    await rest.Word.SendAsync(_stream, _options.Time, cancellationToken);
+                    await _stream.WriteAsync(rest.Encoded, cancellationToken);
+                }
             }
             else
             {
-                using var buffer = new MemoryStream(Math.Min(WriteBytes, commands.Count * 32));
+                var bytes = commands.Sum(command => (long)command.Encoded.Length);
+                using var buffer = new MemoryStream((int)Math.Min(WriteBytes, bytes));
                 for (var i = 0; i < commands.Count; i++)
                 {
                     buffer.Write(commands[i].Encoded);

@@ -98,12 +98,12 @@ public sealed class RestoreTests : IDisposable
         await pod.FailsAsync(PlanCommand, "RI7018 .* database 3.*RI7018 new/orders: .* maxmemory");
         await pod.FailsAsync(
             RestoreCommand, "RI7018 .* type vectorset.* database .* hash fields .*RI7018 shard-1: .* maxmemory");
-        await desired.SendAsync(1, "SET mine 1");
-        await pod.FailsAsync(RestoreCommand, "RI7030 .* they have 1 key");
         var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"));
         bytes[5000] ^= 1;
         await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes);
         await pod.FailsAsync(RestoreCommand, "RI7017 .* wrong checksum");
+        await desired.SendAsync(1, "SET mine 1");
+        await pod.FailsAsync(RestoreCommand, "RI7030 .* they have 1 key");
 
         Assert.Matches(@"^0 mine string -1 \w+,\[\]$", string.Join(',', await SampleData.DigestAsync(desired)));
     }
@@ -188,7 +188,7 @@ public sealed class RestoreTests : IDisposable
         await using var desired = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
-        await old.SendAsync(0, "DEBUG POPULATE 150000 more");
+        await old.SendAsync(0, "DEBUG POPULATE 400000 more");
         await pod.BackUpAsync();
         pod.RestoreInto(desired, s_inPieces);
         foreach (var share in new[] { 1, 2, 3 })
@@ -213,7 +213,7 @@ public sealed class RestoreTests : IDisposable
 
         Assert.True(agent.ExitCode == 0 && pod.Log.Contains("\"wait\""), pod.Log);
         Assert.Equal(
-            150_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(desired.InfoAsync))).Sum(i => i.KeyCount));
+            400_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(desired.InfoAsync))).Sum(i => i.KeyCount));
         foreach (var (servers, master) in new[] { (old, 0), (desired, heir), (desired, 1), (desired, 2) })
         {
             var more = (await servers.SendAsync(master, "KEYS more:*")).Items;
@@ -228,7 +228,7 @@ public sealed class RestoreTests : IDisposable
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(0, "DEBUG POPULATE 200000");
+        await servers.SendAsync(0, "DEBUG POPULATE 500000");
         await pod.BackUpAsync();
         await servers.SendAsync(0, "FLUSHALL");
         pod.RestoreInto(servers);
@@ -241,6 +241,6 @@ public sealed class RestoreTests : IDisposable
         Assert.Matches("RI7025 .* have evicted", pod.Log);
         await servers.SendAsync(0, "CONFIG SET maxmemory 0");
         await pod.SucceedsAsync(RestoreCommand);
-        Assert.Equal(200000, (await servers.InfoAsync(0)).KeyCount);
+        Assert.Equal(500000, (await servers.InfoAsync(0)).KeyCount);
     }
 }

@@ -1,0 +1,32 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Slots;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Says which master gets a key of one file, and counts the keys in the scope that no master gets.</summary>
+internal sealed class RestoreKeyFilter(RestoreScope scope, RestoreFiles files, int index, RestoreTarget target)
+{
+    private readonly KeyRouter _routeInBackup = KeyRouters.Create(files.All[index], files.Backup?.Manifest!.Ring);
+    private readonly long _now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>The counts of this file for each master.</summary>
+    public IReadOnlyList<KeyCounts> Counts { get; } = [.. target.Masters.Select(_ => new KeyCounts())];
+
+    /// <returns>The index of the master; null if the key is left out.</returns>
+    public int? MasterOf(SnapshotKey key)
+    {
+        var master = target.Route(key.Name.Span);
+        if (master == Counts.Count || !scope.HasDatabase(key.Database))
+            return null;
+
+        if (_routeInBackup(key.Name.Span) < 0)
+            Counts[master].Misplaced++;
+        else if (key.Expiry != SnapshotKey.NoExpiry && key.Expiry <= _now)
+            Counts[master].Expired++;
+        else
+            return master;
+        return null;
+    }
+}

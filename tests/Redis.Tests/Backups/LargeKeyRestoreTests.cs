@@ -1,0 +1,109 @@
+using System.Security.Cryptography;
+using Redis.Tests.Servers;
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>A key that a server can hold is restored, or refused by name before the first write.</summary>
+public sealed class LargeKeyRestoreTests : IDisposable
+{
+    private const int Mebibyte = 1 << 20;
+
+    /// <summary>The limits of a server with 128Mi.</summary>
+    private const string Limits = "CONFIG SET maxmemory 33mb maxmemory-clients 12mb proto-max-bulk-len 33mb";
+
+    private static readonly RestoreRequest s_request = new()
+    {
+        Backup = RestoreRequest.Latest,
+        MaxMemory = 33 * Mebibyte,
+        MemoryLimit = 128 * Mebibyte,
+    };
+
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [NewerServersTheory]
+    [InlineData(Standalone, 1, 0)]
+    [InlineData(BackupTopology.Sentinel, 1, 1)]
+    [InlineData(Cluster, 3, 0)]
+    [InlineData(Twemproxy, 2, 0)]
+    public async Task VectorSetAboveMaxmemoryClients_IsRestored(BackupTopology topology, int shards, int replicas)
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, "8.6");
+        await using var desired = await BackedUpServers.StartAsync(topology, shards, replicas, Token, "8.6");
+        await using var pod = new BackupPod(old, Token);
+        await old.SendAsync(0, "DEBUG POPULATE 100");
+        await old.SendAsync(0, "VADD vectors VALUES 2 1 2 one");
+        await old.SendAsync(0, [.. Enumerable.Range(0, 20).Select(AddVector)]);
+        await old.SendAsync(0, "PEXPIREAT vectors 4000000000000");
+        await pod.BackUpAsync();
+        for (var server = 0; server < desired.Declared.Count; server++)
+            await desired.SendAsync(server, Limits);
+        pod.RestoreInto(desired, s_request);
+
+        Assert.StartsWith("restored 101 keys", await pod.SucceedsAsync(RestoreCommand));
+
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
+        var sizes = await Task.WhenAll(Enumerable.Range(0, desired.Declared.Count).Select(
+            server => desired.SendAsync(server, [RespCommand.Create("VCARD", "vectors")])));
+        Assert.Equal(21 * (1 + replicas), sizes.Sum(replies => replies[0].Integer));
+
+        // Long attributes make the set large with few vectors.
+        static RespCommand AddVector(int number) => RespCommand.Create(
+            "VADD", "vectors", "VALUES", "2", "3", "4", $"v{number}", "SETATTR",
+            $"\"{Convert.ToBase64String(Random(700_000))}\"");
+    }
+
+    [Fact]
+    public async Task KeysAboveEachLimit_AreRefusedByName_AndTheAdviceWorks()
+    {
+        await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, hasTls: true);
+        await using var pod = new BackupPod(old, Token);
+        await old.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(15 * Mebibyte)));
+        await old.SendAsync(0, RespCommand.OfBinary(["SET", "film"], Random(8 * Mebibyte)));
+        await old.SendAsync(0, "MOVE album 3");
+        await pod.BackUpAsync();
+        await desired.SendAsync(0, Limits);
+        await desired.SendAsync(0, "CONFIG SET proto-max-bulk-len 4mb client-query-buffer-limit 4mb");
+
+        pod.RestoreInto(desired, s_request with { MemoryLimit = 40 * Mebibyte });
+        await pod.FailsAsync(
+            RestoreCommand,
+            "RI7070 .* key album .*resources.memory.*RI7070 .* album .*proto-max-bulk-len to at least 17mb");
+        await desired.SendAsync(0, "CONFIG SET proto-max-bulk-len 17mb");
+        pod.RestoreInto(desired, s_request);
+        await pod.FailsAsync(RestoreCommand, "RI7070 .* album .*client-query-buffer-limit to at least 17mb");
+        Assert.Equal(["[]"], await SampleData.DigestAsync(desired));
+        await desired.SendAsync(0, "CONFIG SET client-query-buffer-limit 17mb");
+        await pod.SucceedsAsync(RestoreCommand);
+
+        await desired.SendAsync(0, "CONFIG SET maxmemory 0 maxmemory-clients 0");
+        Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired));
+    }
+
+    [Fact]
+    public async Task ValueLargerThanTheAgentsHeap_IsRestored()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, RespCommand.OfBinary(["RPUSH", "list"], Random(80 * Mebibyte)));
+        var digest = (await servers.SendAsync(0, "DEBUG DIGEST")).Text;
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL");
+        pod.RestoreInto(servers);
+        pod.Environment["DOTNET_GCHeapHardLimit"] = $"{64 * Mebibyte:x}";
+
+        await pod.SucceedsAsync(RestoreCommand);
+
+        Assert.Equal(digest, (await servers.SendAsync(0, "DEBUG DIGEST")).Text);
+    }
+
+    private static byte[] Random(int bytes) => RandomNumberGenerator.GetBytes(bytes);
+}
