@@ -9,7 +9,7 @@ using RedisInfra.Tests;
 
 namespace RedisInfra.Bench.Backups;
 
-/// <summary>Backs up 3 shards with replicas to S3 and restores them into 5, with our Jobs and with redis-cli.</summary>
+/// <summary>Backs up 3 shards with replicas to S3, and restores them into 3 and into 5, beside redis-cli.</summary>
 internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, CancellationToken token)
 {
     private const int Few = 3, Many = 5;
@@ -44,10 +44,9 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
         }
 
         var backup = backups.Select(one => one.Ours).Order().ElementAt(Backups / 2);
-        var restore = await FillAsync(nodes, data, servers => job.RunAsync(
-            BackupLayout.RestoreCommand,
-            SettingsOf(servers) with { Restore = new() { Backup = RestoreRequest.Latest } }, token));
-        var (load, import) = await FillAsync(nodes, data, servers => ImportAsync(nodes, files, servers));
+        var sameShape = await FillAsync(nodes, data, Few, RestoreAsync);
+        var restore = await FillAsync(nodes, data, Many, RestoreAsync);
+        var (load, import) = await FillAsync(nodes, data, Many, servers => ImportAsync(nodes, files, servers));
         return new()
         {
             Backup = backup.Time.TotalSeconds,
@@ -55,12 +54,17 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
             LongestWait = await LongestWaitAsync(
                 nodes, old, job.RunAsync(BackupLayout.RunCommand, SettingsOf(old), token)),
             Restore = restore.Time.TotalSeconds,
+            SameShapeRestore = sameShape.Time.TotalSeconds,
             Import = import,
             Load = load,
             BackupAgent = backup.Agent / Mebibyte,
             RestoreAgent = restore.Agent / Mebibyte,
             Rclone = Math.Max(backup.Rclone, restore.Rclone) / Mebibyte,
         };
+
+        Task<(TimeSpan Time, long Agent, long Rclone)> RestoreAsync(LoopbackServers servers) => job.RunAsync(
+            BackupLayout.RestoreCommand,
+            SettingsOf(servers) with { Restore = new() { Backup = RestoreRequest.Latest } }, token);
     }
 
     private static BackupSettings SettingsOf(LoopbackServers servers) => new(
@@ -112,9 +116,9 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
     }
 
     /// <summary>Lets something fill a new cluster, which must then have all keys.</summary>
-    private async Task<T> FillAsync<T>(INodes nodes, KeyLoader data, Func<LoopbackServers, Task<T>> fill)
+    private async Task<T> FillAsync<T>(INodes nodes, KeyLoader data, int shards, Func<LoopbackServers, Task<T>> fill)
     {
-        await using var servers = await ClusterAsync(nodes, Many, replicas: 0);
+        await using var servers = await ClusterAsync(nodes, shards, replicas: 0);
         var result = await fill(servers);
         var counts = await Task.WhenAll(servers.Members.Select(master => ExecuteAsync(nodes, master, "DBSIZE")));
         return counts.Sum(count => count.Integer) == keys && await data.CountWrongAsync(OwnersOf(servers), token) == 0

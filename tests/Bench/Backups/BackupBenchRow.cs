@@ -12,8 +12,11 @@ public sealed record BackupBenchRow
     /// <summary>The longest wait of a writer during another backup.</summary>
     public double LongestWait { get; init; }
 
-    /// <summary>The Job that restores, with its download.</summary>
+    /// <summary>The Job that restores into more shards, with its download.</summary>
     public double Restore { get; init; }
+
+    /// <summary>The same Job with as many shards as the backup has.</summary>
+    public double SameShapeRestore { get; init; }
 
     /// <summary><c>redis-cli --cluster import</c> of all files at once, from servers that have loaded them.</summary>
     public double Import { get; init; }

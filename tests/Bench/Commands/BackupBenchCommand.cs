@@ -16,11 +16,13 @@ internal static class BackupBenchCommand
         ("redis-cli --rdb and upload, s", row => row.RdbAndUpload),
         ("  ratio (goal: at most 1.5)", row => row.Backup / row.RdbAndUpload),
         ("longest wait of a writer, s (goal: at most 1)", row => row.LongestWait),
+        ("restore into 3 shards, s", row => row.SameShapeRestore),
         ("restore into 5 shards, s", row => row.Restore),
         ("redis-cli --cluster import, s", row => row.Import),
         ("  ratio (goal: at most 1)", row => row.Restore / row.Import),
         ("loading the files directly, s", row => row.Load),
-        ("  ratio", row => row.Restore / row.Load),
+        ("  ratio for 3 shards (goal: at most 8)", row => row.SameShapeRestore / row.Load),
+        ("  ratio for 5 shards (goal: at most 8)", row => row.Restore / row.Load),
         ("agent in a backup, MiB", row => row.BackupAgent),
         ("agent in a restore, MiB", row => row.RestoreAgent),
         ("rclone, MiB", row => row.Rclone),
@@ -32,7 +34,7 @@ internal static class BackupBenchCommand
         var bytes = NumberOption.Create("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
         var rounds = NumberOption.Create("--rounds", "How often. Default: 3.", 1, 100);
         var shared = new ServerBenchOptions("The servers");
-        var command = new Command("backup", "A backup of 3 shards and its restore into 5, beside redis-cli.")
+        var command = new Command("backup", "A backup of 3 shards and its restore into 3 and 5, beside redis-cli.")
         {
             keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Json,
         };
