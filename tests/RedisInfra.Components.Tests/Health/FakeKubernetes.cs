@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Provider.Shared;
 
@@ -118,7 +119,7 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
     public Task TryAsync(JsonObject value, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task WaitAsync(
-        JsonObject value, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken) =>
+        JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
     public Task<string> RunAsync(
