@@ -13,6 +13,7 @@ namespace RedisInfra.Components;
 internal sealed class BackupJobs
 {
     private const int DigestLength = 8;
+    private const int ServersOfTest = 2;
 
     private readonly RedisScope _scope;
     private readonly RedisBackupArgs _args;
@@ -59,12 +60,25 @@ internal sealed class BackupJobs
             var testName = BackupLayout.TestOf(name);
             var settings = Output.Tuple(SettingsOf(source), check.RequiredKey, check.ClusterIdentity).Apply(
                 values => values.Item1 with { RequiredKey = values.Item2, ClusterIdentity = values.Item3 ?? "" });
-            DeclareCronJob(name, _args.Schedule, _pod.JobOf(source, BackupLayout.RunCommand, settings), servers);
+            DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers);
             var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
                 .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });
-            DeclareCronJob(testName, _args.TestSchedule, _pod.JobOf(source, BackupLayout.TestCommand, test), servers);
+            DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand, test), servers);
         }
     }
+
+    private JobSpecArgs JobOf(BackupSource source, string command, Output<BackupSettings> settings) =>
+        _pod.JobOf(source, command, WithSize(settings, source, command));
+
+    /// <summary>Adds the deadline and the disk space that a command needs if all servers are full.</summary>
+    private Output<BackupSettings> WithSize(Output<BackupSettings> settings, BackupSource source, string command) =>
+        Output.Tuple(settings, _pod.Limits, source.Server.Resources.Memory.ToOutput()).Apply(values =>
+        {
+            var (known, limits, serverMemory) = values;
+            var memory = serverMemory.Bytes * known.CountShards();
+            var size = command == BackupLayout.TestCommand ? limits.ForTest(memory) : limits.ForBackup(memory);
+            return known with { Size = size };
+        });
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {
@@ -85,18 +99,25 @@ internal sealed class BackupJobs
         // This update creates the PVC of an NFS export, so a preview must not report that PVC as missing.
         var needs = Output.All(_args.To is RedisBackupTarget.Nfs ? _pod.Secrets : _pod.Needs);
         var identity = Inputs.Text(_args.ServiceAccountAnnotations).Apply(text => Naming.Digest(text, DigestLength));
-        var spec = Output.Tuple(SettingsOf(source), needs, identity)
+        var settings = WithSize(SettingsOf(source), source, BackupLayout.RunCommand);
+        var testMemory = Output.Unsecret(RestoreSettings.TestMemoryOf(_scope, source)
+            .Apply(memory => memory.TemporaryServer.Bytes + memory.TestServerRequest.Bytes));
+        var testMillicores = source.Server.Resources.Cpu.Apply(cpu => (long)(ServersOfTest * cpu.Value * 1000));
+        var spec = Output.Tuple(settings, needs, identity, _pod.Limits, testMemory, testMillicores)
             .Apply(values => new BackupCheckSpec(NameOf(source), values.Item1, source.Pods)
             {
                 Needs = values.Item2,
                 Identity = values.Item3,
                 KeyFingerprint = _args.KeyFingerprint,
+                Limits = values.Item4,
+                TestMemory = values.Item5,
+                TestMillicores = values.Item6,
                 BeforeChanges = _args.BeforeChanges,
             });
         var args = new BackupCheck.Args(spec)
         {
             Kubernetes = _scope.Kubernetes,
-            Job = _pod.JobOf(source, BackupLayout.RunCommand, SettingsOf(source)),
+            Job = _pod.JobOf(source, BackupLayout.RunCommand, settings),
         };
         return new($"{NameOf(source)}-check", args, _scope.ChildAfterAll());
     }

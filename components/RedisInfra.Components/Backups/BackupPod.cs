@@ -12,7 +12,7 @@ internal sealed class BackupPod
 {
     private const string RestoreVolume = "restore";
     private const string RunVolume = "run";
-    private const string ScratchVolume = "scratch";
+    private const string ScratchVolume = BackupLayout.ScratchVolume;
     private const string TargetVolume = "target";
     private const string CaVolume = "target-ca";
     private const int GraceSeconds = 5;
@@ -55,6 +55,10 @@ internal sealed class BackupPod
         ? Remote.Needs.Append(secret.Apply(name => new JobNeed("Secret", name, BackupKey.Entry)))
         : Remote.Needs;
 
+    /// <summary>The declared limits of the Jobs.</summary>
+    public Output<JobLimits> Limits => Output.Tuple(BytesOf(_args.ScratchSize), BytesOf(_args.ScratchLimit)).Apply(
+        bytes => new JobLimits { Timeout = _args.Timeout, ScratchSize = bytes.Item1, ScratchLimit = bytes.Item2 });
+
     private RcloneRemote Remote { get; }
 
     /// <summary>The settings that all commands have, for a folder of the backup storage.</summary>
@@ -71,6 +75,7 @@ internal sealed class BackupPod
                 {
                     Place = location,
                     IsEncrypted = _args.EncryptionSecret is not null,
+                    Size = JobLimits.WithoutSnapshots,
                 };
             });
     }
@@ -78,9 +83,10 @@ internal sealed class BackupPod
     public JobSpecArgs JobOf(
         BackupSource source, string command, Output<BackupSettings> settings, HostAliasArgs? alias = null)
     {
+        var size = settings.Apply(known => known.Size!);
         var pod = PodBuilder.Spec(Name, GraceSeconds, _scope.Args);
         pod.RestartPolicy = "Never";
-        pod.Volumes = Volumes(command);
+        pod.Volumes = Volumes(command, size);
         if (command == BackupLayout.RunCommand)
             pod.Volumes.Add(RestoreRecord(source));
         pod.InitContainers.Add(Rclone());
@@ -99,7 +105,7 @@ internal sealed class BackupPod
 
         return new JobSpecArgs
         {
-            ActiveDeadlineSeconds = (int)_args.Timeout.TotalSeconds,
+            ActiveDeadlineSeconds = size.Apply(known => (int)known.Deadline.TotalSeconds),
             // This retry is for a pod that is evicted. The agent retries all other failures by itself.
             BackoffLimit = 1,
             Template = PodBuilder.Template(_scope.Args.Pod, new(Labels.Concat(Remote.Labels)), [], pod),
@@ -113,6 +119,22 @@ internal sealed class BackupPod
         BackupLayout.RestoreCommand => SystemUser.Restore,
         _ => null,
     };
+
+    private static Output<long?> BytesOf(Input<Quantity>? amount) =>
+        amount?.Apply(long? (known) => known.Bytes) ?? Output.Create<long?>(default(long?));
+
+    private static Input<Quantity> QuantityOf(Output<long> bytes) => bytes.Apply(known => Quantity.Parse($"{known}"));
+
+    /// <summary>
+    /// Adds the disk space. The kubelet compares the sum of the limits of all containers with all that the pod has
+    /// written, so one container declares it for the whole pod.
+    /// </summary>
+    private static ResourceRequirementsArgs WithDisk(ResourceRequirementsArgs resources, Output<JobSize> size)
+    {
+        resources.Requests.Add(JobSize.DiskResource, Inputs.Text(QuantityOf(size.Apply(known => known.DiskRequest)))!);
+        resources.Limits.Add(JobSize.DiskResource, Inputs.Text(QuantityOf(size.Apply(known => known.DiskLimit)))!);
+        return resources;
+    }
 
     private static InputList<VolumeMountArgs> Mounts() =>
     [
@@ -166,6 +188,7 @@ internal sealed class BackupPod
             Variables = BackupLayout.Runtime,
         };
         var agent = pod.Container(PodLayout.Agent, mounts, command);
+        agent.Resources = WithDisk(ContainerBuilder.Resources(_args.Resources), settings.Apply(known => known.Size!));
         agent.Env.Add(new EnvVarArgs { Name = BackupLayout.Settings, Value = settings.Apply(BackupJson.Line) });
         return agent;
     }
@@ -231,9 +254,9 @@ internal sealed class BackupPod
             SecurityContext = ContainerBuilder.Restricted(),
         };
 
-    private InputList<VolumeArgs> Volumes(string command)
+    private InputList<VolumeArgs> Volumes(string command, Output<JobSize> size)
     {
-        InputList<VolumeArgs> volumes = [PodBuilder.RunVolume(), AgentFiles.Volume(_scope), Scratch(command)];
+        InputList<VolumeArgs> volumes = [PodBuilder.RunVolume(), AgentFiles.Volume(_scope), Scratch(command, size)];
         if (UserOf(command) is { } user)
             volumes.Add(_scope.Credentials.VolumeForJob(user));
         if (Remote.PvcName is { } pvc)
@@ -268,11 +291,14 @@ internal sealed class BackupPod
         },
     };
 
-    private VolumeArgs Scratch(string command)
+    private VolumeArgs Scratch(string command, Output<JobSize> size)
     {
         // The plan command downloads no snapshots.
         if (_args.ScratchSize is null || command == BackupLayout.PlanCommand)
-            return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral());
+        {
+            var limit = QuantityOf(size.Apply(known => known.DiskLimit));
+            return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral { SizeLimit = limit });
+        }
 
         var pvc = new PersistentVolumeClaimTemplateArgs
         {

@@ -15,6 +15,7 @@ internal static partial class BackupRules
 
     private const int MaxCronJobNameLength = 52;
     private const int MinMebibytes = 128;
+    private const int MinScratchMebibytes = 512;
 
     /// <param name="args">The arguments; null if no backups are declared.</param>
     /// <param name="name">The name of the component.</param>
@@ -124,9 +125,22 @@ internal static partial class BackupRules
     {
         ValueRules.Image($"{field}.Image", args.Image, violations);
         ValueRules.Memory($"{field}.Resources.Memory", "rclone", MinMebibytes, args.Resources.Memory, violations);
-        violations.RequireRange(
-            $"{field}.Timeout", args.Timeout, TimeSpan.FromMinutes(1), Retention.LongestRun / 2,
-            "A Job needs time to start, and a Job that takes a day counts as abandoned.");
+        if (args.Timeout is { } timeout)
+        {
+            var longest = args is RedisRestoreArgs ? JobLimits.LongestRestore : JobLimits.LongestBackup;
+            violations.RequireRange(
+                $"{field}.Timeout", timeout, TimeSpan.FromMinutes(1), longest,
+                "A Job needs time to start, and a backup that takes a day counts as abandoned.");
+        }
+
+        ValueRules.Memory($"{field}.ScratchLimit", "a Job", MinScratchMebibytes, args.ScratchLimit, violations);
+        if (args is { ScratchSize: not null, ScratchLimit: not null })
+        {
+            violations.AddConflict(
+                $"{field}.ScratchLimit", $"`{field}.ScratchSize` is set",
+                "A Job with a PVC keeps no snapshots on the disk of its node.");
+        }
+
         if (args is { ScratchSize: null, ScratchStorageClass: not null })
         {
             violations.AddConflict(

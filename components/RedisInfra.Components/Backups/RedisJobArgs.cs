@@ -23,9 +23,9 @@ public abstract class RedisJobArgs : ResourceArgs
     public InputMap<string> ServiceAccountAnnotations { get; set; } = new();
 
     /// <summary>The time after which a Job is stopped and counts as failed.</summary>
-    /// <value>1 min to 12 h; 2 h unless set.</value>
+    /// <value>1 min to 12 h, or to 7 days for a restore; 2 h, and more for large data, unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public TimeSpan Timeout { get; set; } = TimeSpan.FromHours(2);
+    public TimeSpan? Timeout { get; set; }
 
     /// <summary>The size of a PVC for each Job. It must hold the snapshots of all shards.</summary>
     /// <value>Bytes; none unless set: Jobs use the disk of their node.</value>
@@ -36,6 +36,15 @@ public abstract class RedisJobArgs : ResourceArgs
     /// <value>The Kubernetes cluster's default class unless set.</value>
     [OnChange(ChangeKind.Live)]
     public Input<string>? ScratchStorageClass { get; set; }
+
+    /// <summary>
+    /// How much of its node's disk a Job without a PVC may use: its limit of ephemeral storage. 256Mi of that are for
+    /// logs and manifests.
+    /// </summary>
+    /// <value>Bytes, at least 512Mi; enough for the memory of all masters, or for the files of a restore, unless set.
+    /// </value>
+    [OnChange(ChangeKind.Live)]
+    public Input<Quantity>? ScratchLimit { get; set; }
 
     /// <summary>The image of rclone, which moves the files.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.Rclone"/> unless set.</value>

@@ -41,7 +41,13 @@ internal sealed class RestoreJob
 
     public Resource Check { get; }
 
-    private Output<RestoreSpec> Spec => _settings.Apply(settings => new RestoreSpec(_pod.Name, settings, _source.Pods));
+    private Output<RestoreSpec> Spec => Output
+        .Tuple(_settings, _pod.Limits, Inputs.OrNull(Inputs.Text(_args.ServerMemory)?.ToOutput()))
+        .Apply(values => new RestoreSpec(_pod.Name, values.Item1, _source.Pods)
+        {
+            Limits = values.Item2,
+            ServerMemory = values.Item3,
+        });
 
     /// <summary>Declares the check of a component without pools. All later children wait for it.</summary>
     /// <returns>The restore; null if none is declared.</returns>
@@ -75,11 +81,9 @@ internal sealed class RestoreJob
     /// </param>
     public Resource DeclareImport(Resource servers, HostAliasArgs? alias = null)
     {
-        // The check doesn't need the temporary server, so a preview can check while its settings are unknown.
+        // The check doesn't need the image of the temporary server, so a preview can check while it is unknown.
         var image = Inputs.OrNull(_args.ServerImage?.ToOutput());
-        var memory = Inputs.OrNull(Inputs.Text(_args.ServerMemory)?.ToOutput());
-        var spec = Output.Tuple(Spec, image, memory)
-            .Apply(values => values.Item1 with { ServerImage = values.Item2, ServerMemory = values.Item3 });
+        var spec = Output.Tuple(Spec, image).Apply(values => values.Item1 with { ServerImage = values.Item2 });
         var args = CreateArgs(spec, BackupLayout.RestoreCommand, alias);
         return new DataImport(_pod.Name, args, _scope.Child(Check, servers));
     }

@@ -89,6 +89,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
         await rclone.CallAsync($"delete {name}", "operations/deletefile", new { fs = root, remote = name });
     }
 
+    /// <summary>Refuses downloads of so many bytes if the scratch volume has no room for them.</summary>
+    public void RequireRoom(long bytes) => new ScratchSpace(settings).Take(bytes);
+
     /// <summary>Copies a file to the scratch volume.</summary>
     /// <param name="backup">The file's backup; null for a plain file in the folder of the backup storage.</param>
     /// <param name="file">The file's name in the backup storage.</param>

@@ -51,6 +51,7 @@ internal sealed record RestoreFiles(
     public async Task DownloadAsync(BackupStore store, int index)
     {
         var file = All[index];
+        store.RequireRoom(file.Bytes);
         JobPod.Log.Write("download", $"downloading file {index + 1} of {All.Count}, {Amounts.Bytes(file.Bytes)}");
         var path = await store.DownloadAsync(Backup, file.Name, Path.GetFileName(PathOf(index)));
         await using var copy = File.OpenRead(path);

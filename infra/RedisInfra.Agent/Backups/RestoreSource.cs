@@ -53,7 +53,9 @@ internal sealed class RestoreSource(RestoreFiles files, TemporaryServer temporar
         if (store is null)
             return;
 
-        foreach (var index in indexes.Except(_downloads.Keys).ToList())
+        var pending = indexes.Except(_downloads.Keys).ToList();
+        store.RequireRoom(pending.Sum(index => files.All[index].Bytes));
+        foreach (var index in pending)
             _downloads[index] = _lastDownload = DownloadAfterAsync(_lastDownload, index);
 
         async Task DownloadAfterAsync(Task earlier, int index)

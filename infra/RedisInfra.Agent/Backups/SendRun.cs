@@ -20,11 +20,12 @@ internal static class SendRun
     public static async Task RunAsync(BackupStore store, string digest, string? id)
     {
         var backup = await store.FindAsync(id);
+        store.RequireRoom(backup.Manifest!.Files.Max(file => file.Bytes));
         try
         {
             await using var tunnel = await AcceptAsync(digest);
             await tunnel.WriteAsync(Encoding.UTF8.GetBytes($"{BackupJson.Line(backup)}\n"));
-            foreach (var file in backup.Manifest!.Files)
+            foreach (var file in backup.Manifest.Files)
                 await SendAsync(store, backup, file, tunnel);
             // The pod must not end while bytes are still in the tunnel.
             await tunnel.ReadExactlyAsync(new byte[1]);

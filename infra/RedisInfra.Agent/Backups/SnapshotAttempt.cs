@@ -52,6 +52,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
     /// <exception cref="IOException">A server fails, or the snapshots wouldn't be from one moment.</exception>
     public async Task<BackupManifest> TakeAsync(IReadOnlyList<SnapshotShard> planned, TimeSpan pause, string folder)
     {
+        var space = new ScratchSpace(settings);
         var streams = await Task.WhenAll(planned.Select(shard => OpenStreamAsync(shard.Source)));
         var files = planned.Select((_, index) => DisposeLater(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
@@ -62,9 +63,11 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         if (ConsistentSnapshotPlanner.Check(settings, first, masters) is [_, ..] obstacles)
             throw new IOException(Amounts.Clauses(obstacles));
         var shards = await Task.WhenAll(planned.Select((shard, i) => CatchUpAsync(shard with { Master = masters[i] })));
-        await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i])));
+        await Task.WhenAll(shards.Select((shard, i) => BeginAsync(shard, streams[i], files[i], space)));
 
-        var described = await Task.WhenAll(shards.Select((shard, i) => FinishAsync(shard, streams[i], files[i])));
+        // The checksums of large files take minutes, so they wait: a server drops a snapshot that isn't being read.
+        await Task.WhenAll(streams.Select((stream, i) => stream.CopyAsync(files[i], space)));
+        var described = await Task.WhenAll(shards.Select((shard, i) => Task.Run(() => Verify(shard, files[i]))));
         return new(
             BackupManifest.CurrentFormat, time, settings.Deployment, settings.Topology, settings.Image,
             settings.IsEncrypted, described)
@@ -94,10 +97,9 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
             await disposable.DisposeAsync();
     }
 
-    private static async Task<BackupFile> FinishAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
+    private static BackupFile Verify(SnapshotShard shard, FileStream file)
     {
-        await stream.CopyAsync(file);
-        await file.FlushAsync();
+        file.Flush();
         if (!SnapshotFormat.IsIntact(file))
             throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
         return shard.Describe(Path.GetFileName(file.Name), file);
@@ -109,11 +111,11 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         return DisposeLater(await SnapshotStream.OpenAsync(options, source));
     }
 
-    private async Task BeginAsync(SnapshotShard shard, SnapshotStream stream, FileStream file)
+    private async Task BeginAsync(SnapshotShard shard, SnapshotStream stream, FileStream file, ScratchSpace space)
     {
         await stream.BeginAsync();
         var after = await ReadAgainAsync(shard.Master);
-        await stream.CopyAsync(file, atLeast: HeadBytes);
+        await stream.CopyAsync(file, space, atLeast: HeadBytes);
         var head = SnapshotHead.Read(file);
         if (head.ImportsSlots)
             throw new IOException($"slots move to {shard.Master.Server}");

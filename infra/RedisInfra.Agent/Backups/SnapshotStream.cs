@@ -58,12 +58,13 @@ internal sealed class SnapshotStream(Stream stream, BackupServer server) : IAsyn
     }
 
     /// <summary>Appends to the file until it has at least so many bytes, or the whole snapshot.</summary>
-    public async Task CopyAsync(FileStream file, long atLeast = long.MaxValue)
+    public async Task CopyAsync(FileStream file, ScratchSpace space, long atLeast = long.MaxValue)
     {
         var tail = new byte[_endMarker.Length];
         while (file.Length < Math.Min(atLeast, _length))
         {
             var count = await ReadAsync((int)Math.Min(BufferBytes, _length - file.Length));
+            space.Take(count);
             file.Seek(0, SeekOrigin.End);
             file.Write(_buffer, 0, count);
             if (_endMarker is [] || file.Length < tail.Length)

@@ -63,6 +63,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>The labels of its pods.</summary>
     public JsonObject Labels => Spec.At("template", "metadata", "labels")!.AsObject();
 
+    /// <summary>The spec of its pods.</summary>
+    public JsonObject PodSpec => Spec.At("template", "spec")!.AsObject();
+
     /// <summary>The label selector of its pods.</summary>
     public string PodSelector => string.Join(',', Labels.Select(label => $"{label.Key}={label.Value}"));
 

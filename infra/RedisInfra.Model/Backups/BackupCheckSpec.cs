@@ -15,8 +15,11 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// <summary>The declared limits of the Jobs.</summary>
     public JobLimits Limits { get; init; } = new();
 
-    /// <summary>The bytes of memory that the servers in the pod of a test restore have together.</summary>
+    /// <summary>The bytes of memory that the servers in the pod of a test restore request together.</summary>
     public long TestMemory { get; init; }
+
+    /// <summary>The CPU that these servers request together.</summary>
+    public long TestMillicores { get; init; }
 
     /// <summary>The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
     /// </summary>
@@ -24,4 +27,11 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
 
     /// <summary>Whether a backup is taken before a risky change.</summary>
     public bool BeforeChanges { get; init; } = true;
+
+    /// <summary>The size of the backup before a change. The old servers may have more data than the new.</summary>
+    public JobSize? SizeBefore(BackupSettings running)
+    {
+        var memory = new[] { Settings, running }.Max(settings => settings.Size?.DataBytes);
+        return memory is { } bytes ? Limits.ForBackup(bytes) : null;
+    }
 }

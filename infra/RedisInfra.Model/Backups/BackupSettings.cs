@@ -85,7 +85,7 @@ public sealed record BackupSettings(
     /// <summary>The names of the declared shards. The position of a name is the number of its shard.</summary>
     public List<string> ShardNames() => [.. Servers.Select(server => server.Shard).Distinct()];
 
-    internal int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
+    public int CountShards() => Servers.DistinctBy(server => server.Shard).Count();
 
     /// <summary>
     /// The settings for the backup that is taken before a change. That backup reads the old servers, and also the new

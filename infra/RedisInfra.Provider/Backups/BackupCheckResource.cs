@@ -19,7 +19,7 @@ namespace RedisInfra.Provider.Backups;
 /// declaration with the deployed CronJob, which describes the last successful update. So rolling back a failed update
 /// needs no backup.
 /// </summary>
-internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
+internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log, JobSizeReview sizes)
     : Resource<Components.BackupCheck, BackupCheckSpec, DeclaredBackups>(inputs => new(inputs))
 {
     /// <summary>
@@ -42,8 +42,10 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EngineLog.Unknown);
 
-    protected override Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
-        environment.TryAsync(
+    protected override async Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
+    {
+        await sizes.ShowAsync(change);
+        var hasAnswered = await environment.AskAsync(
             Timeouts.Preview,
             async cancellationToken =>
             {
@@ -61,10 +63,15 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                     await log.InfoAsync(
                         change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
                 }
+
+                return true;
             },
             why => change.IsNew ? Task.CompletedTask
                 : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
             cancellationToken);
+        if (hasAnswered)
+            await sizes.CheckRoomAsync(change, cancellationToken);
+    }
 
     protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
@@ -73,6 +80,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        await sizes.ShowAsync(change);
+        await sizes.CheckRoomAsync(change, cancellationToken);
         if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
         {
             await StuckBackupJobs.DeleteAsync(objects, inputs.Job.Namespace, stuck, cancellationToken);
@@ -166,7 +175,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             var risks = settings.RisksAfter(running);
             if (risks.Count == 0)
                 return null;
-            var job = declared.With(settings.Before(running)) with { Owner = deployed.Owner };
+            var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
+            var job = declared.With(before) with { Owner = deployed.Owner };
             return (job, string.Join(" and ", risks));
         }
 

@@ -17,7 +17,7 @@ namespace RedisInfra.Provider.Backups;
 /// The DataImportCheck of a restore: runs before the servers are created or changed, and refuses a restore that can't
 /// be done. The check runs in a Job, even in a preview, because only pods can reach the backup storage.
 /// </summary>
-internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log)
+internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log, JobSizeReview sizes)
     : Resource<Components.DataImportCheck, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
     /// <summary>A node may have to pull three images.</summary>
@@ -38,7 +38,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             {
                 await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
                 var old = await change.Inputs.ReadRecordAsync(objects, cancellationToken);
-                await ReportAsync(change.Urn, await PlanAsync(objects, change, old, cancellationToken));
+                var record = await PlanAsync(objects, change, old, cancellationToken);
+                JobSizeReview.RefuseSmallLimits(change.Inputs, record);
+                await ReportAsync(change.Urn, record);
+                await sizes.ReviewAsync(change.Urn, change.Inputs, record, cancellationToken);
             },
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
@@ -50,6 +53,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var oldRecord = await inputs.ReadRecordAsync(objects, cancellationToken);
         var record = await PlanAsync(objects, change, oldRecord, cancellationToken);
+        JobSizeReview.RefuseSmallLimits(inputs, record);
         var haveSettingsChanged = change.OldInputs is { } old
             && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
         if (!record.HasBegun)
@@ -67,6 +71,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         }
 
         await ReportAsync(change.Urn, record);
+        await sizes.ReviewAsync(change.Urn, inputs, record, cancellationToken);
     }
 
     protected override Task RemoveAsync(Urn urn, RestoreInputs inputs, CancellationToken cancellationToken) =>

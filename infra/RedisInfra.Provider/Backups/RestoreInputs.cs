@@ -12,6 +12,7 @@ namespace RedisInfra.Provider.Backups;
 internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 {
     private const string Entry = "record";
+    private const long Mebibyte = 1 << 20;
 
     public string Id => $"{Kubernetes.Namespace}/{Spec.Name}";
 
@@ -37,6 +38,15 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     /// <summary>The Job, pinned to the backup that the plan has chosen instead of the latest backup.</summary>
     public BackupJob JobFor(RestorePlan plan) =>
         Job.With(Settings with { Restore = Settings.Restore! with { Backup = plan.Id, Run = plan.Run } });
+
+    /// <summary>The Job that restores, with the time, the disk space and the memory that the plan needs.</summary>
+    public BackupJob RestoreJobFor(RestorePlan plan)
+    {
+        var job = JobFor(plan);
+        var memory = Spec.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi";
+        return job.With(job.ReadSettings()! with { Size = Spec.Limits.ForRestore(plan) })
+            .WithServer(Spec.ServerImage, memory);
+    }
 
     /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
     public async Task<RestoreRecord?> ReadRecordAsync(

@@ -13,8 +13,6 @@ namespace RedisInfra.Provider.Backups;
 internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImport, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
-    private const long Mebibyte = 1 << 20;
-
     public string Kind => RestoreSpec.Kind;
 
     protected override IAsyncEnumerable<Drift> WatchAsync(RestoreInputs inputs, CancellationToken cancellationToken) =>
@@ -50,10 +48,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var plan = record.Plan;
-        var job = inputs.JobFor(plan).WithServer(
-            inputs.Spec.ServerImage,
-            inputs.Spec.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi");
+        var job = inputs.RestoreJobFor(record.Plan);
         try
         {
             return await objects.RunAsync(

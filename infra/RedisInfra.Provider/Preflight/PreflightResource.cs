@@ -18,7 +18,8 @@ namespace RedisInfra.Provider.Preflight;
 /// pods, which could block an update: see <see cref="UnreadyPods"/>. The Preflight is deleted last, together with all
 /// <see cref="Leftovers"/>.
 /// </summary>
-internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
+internal sealed class PreflightResource(
+    ProviderEnvironment environment, EngineLog log, ReadFacts readFacts, RoomCheck room)
     : Resource<Components.Preflight, PreflightSpec>
 {
     /// <summary>The input in which the check lists the pods that weren't ready before the update.</summary>
@@ -27,7 +28,6 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
     private readonly UnreadyPods _unready = new(environment, log);
     private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly SupplyCheck _supply = new(environment, log);
-    private readonly RoomCheck _room = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
 
     /// <summary>
@@ -54,7 +54,7 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
             bag = await SetsWithAbsentPods.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = FormerSets.Add(request.OldInputs, bag);
-            await _room.WarnAsync(request.Urn, bag, cancellationToken);
+            await room.WarnAsync(request.Urn, bag, cancellationToken);
         }
 
         bag = bag.Remove(RoomCheck.InputName);

@@ -88,8 +88,18 @@ internal sealed class RoomCheck(ProviderEnvironment environment, EngineLog log)
         }
     }
 
+    /// <summary>All pods that can be listed, as they will be after the deployments that this run has checked.</summary>
+    public async Task<IReadOnlyList<PodOnNode>> PredictPodsAsync(
+        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+    {
+        var nobody = new Owner(settings, Workloads: []);
+        var visible = await ReadAllPodsAsync(objects, nobody.Cluster, cancellationToken)
+            ?? ToListed(await objects.ListAsync<V1Pod>(null, cancellationToken));
+        return [.. OthersThan(urn: null, nobody, visible)];
+    }
+
     /// <summary>All other pods, as they will be after the deployments that this run has checked so far.</summary>
-    private IEnumerable<PodOnNode> OthersThan(Urn urn, Owner owner, List<ListedPod> listed)
+    private IEnumerable<PodOnNode> OthersThan(Urn? urn, Owner owner, List<ListedPod> listed)
     {
         var earlier = _planned.Where(entry => entry.Key != urn && entry.Value.Owner.Cluster == owner.Cluster)
             .Select(entry => entry.Value).ToList();

@@ -43,6 +43,23 @@ public sealed class StoreTests : IDisposable
         Assert.Contains("50000 keys read", await check.StandardOutput.ReadToEndAsync(Token));
     }
 
+    [Fact]
+    public async Task Jobs_SnapshotsExceedTheScratchSpace_StopByThemselves()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "CONFIG SET rdbcompression no");
+        await servers.SendAsync(0, "SETRANGE {b}large 5000000 x");
+        pod.Settings = pod.Settings with { Size = new JobLimits().ForBackup(memory: 6 << 20) };
+        var id = await pod.BackUpAsync();
+
+        pod.Settings = pod.Settings with { Size = new JobLimits().ForBackup(memory: 2 << 20) };
+        await pod.FailsAsync(RunCommand, "RI7082 .*backups.scratchSize");
+        Assert.Equal([id], pod.Ids);
+        pod.RestoreInto(servers);
+        await pod.FailsAsync(RestoreCommand, "RI7082 .*restore.scratchSize");
+    }
+
     [NewerServersTheory("valkey-9.1.0")]
     [InlineData("8.0")]
     [InlineData("8.6")]

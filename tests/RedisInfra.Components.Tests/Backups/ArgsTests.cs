@@ -21,6 +21,7 @@ public sealed class ArgsTests
         ["ServiceAccountAnnotations"] = args => args.ServiceAccountAnnotations = new() { ["a"] = "b" },
         ["Timeout"] = args => args.Timeout = TimeSpan.FromHours(1),
         ["ScratchSize"] = args => args.ScratchSize = Quantity.Gibibytes(9),
+        ["ScratchLimit"] = args => args.ScratchLimit = Quantity.Gibibytes(9),
         ["ScratchStorageClass"] = args =>
             (args.ScratchSize, args.ScratchStorageClass) = (Quantity.Gibibytes(9), "fast"),
         ["Image"] = args => args.Image = "mirror.example/rclone:1.73.3",

@@ -18,15 +18,17 @@ public sealed class BackupRulesTests
                 KeepLast = 0,
                 Timeout = TimeSpan.FromDays(1),
                 ScratchStorageClass = "fast",
+                ScratchLimit = Quantity.Mebibytes(100),
                 Image = "rclone",
             },
         }).AllAsync();
 
         Assert.Equal(
             [
-                "RI2002 Backups", "RI2003 Backups.KeepLast", "RI2003 Backups.Timeout", "RI2007 Backups.Image",
-                "RI2015 Config", "RI2020 Backups.ScratchStorageClass", "RI2022 Backups.Schedule",
-                "RI2022 Backups.To.Bucket", "RI2022 Backups.To.Endpoint", "RI2022 Backups.To.Folder",
+                "RI2002 Backups", "RI2003 Backups.KeepLast", "RI2003 Backups.ScratchLimit", "RI2003 Backups.Timeout",
+                "RI2007 Backups.Image", "RI2015 Config", "RI2020 Backups.ScratchStorageClass",
+                "RI2022 Backups.Schedule", "RI2022 Backups.To.Bucket", "RI2022 Backups.To.Endpoint",
+                "RI2022 Backups.To.Folder",
             ],
             found.Places().Order());
     }

@@ -32,7 +32,7 @@ public sealed class RestoreTests
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim" },
+        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Node", "v1/Pod" },
         Pods = new(),
         JobResult = BackupJson.Line(s_plan),
     };
@@ -49,7 +49,10 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest, preview: true);
 
-        Assert.Equal("restores backup one: 5 keys in 1 KiB, in about 9 s [effect: data]", Output);
+        Assert.Equal(
+            "restores backup one: 5 keys in 1 KiB, in about 9 s [effect: data]\n"
+            + "its Job requests 101.0 MiB of memory, may run for 2 h 0 min, and may use 256.0 MiB of its node's disk",
+            Output);
         var job = Assert.Single(_cluster.Jobs).Job;
         Assert.NotNull(job.AgentFiles);
         Assert.DoesNotContain("serviceAccountName", $"{job.Spec}");

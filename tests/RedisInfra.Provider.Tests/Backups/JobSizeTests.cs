@@ -1,0 +1,144 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Backups;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using static RedisInfra.Provider.Tests.Bags;
+
+namespace RedisInfra.Provider.Tests.Backups;
+
+/// <summary>Jobs get the size that their data needs, and a preview shows it and looks for room.</summary>
+public sealed class JobSizeTests
+{
+    private const long Gibibyte = 1L << 30;
+
+    private static readonly Urn s_backups = new("urn:pulumi:dev::redis::redisinfra:index:BackupCheck::backups");
+    private static readonly Urn s_check = new("urn:pulumi:dev::redis::redisinfra:index:DataImportCheck::check");
+    private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:DataImport::restore");
+
+    private static readonly RestorePlan s_plan =
+        new("backup one", TimeSpan.FromHours(4), 26 * Gibibyte) { Id = "one", FileBytes = 60 * Gibibyte };
+
+    private static readonly BackupSettings s_settings = new(
+        "prod/cache", BackupTopology.Cluster, [new("0", "a", 6379)], "redis:8", "target:b/cache", new(Last: 1));
+
+    private readonly FakeEngine _engine = new();
+    private readonly FakeObjects _cluster = new()
+    {
+        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Node", "v1/Pod" },
+        JobResult = BackupJson.Line(s_plan),
+    };
+
+    private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
+
+    [Fact]
+    public async Task Restore_LargePlan_GetsWhatThePreviewShows()
+    {
+        AddNode(memory: "64Gi", disk: "100Gi");
+
+        await CreateAsync(s_check, Restore(new()), preview: true);
+        await CreateAsync(s_check, Restore(new()));
+        await CreateAsync(s_restore, Restore(new()));
+
+        Assert.Matches("its Job requests 26.0 GiB of memory, may run for 19 h 0 min, and may use 60.[23] GiB", Output);
+        Assert.DoesNotContain("RI70", Output);
+        var job = _cluster.Jobs[^1].Job;
+        var resources = job.PodSpec["containers"]![0]!["resources"]!;
+        Assert.Equal(19 * 3600, (long)job.Spec["activeDeadlineSeconds"]!);
+        Assert.Equal("61696Mi", $"{job.PodSpec["volumes"]![0]!["emptyDir"]!["sizeLimit"]}");
+        Assert.Equal("61696Mi", $"{resources["requests"]![JobSize.DiskResource]}");
+        Assert.Equal("61696Mi", $"{resources["limits"]![JobSize.DiskResource]}");
+        Assert.Equal(s_plan.FileBytes, job.ReadSettings()!.Size!.ScratchBytes());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Restore_LimitsAreTooSmall_AreAllRefusedBeforeAnythingIsWritten(bool preview)
+    {
+        var limits = new JobLimits { Timeout = TimeSpan.FromHours(2), ScratchSize = Gibibyte };
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(
+            () => CreateAsync(s_check, Restore(limits), preview));
+
+        Assert.Equal(["RI7080", "RI7080"], refusal.Diagnostics.Select(finding => finding.Code));
+        Assert.Empty(_cluster.Standing);
+    }
+
+    [Theory]
+    [InlineData("32Gi", "100Gi", "restore.serverMemory")]
+    [InlineData("64Gi", "20Gi", "restore.scratchSize")]
+    public async Task Restore_NoNodeHasRoomBesideItsPods_ThePreviewWarns(string memory, string disk, string advice)
+    {
+        AddNode(memory, disk);
+        _cluster.Add("Pod", "cache-0")["spec"] = JsonNode.Parse("""
+            { "nodeName": "a", "containers": [{ "resources": { "requests": { "memory": "24Gi" } } }] }
+            """);
+
+        await CreateAsync(s_check, Restore(new()), preview: true);
+
+        Assert.Contains(advice, Assert.Single(_engine.Lines, line => line.Message.StartsWith("RI7081")).Message);
+    }
+
+    [Fact]
+    public async Task Backups_NewWith108Shards_ThePreviewShowsTheJobs_AndWarnsOfSmallDisksAndLimitRanges()
+    {
+        AddNode(memory: "64Gi", disk: "20Gi");
+        _cluster.Refusal = new KubeException(
+            HttpStatusCode.Forbidden, "Forbidden", "maximum ephemeral-storage usage per Container is 2Gi");
+
+        await CreateAsync(s_backups, Backups(54 * Gibibyte), preview: true);
+
+        Assert.Matches("(?s)a backup requests .* 3 h 0 min, .*a test restore requests", Output);
+        Assert.Matches("RI7081 .* the largest node has 20.0 GiB .*backups.scratchSize", Output);
+        Assert.Matches("RI7081 .* per Container is 2Gi.*backups.scratchLimit", Output);
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public async Task Backups_Updated_ShowAChangedSize_AndDoNotNeedTheTarget(int gibibytes, bool isShown)
+    {
+        var (old, inputs) = (Backups(Gibibyte), Backups(gibibytes * Gibibyte));
+
+        await _cluster.Provider(_engine).Update(new(s_backups, "id", old, inputs, default, [], false, old), default);
+
+        Assert.Equal(isShown, Output.Contains("a backup requests"));
+        Assert.Empty(_cluster.Jobs);
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Restore(JobLimits limits)
+    {
+        var settings = s_settings with { Restore = new() { Backup = "one" } };
+        var spec = new RestoreSpec("cache-restore", settings, "a=b") { Limits = limits };
+        return Declare(spec, Deployment()).Add("kind", new(RestoreSpec.Kind)).Add("job", JobOf(settings));
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Backups(long memory)
+    {
+        var settings = s_settings with { Size = new JobLimits().ForBackup(memory) };
+        return Declare(new BackupCheckSpec("cache-backup", settings, "a=b"), Deployment()).Add("job", JobOf(settings));
+    }
+
+    private static PropertyValue JobOf(BackupSettings settings) => InputValues.Write(JsonNode.Parse($$"""
+        { "template": { "metadata": { "labels": { "a": "b" } }, "spec": {
+          "volumes": [{ "name": "scratch", "emptyDir": { "sizeLimit": "{{settings.Size?.DiskLimit ?? 1}}" } }],
+          "initContainers": [
+            { "name": "server", "restartPolicy": "Always", "resources": { "requests": {}, "limits": {} } }],
+          "containers": [{ "resources": { "requests": {}, "limits": {} }, "env": [
+            { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }] }]
+        } } }
+        """));
+
+    private void AddNode(string memory, string disk) => _cluster.Add("Node", "a")["status"] = JsonNode.Parse($$"""
+        { "conditions": [{ "type": "Ready", "status": "True" }],
+          "allocatable": { "cpu": "8", "pods": "110", "memory": "{{memory}}", "ephemeral-storage": "{{disk}}" } }
+        """);
+
+    private Task CreateAsync(Urn urn, ImmutableDictionary<string, PropertyValue> inputs, bool preview = false) =>
+        _cluster.Provider(_engine).Create(new(urn, inputs, default, preview), default);
+}
