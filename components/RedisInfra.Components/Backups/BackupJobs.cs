@@ -43,6 +43,8 @@ internal sealed class BackupJobs
         backups._checks.AddRange(sources.Select(backups.DeclareCheck));
         scope.LaterChildrenWaitFor(backups._checks[^1]);
         scope.BackupMonitoring = BackupAlerts.Create(scope.Name, [.. sources.Select(backups.NameOf)], args);
+        if (args.BeforeChanges)
+            scope.FinalBackups = [.. sources.Select(backups.FinalBackupOf)];
         return backups;
     }
 
@@ -79,6 +81,9 @@ internal sealed class BackupJobs
             var size = command == BackupLayout.TestCommand ? limits.ForTest(memory) : limits.ForBackup(memory);
             return known with { Size = size };
         });
+
+    private FinalBackup FinalBackupOf(BackupSource source) =>
+        new(_scope.Name + source.Suffix, NameOf(source), source.Pods, IsNeeded: source.LosesDataWhenDeleted);
 
     private Output<BackupSettings> SettingsOf(BackupSource source)
     {

@@ -51,7 +51,8 @@ public sealed class RedisBackupArgs : RedisJobArgs
 
     /// <summary>
     /// Whether an update first takes a backup if it changes the image or the ring of a twemproxy pool, removes shards,
-    /// or may lose data. If that backup fails, the update stops.
+    /// or may lose data, and whether one is taken before a deployment or a pool is deleted together with its data. If
+    /// that backup fails, the update or the deletion stops.
     /// </summary>
     /// <value>true unless set.</value>
     [OnChange(ChangeKind.Nothing)]

@@ -1,11 +1,20 @@
 using Pulumi;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components;
 
 /// <summary>
 /// Checks at the end of an update that every object of a component is as declared, and that nothing else serves its
-/// clients.
+/// clients. It also takes the backups before the component or one of its pools is deleted.
 /// </summary>
-internal sealed class HealthCheck(string name, SpecArgs<Declaration> args, CustomResourceOptions options)
-    : RedisInfraResource<HealthCheck, SpecArgs<Declaration>>(name, args, options);
+internal sealed class HealthCheck(string name, HealthCheck.Args args, CustomResourceOptions options)
+    : RedisInfraResource<HealthCheck, HealthCheck.Args>(name, args, options)
+{
+    internal sealed class Args(Input<Declaration> spec) : SpecArgs<Declaration>(spec)
+    {
+        /// <summary>A list of <see cref="FinalBackup"/>.</summary>
+        [Input(FinalBackup.InputName)]
+        public InputJson? FinalBackups { get; set; }
+    }
+}

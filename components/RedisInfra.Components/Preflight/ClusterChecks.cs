@@ -77,9 +77,10 @@ internal static class ClusterChecks
         if (scope.IsNested)
             return;
 
-        _ = new HealthCheck(
-            scope.ChildName("last-check"), new(scope.Inventory.Declaration) { Kubernetes = scope.Kubernetes },
-            scope.ProtectedChild([.. scope.Children]));
+        var args = new HealthCheck.Args(scope.Inventory.Declaration) { Kubernetes = scope.Kubernetes };
+        if (scope.FinalBackups.Count > 0)
+            args.FinalBackups = Output.Create(SpecJson.Write(scope.FinalBackups));
+        _ = new HealthCheck(scope.ChildName("last-check"), args, scope.ProtectedChild([.. scope.Children]));
         scope.Inventory.Complete(scope.Namespace);
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components;
@@ -70,6 +71,9 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
 
     /// <summary>The StatefulSets with absent pods; null if the component has no preflight.</summary>
     public Output<ImmutableArray<string>>? SetsWithAbsentPods { get; set; }
+
+    /// <summary>The backups that are taken before the component or one of its pools is deleted.</summary>
+    public IReadOnlyList<FinalBackup> FinalBackups { get; set; } = [];
 
     /// <summary>Other Services that lead to the component: "name" or "namespace/name".</summary>
     public virtual IReadOnlyList<string> Aliases => [];

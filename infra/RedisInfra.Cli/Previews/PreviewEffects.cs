@@ -23,13 +23,15 @@ internal static class PreviewEffects
         var restartOrders = reported.Where(effect => effect.Kind == EffectKind.Restart)
             .ToLookup(effect => effect.Deployment, effect => effect.Text);
         var restarts = RestartsIn(preview.Steps, restartOrders).ToList();
+        var removals = Removals.EffectsIn(preview).ToList();
         PreviewEffect[] effects =
         [
             .. reported.Where(effect => effect.Kind != EffectKind.Restart),
             .. observed,
             .. restarts,
             .. LateRestartsIn(restartOrders, restarts),
-            .. Removals.EffectsIn(preview),
+            .. removals,
+            .. FinalBackupEffects.In(preview, removals),
             .. ReplacementsIn(preview.Steps),
         ];
         var merged = MergeSimilar(effects.Distinct());

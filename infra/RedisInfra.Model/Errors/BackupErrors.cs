@@ -53,6 +53,13 @@ public static class BackupErrors
         Remedy: "Choose a signed backup, or take a new one. For backups from before the key, see "
             + "docs/how-to/backups.md#turn-encryption-on-later.");
 
+    public static readonly DiagnosticDescriptor FinalBackupFailed = new(
+        "RI7083",
+        Text: "A deployment or a pool wasn't deleted, because the backup before its deletion has failed.",
+        Cause: "Its data would be deleted with it.",
+        Remedy: "Correct the cause, and run the command again. If no backup can be taken any more, see "
+            + "docs/how-to/delete-data.md#delete-a-deployment-without-a-backup.");
+
     public static readonly DiagnosticDescriptor ScheduleFailing = new(
         "RI7010",
         Text: "Scheduled backups or their tests are overdue or have failed, or their CronJob can't be read. A single "

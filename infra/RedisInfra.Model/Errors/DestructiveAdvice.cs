@@ -1,3 +1,4 @@
+using RedisInfra.Model.Backups;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Errors;
@@ -195,6 +196,12 @@ public static class DestructiveAdvice
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>
         "To accept the loss of all its keys instead, destroy this deployment first";
+
+    /// <summary>Offers to delete a deployment or a pool of which no backup can be taken.</summary>
+    /// <param name="name">"namespace/name", or "namespace/name/pool".</param>
+    public static string SkipFinalBackup(string name) =>
+        "To accept the loss of all its keys that aren't in an earlier backup, run the command with "
+        + $"{FinalBackup.SkipVariable}={name}: see {Guide}#delete-a-deployment-without-a-backup";
 
     /// <summary>Offers to deploy servers again on another NFS export.</summary>
     public static string ChangeExport() =>

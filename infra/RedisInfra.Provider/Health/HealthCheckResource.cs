@@ -1,12 +1,15 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Waiting;
@@ -16,7 +19,8 @@ namespace RedisInfra.Provider.Health;
 /// <summary>
 /// redisinfra:index:HealthCheck: comes after all other resources of a deployment, and fails the update if an object
 /// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
-/// It is deleted before all other resources, so a refusal of its deletion keeps all of them.
+/// It is deleted before all other resources, so a refusal of its deletion keeps all of them. For the same
+/// reason, it takes the backups before the deployment or one of its pools is deleted.
 /// </summary>
 internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
@@ -24,6 +28,11 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     /// <summary>The time for Kubernetes' controllers to act on the last changes.</summary>
     private static readonly TimeSpan s_settleTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+
+    private readonly FinalBackups _finalBackups = new(environment, log);
+
+    /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
+    private readonly ConcurrentBag<(Urn Urn, KubeTarget Target)> _created = [];
 
     /// <summary>The Preflight has already reported the findings, so they only cause an update here.</summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(
@@ -34,6 +43,9 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             finding => finding.Action != UpAction.Warn || finding.Level == HealthLevel.Unknown);
         yield return hasWork ? Drift.Work : Drift.None;
     }
+
+    protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>
+        _finalBackups.PreviewAsync(change.Urn, change.Inputs.Kubernetes, BackupsOfRemovedPools(change));
 
     protected override async Task RunAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
     {
@@ -56,10 +68,33 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         var hasNewGroups = change.OldInputs?.Spec.HasSameGroupsAs(change.Inputs.Spec) is not true;
         if (hasNewGroups)
             await WarnOfSinglePointsAsync(change.Urn, change.Inputs, cancellationToken);
+
+        // The proxies no longer serve these pools, so their backups have the last writes.
+        var kubernetes = change.Inputs.Kubernetes;
+        await _finalBackups.TakeAsync(change.Urn, kubernetes, BackupsOfRemovedPools(change), cancellationToken);
+        if (change.IsNew)
+            _created.Add((change.Urn, kubernetes.Target));
     }
 
-    /// <summary>Refuses to delete a protected deployment.</summary>
     protected override async Task RemoveAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    {
+        await RefuseProtectedAsync(inputs, cancellationToken);
+        var isReplaced = _created.Contains((urn, inputs.Kubernetes.Target));
+        if (!isReplaced)
+            await _finalBackups.TakeAsync(urn, inputs.Kubernetes, BackupsOf(inputs), cancellationToken);
+    }
+
+    private static FinalBackup[] BackupsOf(Inputs<Declaration>? inputs) =>
+        inputs?.Find<FinalBackup[]>(FinalBackup.InputName) ?? [];
+
+    private static IEnumerable<FinalBackup> BackupsOfRemovedPools(Change<Inputs<Declaration>> change) =>
+        FinalBackup.OfRemovedPools(BackupsOf(change.OldInputs), BackupsOf(change.Inputs));
+
+    /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
+    private static bool FailsTheUpdate(Finding finding) =>
+        finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
+
+    private async Task RefuseProtectedAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
     {
         if (inputs.Kubernetes.Deployment is not { } deployment)
             return;
@@ -73,10 +108,6 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             remedy: "If you do want to delete it, remove protect and run up first. If up can't get that far, run "
                 + $"kubectl annotate configmap -n {mark.Namespace} {mark.Name} {ProtectedAnnotation.Key}- instead."));
     }
-
-    /// <summary>A missing permission doesn't fail the update, because the Preflight has warned of it.</summary>
-    private static bool FailsTheUpdate(Finding finding) =>
-        finding.Action != UpAction.Warn || finding.Message.Is(HealthErrors.ObjectsUnchecked);
 
     /// <summary>The scheduler may have crowded new pods, and an empty volume is the easiest to replace.</summary>
     private Task WarnOfSinglePointsAsync(Urn urn, Inputs<Declaration> inputs, CancellationToken cancellationToken)

@@ -2,11 +2,12 @@ namespace Kubernetes.Tests.Backups;
 
 /// <summary>
 /// One update changes three deployments: a server that already runs gets backups, a Sentinel set gets another NFS
-/// export for its backups, and a pool loses a shard.
+/// export for its backups, and a pool loses a shard. Then a pool is removed, and everything is destroyed.
 /// </summary>
 public sealed class BackupChangeTests : BackupLab
 {
     private const string Storage = "storage: { claims: { size: 100Mi } }";
+    private const string DeletedStorage = "storage: { claims: { size: 100Mi, retentionPolicy: Delete } }";
 
     [LabFact]
     public async Task Up_NewScheduleNewTargetAndNewRing_EachHasItsBackups()
@@ -20,22 +21,34 @@ public sealed class BackupChangeTests : BackupLab
         var serverUid = await Project.UidAsync("server-0");
 
         var secondExport = CreateExport("second");
-        Write($"{ToClaim}, schedule: '* * * * *', scratchSize: 100Mi }}", secondExport, poolShards: 1);
-        (await Project.RunAsync("up", "--yes")).Succeeded().Says("the servers already run", "has 1 key in");
+        const string serverBackups = $"{ToClaim}, schedule: '* * * * *', scratchSize: 100Mi }}";
+        Write(serverBackups, secondExport, poolShards: 1);
+        (await Project.RunAsync("up", "--yes")).Succeeded()
+            .Says("the servers already run", "has 1 key in", "gets a PVC of 100.0 MiB");
 
         await SetIsBackedUpToAsync(secondExport);
         await EachPoolHasItsOwnBackupsAsync();
         await ServerIsBackedUpOnItsScheduleAsync();
         Assert.Equal(serverUid, await Project.UidAsync("server-0"));
 
-        (await Project.RunAsync("destroy", "--yes", "--skip-preview")).Succeeded();
+        await WriteThroughProxyAsync(port: 22121);
+        Write(serverBackups, secondExport, poolShards: 0);
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says(
+            "a backup of cache/alpha is taken before its data is deleted", "cache/alpha was backed up to",
+            "has 1 key in");
+
+        await DestroyTakesBackupsFirstAsync();
+        Assert.Single(secondExport.GetFiles("manifest.json", SearchOption.AllDirectories));
         Assert.NotNull(await Project.GetAsync("PersistentVolumeClaim", "backups"));
     }
+
+    private static string Alpha(int shards) =>
+        shards == 0 ? "" : $"alpha: {{ port: 22121, shards: {shards}, {DeletedStorage}, {Small} }}";
 
     private void Write(string serverBackups, DirectoryInfo setExport, int poolShards) => Project.WriteDeployments($$"""
         server:
           topology: standalone
-          {{Storage}}
+          {{DeletedStorage}}
           {{Small}}
           {{serverBackups}}
         set:
@@ -51,8 +64,8 @@ public sealed class BackupChangeTests : BackupLab
           topology: twemproxy
           proxy: { {{Small}} }
           pools:
-            alpha: { port: 22121, shards: {{poolShards}}, {{Storage}}, {{Small}} }
-            beta: { port: 22122, shards: 1, replicasPerShard: 1, {{Storage}}, {{Small}} }
+            {{Alpha(poolShards)}}
+            beta: { port: 22122, shards: 1, replicasPerShard: 1, {{DeletedStorage}}, {{Small}} }
           {{ToClaim}}, {{Never}} }
         """);
 
@@ -67,6 +80,30 @@ public sealed class BackupChangeTests : BackupLab
     {
         (await Project.RunAsync("backup", "run", "set")).Succeeded();
         Assert.Single(export.GetFiles("manifest.json", SearchOption.AllDirectories));
+    }
+
+    private async Task WriteThroughProxyAsync(int port)
+    {
+        await using var client = await Project.ConnectAsync("cache", port);
+        await client.WriteAsync("key", count: 1, Poll.Healing);
+    }
+
+    /// <summary>The Sentinel set keeps its PVCs, so it needs no backup. The single server can't get one.</summary>
+    private async Task DestroyTakesBackupsFirstAsync()
+    {
+        await WriteThroughProxyAsync(port: 22122);
+        await Project.KubectlAsync("delete", "cronjob", "server-backup");
+        var skip = $"{Project.Namespace}/server";
+
+        var refused = await Project.RunAsync("destroy", "--yes");
+        refused.Failed("a backup of cache/beta is taken before", "RI7083", $"REDISINFRA_SKIP_BACKUP={skip}");
+        Assert.Equal("1", await Project.RedisAsync("server-0", "GET a"));
+
+        Project.Environment["REDISINFRA_SKIP_BACKUP"] = skip;
+        var finished = await Project.RunAsync("destroy", "--yes", "--skip-preview");
+        finished.Succeeded().Says("no backup of server is taken");
+        // Pulumi may reach the pool in either run.
+        Assert.Matches("cache/beta was backed up to .* has 1 key in", refused.Output + finished.Output);
     }
 
     private async Task EachPoolHasItsOwnBackupsAsync()

@@ -99,6 +99,29 @@ public sealed class PreviewEffectsTests
         Assert.Equal([expected], Lines());
     }
 
+    [Theory]
+    [InlineData(true, "backup: orders: a backup of orders is taken before its data is deleted")]
+    [InlineData(false, "data-loss: orders: this run takes no backup of it first")]
+    public void In_RemovedWithBackups_SaysWhetherOneIsTakenAndKept(bool hasLastCheck, string expected)
+    {
+        const string kubernetes = """ "kubernetes": { "namespace": "prod", "claimPolicy": "delete" } """;
+        Add("delete", "redisinfra:index:Preflight", "orders-preflight", "{}", null);
+        Add("delete", "redisinfra:index:Drain", "orders-drain", $$"""{ "kind": "cluster", {{kubernetes}} }""", null);
+        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
+            $$"""{ "spec": { "needs": [{ "kind": "PersistentVolumeClaim", "name": "a" }] }, {{kubernetes}} }""", null);
+        if (hasLastCheck)
+        {
+            const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
+            Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
+                $$"""{ "finalBackups": [{{backup}}], {{kubernetes}} }""", null);
+        }
+
+        Assert.Equal(["data-loss: orders: it is removed, and its PVCs are deleted", expected], Lines());
+
+        Add("delete", "kubernetes:core/v1:PersistentVolumeClaim", "a", """{ "metadata": { "name": "a" } }""", null);
+        Assert.Contains("data-loss: orders: PVC a, which has its backups, is deleted, too", Lines());
+    }
+
     [Fact]
     public void In_ShardRemovedAfterItsDrain_IsNoLoss()
     {

@@ -1,0 +1,69 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Backups;
+using static RedisInfra.Cli.Previews.PlannedStep;
+
+namespace RedisInfra.Cli.Previews;
+
+/// <summary>
+/// Finds out whether a deployment is backed up before it is deleted, and whether its backups outlive the deletion. The
+/// provider can't report that, because Pulumi doesn't ask it about deletions in a preview.
+/// </summary>
+internal static class FinalBackupEffects
+{
+    private const string HealthCheck = $"{OwnTypePrefix}HealthCheck";
+    private const string BackupCheck = $"{OwnTypePrefix}BackupCheck";
+    private const string Preflight = $"{OwnTypePrefix}Preflight";
+    private const string Pvc = "PersistentVolumeClaim";
+
+    /// <param name="preview">The preview.</param>
+    /// <param name="removals">The effects of its removals.</param>
+    public static IEnumerable<PreviewEffect> In(PreviewDocument preview, IReadOnlyList<PreviewEffect> removals)
+    {
+        var deletions = preview.Steps.Where(step => step is { Op: "delete", IsRetained: false }).ToList();
+        foreach (var deployment in deletions.GroupBy(step => step.Deployment))
+        {
+            var checks = deployment.Where(step => step.Type == BackupCheck).ToList();
+            var backups = deployment.Where(step => step.Type == HealthCheck).SelectMany(BackupsOf).ToList();
+            var losesData = removals.Any(
+                effect => effect.Kind == EffectKind.DataLoss && effect.Deployment == deployment.Key);
+            // A deployment whose first update has failed has no HealthCheck, and neither has one that is half deleted.
+            var isRemoved = deployment.Any(step => step.Type == Preflight);
+            if (isRemoved && losesData && checks.Count > 0 && backups.Count == 0)
+                backups.Add(new Effect(EffectKind.DataLoss, "this run takes no backup of it first"));
+
+            var lostTargets = checks.SelectMany(check => LostTargetsOf(check, deletions));
+            foreach (var effect in backups.Concat(lostTargets))
+                yield return new PreviewEffect(effect.Kind, deployment.Key, effect.Text);
+        }
+    }
+
+    private static IEnumerable<Effect> BackupsOf(PlannedStep healthCheck)
+    {
+        if (Value(healthCheck.OldInputs, FinalBackup.InputName) is not JsonArray backups)
+            return [];
+        return SpecJson.Read<FinalBackup[]>(backups).Where(backup => backup.IsNeeded)
+            .Select(backup => FinalBackups.EffectOf(backup, NamespaceOf(healthCheck)));
+    }
+
+    /// <summary>The same stack may declare the PVC to which the backups are written, or its namespace.</summary>
+    private static IEnumerable<Effect> LostTargetsOf(PlannedStep backupCheck, List<PlannedStep> deletions)
+    {
+        var needs = Value(backupCheck.OldInputs, SpecJson.InputName, "needs") as JsonArray ?? [];
+        var ownNamespace = NamespaceOf(backupCheck);
+        return needs.Where(need => Text(need, "kind") == Pvc).Select(need => Text(need, "name"))
+            .Where(pvc => deletions.Any(step => IsNamespace(step) || IsPvc(step, pvc)))
+            .Select(pvc => new Effect(EffectKind.DataLoss, $"PVC {pvc}, which has its backups, is deleted, too"));
+
+        bool IsNamespace(PlannedStep step) =>
+            step.Type == "kubernetes:core/v1:Namespace" && Text(step.OldInputs, "metadata", "name") == ownNamespace;
+
+        bool IsPvc(PlannedStep step, string? name) => step.Type == $"kubernetes:core/v1:{Pvc}"
+            && Text(step.OldInputs, "metadata", "name") == name
+            && (Text(step.OldInputs, "metadata", "namespace") ?? ownNamespace) == ownNamespace;
+    }
+
+    private static string NamespaceOf(PlannedStep step) => Text(step.OldInputs, "kubernetes", "namespace") ?? "";
+}

@@ -1,0 +1,111 @@
+using Pulumi;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>
+/// Takes the backups before a deployment or a pool is deleted together with its data. The HealthCheck asks for them,
+/// because Pulumi deletes nothing of a deployment until the deletion or the update of that resource has succeeded.
+/// </summary>
+internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog log)
+{
+    /// <summary>Whether the user has given up a backup.</summary>
+    public static bool IsSkipped(FinalBackup backup, string @namespace) =>
+        backup.IsSkipped(@namespace, Variables.Entries(FinalBackup.SkipVariable));
+
+    /// <summary>What a preview says about a backup that is needed.</summary>
+    public static Effect EffectOf(FinalBackup backup, string @namespace) => IsSkipped(backup, @namespace)
+        ? new(EffectKind.DataLoss, $"no backup of {backup.Name} is taken, because of {FinalBackup.SkipVariable}")
+        : new(EffectKind.Backup, $"a backup of {backup.Name} is taken before its data is deleted");
+
+    public async Task PreviewAsync(Urn urn, KubernetesSettings kubernetes, IEnumerable<FinalBackup> backups)
+    {
+        foreach (var backup in backups.Where(backup => backup.IsNeeded))
+            await log.InfoAsync(urn, $"{EffectOf(backup, kubernetes.Namespace)}");
+    }
+
+    /// <exception cref="DiagnosticException">A backup has failed, so nothing may be deleted.</exception>
+    public async Task TakeAsync(
+        Urn urn, KubernetesSettings kubernetes, IEnumerable<FinalBackup> backups, CancellationToken cancellationToken)
+    {
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
+        cancellationToken = linked.Token;
+        foreach (var backup in backups.Where(backup => backup.IsNeeded))
+        {
+            if (IsSkipped(backup, kubernetes.Namespace))
+            {
+                await log.WarnAsync(urn, EffectOf(backup, kubernetes.Namespace).Text);
+                continue;
+            }
+
+            try
+            {
+                await log.InfoAsync(urn, await TakeAsync(urn, kubernetes, backup, cancellationToken));
+            }
+            catch (Exception exception) when (exception is DiagnosticException
+                || ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
+            {
+                throw Failure(kubernetes, backup, FailureReason.From(exception));
+            }
+        }
+    }
+
+    private static DiagnosticException Failure(KubernetesSettings kubernetes, FinalBackup backup, FailureReason why)
+    {
+        var name = $"{kubernetes.Namespace}/{backup.Name}";
+        var failure = BackupErrors.FinalBackupFailed.At(
+            name, $"The servers and their data weren't deleted, because no backup could be taken first: {why.Text}.",
+            remedy: $"Correct the cause, and run the command again. {DestructiveAdvice.SkipFinalBackup(name)}.");
+        return new DiagnosticException([failure, .. why.Findings]);
+    }
+
+    /// <summary>Runs the Job of the CronJob, which describes the last update that has succeeded.</summary>
+    /// <returns>The message for the user.</returns>
+    private async Task<string> TakeAsync(
+        Urn urn, KubernetesSettings kubernetes, FinalBackup backup, CancellationToken cancellationToken)
+    {
+        await using var objects = await environment.OpenObjects(kubernetes, cancellationToken);
+        var cronJob = await objects.GetAsync(
+            new(BackupJob.ApiVersion, "CronJob", kubernetes.Namespace, backup.CronJob, ""), cancellationToken);
+        // A Job without an owner is deleted when it ends, so its pod doesn't hold on to the PVC of an NFS export.
+        var job = cronJob is null ? null : BackupJob.From(cronJob) with { Owner = null };
+        if (job?.ReadSettings() is not { } settings)
+            throw new IOException($"CronJob {backup.CronJob} is missing, or was edited");
+
+        await using var pods = await environment.OpenKubernetes(kubernetes, cancellationToken);
+        var running = (await pods.PodsAsync(backup.Pods, cancellationToken)).Where(pod => pod.IsRunning).ToList();
+        // The Job would wait for the servers for minutes.
+        if (running.Count == 0)
+            throw new IOException("none of the servers is running");
+        // A backup of empty servers would save nothing, and would become the latest backup.
+        if (running.Count >= settings.Servers.Count && await AreEmptyAsync(pods, running, cancellationToken))
+            return $"no backup of {backup.Name} is taken, because all its servers are empty";
+
+        var result = await objects.RunAsync(
+            job, BackupLayout.RunCommand, text => log.Progress(urn, text), cancellationToken);
+        return $"{backup.Name} was backed up to {settings.Place} before its deletion: {result}";
+    }
+
+    /// <summary>A server that doesn't answer may have data.</summary>
+    private async Task<bool> AreEmptyAsync(
+        IKubernetesPods pods, List<PodState> servers, CancellationToken cancellationToken)
+    {
+        foreach (var server in servers)
+        {
+            var reply = await environment.AskAsync(
+                Timeouts.Read, deadline => pods.CallAsync(server.Agent, new AgentCall.Describe(), deadline),
+                _ => Task.CompletedTask, cancellationToken);
+            if (reply?.Server is not { } report || InfoText.Parse(report.Info).Contents.HasData)
+                return false;
+        }
+
+        return true;
+    }
+}

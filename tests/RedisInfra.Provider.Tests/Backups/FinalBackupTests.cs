@@ -1,0 +1,176 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Pulumi;
+using Pulumi.Experimental;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Pods;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Backups;
+
+/// <summary>Data is only deleted with its deployment or its pool after a backup.</summary>
+public sealed class FinalBackupTests
+{
+    private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
+    private static readonly FinalBackup s_alpha = new("cache/alpha", "cache-alpha-backup", "a=b", IsNeeded: true);
+    private static readonly FinalBackup s_beta = new("cache/beta", "cache-beta-backup", "a=b", IsNeeded: true);
+
+    private readonly FakeEngine _engine = new();
+    private readonly FakeObjects _cluster = new() { Pods = new(), JobResult = "backup one has 3 keys" };
+    private readonly RedisInfraProvider _provider;
+
+    public FinalBackupTests()
+    {
+        _cluster.Served.UnionWith(
+        [
+            "v1/Pod", "v1/Service", "v1/Secret", "v1/ConfigMap", "v1/PersistentVolumeClaim", "v1/Node",
+            "apps/v1/StatefulSet", "apps/v1/Deployment", "batch/v1/Job", "batch/v1/CronJob",
+            "policy/v1/PodDisruptionBudget", "discovery.k8s.io/v1/EndpointSlice",
+        ]);
+        _provider = _cluster.Provider(_engine);
+        AddCronJob(s_alpha);
+        AddCronJob(s_beta);
+        _cluster.Pods!.Running.AddRange([new("cache-0", true, false), new("cache-1", true, false)]);
+        Answer("db0:keys=3");
+    }
+
+    private string Jobs => string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.Name}"));
+
+    private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
+
+    [Fact]
+    public async Task Delete_BacksUpWhatLosesItsData_AndNamesTheBackup()
+    {
+        await DeleteAsync(s_alpha, s_beta with { IsNeeded = false });
+
+        Assert.Equal("backup cache-alpha-backup", Jobs);
+        Assert.Null(_cluster.Jobs[0].Job.Owner);
+        Assert.Equal("cache/alpha was backed up to target:b before its deletion: backup one has 3 keys", Output);
+    }
+
+    [Theory]
+    [InlineData("Job", "see RI7002")]
+    [InlineData("CronJob", "CronJob cache-alpha-backup is missing")]
+    [InlineData("servers", "none of the servers is running")]
+    public async Task Delete_NoBackupCanBeTaken_IsRefusedWithAWayOn(string broken, string reason)
+    {
+        if (broken == "Job")
+            _cluster.JobFailure = new UnreachableException(BackupErrors.TargetUnusable.At("s3://b"));
+        else if (broken == "CronJob")
+            _cluster.Standing.Clear();
+        else
+            _cluster.Pods!.Running.Clear();
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
+
+        Assert.Matches($"^RI7083 .*{reason}.*REDISINFRA_SKIP_BACKUP=prod/cache/alpha", refusal.Message);
+    }
+
+    [Fact]
+    public async Task Delete_TheVariableNamesAPool_OnlyThatPoolGetsNoBackup()
+    {
+        Environment.SetEnvironmentVariable(FinalBackup.SkipVariable, "prod/other, prod/cache/alpha");
+        try
+        {
+            await DeleteAsync(s_alpha, s_beta);
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable(FinalBackup.SkipVariable, null);
+        }
+
+        Assert.Equal("backup cache-beta-backup", Jobs);
+        Assert.StartsWith("no backup of cache/alpha is taken", Output);
+    }
+
+    [Theory]
+    [InlineData("prod/cache/alpha", true)]
+    [InlineData("prod/cache", true)]
+    [InlineData("prod/cache/beta", false)]
+    [InlineData("staging/cache", false)]
+    [InlineData("true", false)]
+    public void IsSkipped_OnlyIfTheEntryNamesThePoolOrItsDeployment(string entry, bool isSkipped) =>
+        Assert.Equal(isSkipped, s_alpha.IsSkipped("prod", [entry]));
+
+    [Theory]
+    [InlineData("loading:0", 2, false)]
+    [InlineData("loading:0", 1, true)]
+    [InlineData("loading:1", 2, true)]
+    [InlineData("number_of_libraries:1", 2, true)]
+    [InlineData(null, 2, true)]
+    public async Task Delete_NoKeysAreSeen_OnlyNeedsNoBackupIfAllServersAreEmpty(string? info, int pods, bool isTaken)
+    {
+        Answer(info);
+        _cluster.Pods!.Running.RemoveRange(pods, 2 - pods);
+
+        await DeleteAsync(s_alpha);
+
+        Assert.Equal(isTaken, Jobs != "");
+    }
+
+    [Fact]
+    public async Task Delete_TheCheckIsOnlyReplaced_TakesNoBackup()
+    {
+        await _provider.Create(new(s_urn, Inputs(s_alpha), default, false), default);
+
+        await DeleteAsync(s_alpha);
+
+        Assert.Equal("", Jobs);
+    }
+
+    [Fact]
+    public async Task Update_RemovesAPool_BacksItUpAsThePreviewSaid()
+    {
+        await UpdateAsync([s_beta], preview: true);
+        Assert.Equal("a backup of cache/alpha is taken before its data is deleted [effect: backup]", Output);
+        Assert.Equal("", Jobs);
+
+        await UpdateAsync([s_beta]);
+        Assert.Equal("backup cache-alpha-backup", Jobs);
+
+        _cluster.JobFailure = new(BackupErrors.JobFailed.At("Job"));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync([s_beta]));
+    }
+
+    [Fact]
+    public async Task Update_RemovesOnlyTheBackups_OrKeepsAllPools_TakesNoBackup()
+    {
+        await UpdateAsync([]);
+        await UpdateAsync([s_alpha with { IsNeeded = false }, s_beta]);
+
+        Assert.Equal("", Jobs);
+    }
+
+    private static ImmutableDictionary<string, PropertyValue> Inputs(params FinalBackup[] backups)
+    {
+        var inputs = Bags.Declare(new Declaration([]), Bags.Deployment());
+        return backups is [] ? inputs : inputs.Add(FinalBackup.InputName, InputValues.Write(backups));
+    }
+
+    private void Answer(string? info) => _cluster.Pods!.Agent =
+        info is null ? null : (_, _) => AgentReply.Done with { Server = new(info, "", true, 16) };
+
+    private void AddCronJob(FinalBackup backup)
+    {
+        var settings = new BackupSettings(
+            $"prod/{backup.Name}", BackupTopology.Twemproxy, [new("0", "a", 6379), new("1", "b", 6379)], "redis:8",
+            "target:b", new(Last: 1));
+        _cluster.Add("CronJob", backup.CronJob)["spec"] = JsonNode.Parse($$"""
+            { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
+              { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }
+            ] }] } } } } }
+            """);
+    }
+
+    private Task UpdateAsync(FinalBackup[] backups, bool preview = false)
+    {
+        var old = Inputs(s_alpha, s_beta);
+        return _provider.Update(new(s_urn, "id", old, Inputs(backups), default, [], preview, old), default);
+    }
+
+    private Task DeleteAsync(params FinalBackup[] backups) =>
+        _provider.Delete(new(s_urn, "id", Inputs(backups), default, Inputs(backups)), default);
+}
