@@ -28,6 +28,14 @@ switch (args)
             (settings, store) => TestRun.RunAsync(settings, store, id.FirstOrDefault()));
     case [BackupLayout.SendCommand, var digest, .. { Length: <= 1 } id]:
         return await BackupCommand.RunAsync((_, store) => SendRun.RunAsync(store, digest, id.FirstOrDefault()));
+    case [BackupLayout.HoldCommand]:
+        return await BackupCommand.RunAsync(RetentionRun.CheckHoldsAsync);
+    case [BackupLayout.ReleaseCommand, .. { Length: <= 1 } id]:
+        return await BackupCommand.RunAsync(
+            (settings, store) => RetentionRun.ReleaseAsync(settings, store, id.FirstOrDefault()));
+    case [BackupLayout.DeleteCommand, var id, .. ([] or [BackupLayout.Force]) and var flags]:
+        return await BackupCommand.RunAsync(
+            (settings, store) => RetentionRun.DeleteAsync(settings, store, id, isForced: flags is not []));
     case [BackupLayout.PlanCommand]:
         return await BackupCommand.RunAsync(RestoreRun.PlanAsync);
     case [BackupLayout.RestoreCommand]:

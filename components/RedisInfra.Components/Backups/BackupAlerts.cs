@@ -22,9 +22,7 @@ internal static class BackupAlerts
     private static IEnumerable<AlertRule> Alerts(string ns, string name, RedisBackupArgs args)
     {
         var test = BackupLayout.TestOf(name);
-        var jobs = $"{{namespace=\"{ns}\",job_name=~\"{test}-[0-9a-f]+\"}}";
-        var failed = $"kube_job_status_start_time{jobs} and on (job_name) "
-            + $"kube_job_failed{jobs[..^1]},condition=\"true\"}} == 1";
+        var hold = BackupLayout.HoldCheckOf(name);
         return
         [
             new(
@@ -33,7 +31,12 @@ internal static class BackupAlerts
                 "Data since the last backup can't be restored. redisinfra backup run tries now, and says why it "
                     + "fails."),
             new(
-                "RedisRestoreTestFailed", $"max({failed}) > ({LastSuccess(ns, test)} or vector(0))", "0m",
+                "RedisKeysDropped", $"{LastJobFailed(ns, hold)} or {LastScheduleFailed(ns, hold)}", "10m",
+                AlertSeverity.Critical, $"Keys have disappeared between two backups of {name}",
+                "The last backup before the drop is held until it is released. redisinfra status says what is gone. "
+                    + "This alert also fires if the target can't be read."),
+            new(
+                "RedisRestoreTestFailed", LastJobFailed(ns, test), "0m",
                 AlertSeverity.Critical, $"The last test restore of {name} has failed",
                 "That backup may not be restorable. redisinfra status says why, and redisinfra backup list shows which "
                     + "backups have passed."),
@@ -43,9 +46,9 @@ internal static class BackupAlerts
                 "Nobody knows whether the backups restore. redisinfra backup verify tests the newest one now."),
             new(
                 "RedisBackupSuspended",
-                $"kube_cronjob_spec_suspend{{namespace=\"{ns}\",cronjob=~\"{name}|{test}\"}} == 1", "15m",
+                $"kube_cronjob_spec_suspend{{namespace=\"{ns}\",cronjob=~\"{name}|{test}|{hold}\"}} == 1", "15m",
                 AlertSeverity.Warning, "The CronJob {{ $labels.cronjob }} is suspended",
-                "It starts no backups or test restores. redisinfra up resumes it."),
+                "It starts no Jobs. redisinfra up resumes it."),
             new(
                 "RedisBackupNotWatched", $"absent(kube_cronjob_created{Series(ns, name)})", "30m",
                 AlertSeverity.Warning, $"Prometheus has no metrics of the CronJob {name}",
@@ -64,6 +67,18 @@ internal static class BackupAlerts
                 + $"time() - ({scheduled} or {created}) > {seconds * 3 / 2}";
         }
     }
+
+    private static string LastJobFailed(string ns, string cronJob)
+    {
+        var jobs = $"{{namespace=\"{ns}\",job_name=~\"{cronJob}-[0-9a-f]+\"}}";
+        var failed = $"kube_job_status_start_time{jobs} and on (job_name) "
+            + $"kube_job_failed{jobs[..^1]},condition=\"true\"}} == 1";
+        return $"max({failed}) > ({LastSuccess(ns, cronJob)} or vector(0))";
+    }
+
+    /// <summary>Only needs the CronJob, so it outlives the Jobs. It is also true while a scheduled Job runs.</summary>
+    private static string LastScheduleFailed(string ns, string cronJob) =>
+        $"max(kube_cronjob_status_last_schedule_time{Series(ns, cronJob)}) > ({LastSuccess(ns, cronJob)} or vector(0))";
 
     private static string Series(string ns, string cronJob) => $"{{namespace=\"{ns}\",cronjob=\"{cronJob}\"}}";
 

@@ -66,6 +66,10 @@ internal sealed class BackupJobs
             var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
                 .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });
             DeclareCronJob(testName, _args.TestSchedule, JobOf(source, BackupLayout.TestCommand, test), servers);
+            // The check reads no snapshots, so it keeps the small size that all settings begin with.
+            DeclareCronJob(
+                BackupLayout.HoldCheckOf(name), CronSchedule.HourlyAfter(_args.Schedule),
+                _pod.JobOf(source, BackupLayout.HoldCommand, settings), servers);
         }
     }
 
@@ -91,6 +95,7 @@ internal sealed class BackupJobs
         return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
         {
             Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
+            DropDetection = Enum.Parse<DropDetection>($"{_args.DropDetection}"),
             Ring = source.Ring,
             Consent = pair.Item2,
         });

@@ -93,7 +93,7 @@ internal sealed class BackupPod
         pod.Containers.Add(Agent(command, settings));
         if (alias is not null)
             pod.HostAliases = alias;
-        if (command != BackupLayout.RunCommand)
+        if (command is not (BackupLayout.RunCommand or BackupLayout.HoldCommand))
         {
             // The agent finds the modules in the server's image.
             pod.ShareProcessNamespace = true;
@@ -293,8 +293,8 @@ internal sealed class BackupPod
 
     private VolumeArgs Scratch(string command, Output<JobSize> size)
     {
-        // The plan command downloads no snapshots.
-        if (_args.ScratchSize is null || command == BackupLayout.PlanCommand)
+        // These commands download no snapshots.
+        if (_args.ScratchSize is null || command is BackupLayout.PlanCommand or BackupLayout.HoldCommand)
         {
             var limit = QuantityOf(size.Apply(known => known.DiskLimit));
             return VolumeBuilder.Folder(ScratchVolume, new RedisStorage.Ephemeral { SizeLimit = limit });

@@ -21,6 +21,9 @@ internal static partial class CronSchedule
         return 2 * (long)times.Zip(times.Skip(1), (time, next) => next - time).Max().TotalSeconds;
     }
 
+    /// <summary>An hourly schedule, at a minute by which a Job of the given schedule has usually ended.</summary>
+    public static string HourlyAfter(string schedule) => $"{(Times(schedule).First().Minute + 10) % 60} * * * *";
+
     private static IEnumerable<DateTime> Times(string schedule) =>
         KubernetesSyntax().IsMatch(schedule) && CronExpression.TryParse(schedule, out var parsed)
             ? parsed.GetOccurrences(s_from, s_to) : [];

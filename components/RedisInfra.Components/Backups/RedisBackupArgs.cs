@@ -50,6 +50,13 @@ public sealed class RedisBackupArgs : RedisJobArgs
     public int KeepMonthly { get; set; }
 
     /// <summary>
+    /// How a drop of keys is found. The last backup before a drop is kept, and is reported until it is released.
+    /// </summary>
+    /// <value>Names unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public RedisDropDetection DropDetection { get; set; }
+
+    /// <summary>
     /// Whether an update first takes a backup if it changes the image or the ring of a twemproxy pool, removes shards,
     /// or may lose data, and whether one is taken before a deployment or a pool is deleted together with its data. If
     /// that backup fails, the update or the deletion stops.

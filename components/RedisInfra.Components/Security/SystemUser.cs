@@ -62,9 +62,11 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
         "resetchannels +info +client|setname +sentinel|masters +sentinel|ckquorum +sentinel|sentinels"
         + " +sentinel|slaves");
 
-    /// <summary>The user that takes backups. It gets snapshots, but can't change data.</summary>
+    /// <summary>The user that takes backups. It gets snapshots and samples keys, but can't change data.</summary>
     public static SystemUser Backup { get; } = new(
-        "backup", "resetchannels +sync +replconf +info +cluster|info +cluster|nodes +function|list +client|pause",
+        "backup",
+        "resetchannels ~* +sync +replconf +info +cluster|info +cluster|nodes +function|list +client|pause +select"
+        + " +randomkey +pttl",
         null);
 
     /// <summary>The user that restores. It can write and count, but can't empty a server.</summary>

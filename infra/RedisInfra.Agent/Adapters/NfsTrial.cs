@@ -1,4 +1,5 @@
 using System.Text.Json;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
 
@@ -10,8 +11,6 @@ namespace RedisInfra.Agent;
 /// </summary>
 internal static class NfsTrial
 {
-    private const string TerminationLog = "/dev/termination-log";
-
     /// <summary>The most characters of each list in the findings, so that they fit a termination message.</summary>
     private const int MaxListLength = 1800;
 
@@ -20,7 +19,8 @@ internal static class NfsTrial
     public static int Run(string json)
     {
         var findings = Try(JsonSerializer.Deserialize(json, FolderJson.Default.ExportTrial)!, root: "");
-        File.WriteAllText(TerminationLog, JsonSerializer.Serialize(findings, FolderJson.Default.ExportFindings));
+        File.WriteAllText(
+            PodLayout.TerminationLog, JsonSerializer.Serialize(findings, FolderJson.Default.ExportFindings));
         return 0;
     }
 

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent;
@@ -6,10 +7,9 @@ namespace RedisInfra.Agent;
 /// <summary>The agent as the main container of a Job.</summary>
 internal static class BackupCommand
 {
-    /// <summary>The file whose content Kubernetes copies into the status of the pod, up to 4 KiB.</summary>
-    private const string TerminationLog = "/dev/termination-log";
-
     private const int MaxReasonLength = 600;
+
+    private static HoldReport? s_holds;
 
     /// <summary>The pod of the Job. Its commands aren't simulated, so they use the real pod.</summary>
     public static Pod JobPod => CurrentPod.Instance;
@@ -39,8 +39,8 @@ internal static class BackupCommand
     public static async Task ListAsync(BackupSettings settings, BackupStore store)
     {
         var stored = await store.ListAsync();
-        var rows = stored.Select(backup => BackupRow.From(backup, settings)).OfType<BackupRow>()
-            .OrderBy(row => row.Time);
+        var rows = BackupOrder.NewestFirst(stored).Select(backup => BackupRow.From(backup, settings))
+            .OfType<BackupRow>().Reverse();
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
     }
 
@@ -53,13 +53,20 @@ internal static class BackupCommand
         return Directory.CreateDirectory(folder).FullName;
     }
 
+    /// <summary>Lets status know which backups are held, however the Job ends.</summary>
+    public static void LeaveReport(HoldReport report)
+    {
+        s_holds = report;
+        LeaveReason(new("report", ""));
+    }
+
     /// <summary>Lets status say why a scheduled Job has failed.</summary>
     private static void LeaveReason(LogLine lastLine)
     {
-        var path = JobPod.PathOf(TerminationLog);
+        var path = JobPod.PathOf(PodLayout.TerminationLog);
         try
         {
-            File.WriteAllText(path, BackupJson.Line(lastLine));
+            File.WriteAllText(path, BackupJson.Line(lastLine with { Holds = s_holds }));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -6,34 +6,57 @@ using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
 
-/// <summary>Takes a backup, stores it, and only then deletes old ones.</summary>
+/// <summary>
+/// Takes a backup, holds its predecessor if keys have disappeared, stores the backup, and then deletes old ones. The
+/// hold comes first, so a Job that is killed never leaves a backup of the drop without the hold.
+/// </summary>
 internal static class BackupRun
 {
     private static readonly TimeSpan s_retryInterval = TimeSpan.FromSeconds(1);
 
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
-        var (manifest, folder) = await TakeSnapshotsAsync(settings);
+        var history = new BackupHistory(settings, await store.ListAsync());
+        var earlierSamples = await KeySampler.ReadAsync(settings, store, history.Predecessor);
+        var (taken, folder, sampled) = await TakeSnapshotsAsync(settings, earlierSamples);
+        if (sampled.Samples is not [])
+            await File.WriteAllTextAsync($"{folder}/{KeySample.FileName}", BackupJson.Line(sampled.Samples));
+
+        var (manifest, held, report) = history.Append(taken, sampled.Lookups);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
+        if (held is not null)
+            JobPod.Log.Write("hold", $"{held.Id} is held, because {held.Hold!.Drop}");
+
+        // If a later step fails, status still learns about the drop.
+        LeaveReport(report);
         JobPod.Log.Write(
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
-        await store.AddAsync(id, manifest, folder);
-        var left = "";
-        try
+        await RetentionRun.WriteWithRoomAsync(settings, store, async () =>
         {
-            left = await DeleteExpiredAsync(settings, store, new(id, manifest));
-        }
-        catch (DiagnosticException failure)
-        {
-            // The new backup is good, so the Job must not fail: it would be repeated, and fill the backup storage even
-            // faster.
-            JobPod.Log.Write("keep", failure.Message);
-        }
+            if (held is not null)
+                await store.RecordHoldAsync(held.Id, held.Hold!);
+            await store.AddAsync(id, manifest, folder);
+        });
 
-        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}");
+        // The new backup is good, so the Job must not fail any more: it would be repeated, and fill the backup storage
+        // even faster.
+        var left = "";
+        await RetentionRun.TryAsync(async () =>
+        {
+            var time = TimeProvider.System.GetUtcNow();
+            var stored = await ListAndLogUnreadableAsync(store);
+            left = LeftBackups.Note(stored, settings);
+            history = new(settings, stored);
+            report = history.Report(time);
+            LeaveReport(report);
+            await RetentionRun.DeleteExpiredAsync(history, store, taken: id);
+        });
+        var drop = report.ToDiagnostic(settings.Place) is { } finding ? $"\n{finding}" : "";
+        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}{drop}");
     }
 
-    private static async Task<(BackupManifest Manifest, string Folder)> TakeSnapshotsAsync(BackupSettings settings)
+    private static async Task<(BackupManifest Manifest, string Folder, KeySampler.Result Sampled)> TakeSnapshotsAsync(
+        BackupSettings settings, IReadOnlyList<KeySample> earlierSamples)
     {
         var wait = new Wait("a consistent snapshot", settings.Timeout, s_retryInterval, TimeProvider.System);
         var pauses = new Queue<TimeSpan>(ConsistentSnapshotPlanner.Pauses);
@@ -49,11 +72,13 @@ internal static class BackupRun
                 if (plan.Obstacles is [])
                 {
                     RefuseUnfinishedRestore(settings);
+                    var masters = plan.Shards.Select(shard => shard.Master).ToList();
+                    var sampled = await KeySampler.RunAsync(settings, masters, earlierSamples);
                     var pause = pauses.Dequeue();
                     var sources = string.Join(", ", plan.Shards.Select(shard => shard.Source.Server));
                     JobPod.Log.Write(
                         "cut", $"writes pause for {pause.TotalMilliseconds} ms, and snapshots come from {sources}");
-                    return (await attempt.TakeAsync(plan.Shards, pause, folder), folder);
+                    return (await attempt.TakeAsync(plan.Shards, pause, folder), folder, sampled);
                 }
 
                 why = Amounts.Clauses(plan.Obstacles);
@@ -87,19 +112,11 @@ internal static class BackupRun
             throw new DiagnosticException(UnfinishedRestore.Finding(settings.Deployment, summary));
     }
 
-    /// <returns>The note about the backups that retention never deletes.</returns>
-    private static async Task<string> DeleteExpiredAsync(BackupSettings settings, BackupStore store, StoredBackup taken)
+    private static async Task<IReadOnlyList<StoredBackup>> ListAndLogUnreadableAsync(BackupStore store)
     {
         var stored = await store.ListAsync();
         foreach (var backup in stored.Where(backup => backup.IsUnreadable))
             JobPod.Log.Write("keep", $"{backup.Id} is kept, because {backup.UnreadableReason}");
-
-        foreach (var id in settings.Keep.Expired(stored, taken))
-        {
-            JobPod.Log.Write("delete", $"no rule keeps {id}");
-            await store.DeleteAsync(id);
-        }
-
-        return LeftBackups.Note(stored, settings);
+        return stored;
     }
 }

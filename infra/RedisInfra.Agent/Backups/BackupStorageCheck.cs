@@ -12,8 +12,9 @@ internal static class BackupStorageCheck
         var stored = await store.ListAsync();
         if (BackupKey.CheckFirstUse(settings, stored) is { } refusal)
             throw new DiagnosticException(refusal);
-        await store.TryWritingAsync();
+        await RetentionRun.WriteWithRoomAsync(settings, store, store.TryWritingAsync);
         var left = LeftBackups.Note(stored, settings);
-        JobPod.Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}{left}");
+        var earlier = new BackupHistory(settings, stored).DescribeEarlierBackups() is { } found ? $"\n{found}" : "";
+        JobPod.Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}{left}{earlier}");
     }
 }

@@ -57,7 +57,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     {
         var stored = await ListCandidatesAsync(id);
         var candidates = id is null ? stored.Where(MayBeOfDeployment) : stored.Where(backup => backup.Id == id);
-        var backup = candidates.MaxBy(candidate => candidate.Manifest?.Time ?? StoredBackup.TimeOf(candidate.Id));
+        var backup = BackupOrder.NewestFirst(candidates).FirstOrDefault();
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
         if (backup is { Manifest: not null })
@@ -71,13 +71,24 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
             BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));
     }
 
-    /// <summary>Stores the files of a folder, and then the manifest. rclone compares sizes and checksums.</summary>
+    /// <summary>
+    /// Stores the files of a folder, and then the manifest. rclone compares sizes and checksums. After a failure, the
+    /// files that have arrived are deleted, because they may be what fills the backup storage.
+    /// </summary>
     public async Task AddAsync(string id, BackupManifest manifest, string folder)
     {
-        await rclone.CallAsync(
-            $"store backup {id}", "sync/copy",
-            new { srcFs = folder, dstFs = $"{await RootAsync(manifest.IsEncrypted)}/{id}" });
-        await WriteSignedAsync($"{id}/{BackupManifest.FileName}", manifest);
+        try
+        {
+            await rclone.CallAsync(
+                $"store backup {id}", "sync/copy",
+                new { srcFs = folder, dstFs = $"{await RootAsync(manifest.IsEncrypted)}/{id}" });
+            await WriteSignedAsync($"{id}/{BackupManifest.FileName}", manifest);
+        }
+        catch (UnreachableException)
+        {
+            await RetentionRun.TryAsync(() => DeleteAsync(id));
+            throw;
+        }
     }
 
     /// <summary>Stores a file, and deletes it again.</summary>
@@ -138,6 +149,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     }
 
     public Task RecordTestAsync(string id, RestoreTest test) => WriteSignedAsync($"{id}/{RestoreTest.FileName}", test);
+
+    public Task RecordHoldAsync(string id, BackupHold hold) => WriteSignedAsync($"{id}/{BackupHold.FileName}", hold);
 
     public async Task DeleteAsync(string id)
     {

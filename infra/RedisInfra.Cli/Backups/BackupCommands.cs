@@ -3,6 +3,7 @@ using System.Globalization;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
@@ -12,8 +13,8 @@ using Spectre.Console;
 namespace RedisInfra.Cli.Backups;
 
 /// <summary>
-/// <c>redisinfra backup list | run | verify | download [NAME]</c>. Each command starts a Job, so this machine needs no
-/// access to the backup storage.
+/// <c>redisinfra backup list | run | verify | download | release | delete [NAME]</c>. Each command starts a Job, so
+/// this machine needs no access to the backup storage.
 /// </summary>
 internal sealed class BackupCommands(IAnsiConsole console)
 {
@@ -39,6 +40,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
         DefaultValueFactory = _ => ".",
     };
 
+    private readonly Option<bool> _yes = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
+
     public Command Create()
     {
         Command list = new("list", "Show the backups in the target.") { _name };
@@ -55,9 +58,10 @@ internal sealed class BackupCommands(IAnsiConsole console)
         verify.SetAction((parsed, cancellationToken) =>
             ReportAsync(parsed, [BackupLayout.TestCommand, .. IdOf(parsed)], cancellationToken));
         download.SetAction(DownloadAsync);
-        return new("backup", "List, take, test and download backups.")
+        return new("backup", "List, take, test, download, release and delete backups.")
         {
-            _stack, _json, list, run, verify, download, FingerprintCommand.Create(_json),
+            _stack, _json, list, run, verify, download, CreateRelease(), CreateDelete(),
+            FingerprintCommand.Create(_json),
         };
     }
 
@@ -82,6 +86,76 @@ internal sealed class BackupCommands(IAnsiConsole console)
         { HasPassed: true } => "[green]passed[/]",
         _ => "[red]failed[/]",
     };
+
+    /// <summary>Whether a command may have changed which backups are held.</summary>
+    private static bool AffectsHolds(string[] command, string result) => command switch
+    {
+        [BackupLayout.ReleaseCommand, ..] or [BackupLayout.DeleteCommand, _, BackupLayout.Force] => true,
+        [BackupLayout.RunCommand] => result.Contains(HoldErrors.KeysDropped.Code, StringComparison.Ordinal),
+        _ => false,
+    };
+
+    private Command CreateRelease()
+    {
+        var id = new Option<string?>("--backup") { Description = "The id of the held backup.", HelpName = "id" };
+        var all = new Option<bool>("--all") { Description = "Release all held backups of the deployment." };
+        Command release = new("release", "Let a backup expire that is held after a drop of keys.")
+        {
+            _name, id, all, _yes,
+        };
+        release.Validators.Add(result =>
+        {
+            if (result.GetResult(id) is { Implicit: false } == result.GetResult(all) is { Implicit: false })
+                result.AddError("Use either --backup or --all.");
+        });
+        release.SetAction(async (parsed, cancellationToken) =>
+        {
+            if (parsed.GetValue(id) is { } named)
+                return await ReportAsync(parsed, [BackupLayout.ReleaseCommand, named], cancellationToken);
+            if (!await ConfirmAsync(parsed, "Let all backups from before a drop of keys expire?", cancellationToken))
+                return ExitCodes.Failed;
+            return await ReportAsync(parsed, [BackupLayout.ReleaseCommand], cancellationToken);
+        });
+        return release;
+    }
+
+    private Command CreateDelete()
+    {
+        var id = new Option<string>("--backup")
+        {
+            Description = "The id of the backup.",
+            HelpName = "id",
+            Required = true,
+        };
+        var force = new Option<bool>("--force")
+        {
+            Description = "Also delete a backup that is held, is the newest one, or belongs to another deployment.",
+        };
+        Command delete = new("delete", "Delete a backup from the target.") { _name, id, force, _yes };
+        delete.SetAction(async (parsed, cancellationToken) =>
+        {
+            var named = parsed.GetRequiredValue(id);
+            if (!await ConfirmAsync(parsed, $"Delete backup {named} for good?", cancellationToken))
+                return ExitCodes.Failed;
+            string[] flags = parsed.GetValue(force) ? [BackupLayout.Force] : [];
+            return await ReportAsync(parsed, [BackupLayout.DeleteCommand, named, .. flags], cancellationToken);
+        });
+        return delete;
+    }
+
+    private async Task<bool> ConfirmAsync(ParseResult parsed, string question, CancellationToken cancellationToken)
+    {
+        if (parsed.GetValue(_yes))
+            return true;
+        if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive || Console.IsInputRedirected)
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                "backup", "Nothing was changed, because the command needs a confirmation.",
+                remedy: "Run it in a terminal, or add --yes."));
+        }
+
+        return await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
+    }
 
     private string[] IdOf(ParseResult parsed) => parsed.GetValue(_backup) is { } id ? [id] : [];
 
@@ -108,12 +182,20 @@ internal sealed class BackupCommands(IAnsiConsole console)
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
         var record = Choose(records.Backups, parsed.GetValue(_name));
         await using var client = await record.Pods.ConnectAsync(cancellationToken);
-        var isTest = command[0] == BackupLayout.TestCommand;
-        var job = BackupJob.From(await record.GetAsync(client, isTest, cancellationToken));
+        var cronJob = command[0] == BackupLayout.TestCommand ? BackupLayout.TestOf(record.CronJob) : record.CronJob;
+        var job = BackupJob.From(await record.GetAsync(client, cronJob, cancellationToken));
         // Only a Job that runs the same command as its CronJob stays owned by the CronJob, and so counts for status and
         // alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
+        var result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
+        return AffectsHolds(command, result) ? await record.CheckHoldsAsync(client, result, cancellationToken) : result;
+    }
+
+    private async Task<string> RunWithProgressAsync(
+        ParseResult parsed, KubeClient client, BackupJob job, string[] command, BackupDownload? download,
+        CancellationToken cancellationToken)
+    {
         if (parsed.GetValue(_json) || !console.Profile.Capabilities.Interactive)
             return await job.RunAsync(client, command, _ => { }, cancellationToken);
         return await console.Progress().AutoClear(true)
@@ -157,6 +239,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
             console.Write(table);
         foreach (var row in rows.Where(row => row.Test?.HasPassed == false))
             console.WriteLine($"{row.Id}: {row.Test!.Summary}");
+        foreach (var row in rows.Where(row => row.Held is not null))
+            console.WriteLine($"{row.Id} is held, because keys have disappeared after it: {row.Held}.");
         foreach (var row in rows.Where(row => row is { Unreadable: not null, SignatureFault: null }))
             console.WriteLine($"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.");
         foreach (var row in rows.Where(row => row is { SignatureFault: not null, LeftBecause: null }))

@@ -28,12 +28,35 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
         return new(spec.Name, spec.Settings.Place, location);
     }
 
-    /// <summary>The CronJob of the backups, or the CronJob of their test restores.</summary>
+    /// <summary>One of the CronJobs of these backups.</summary>
     /// <exception cref="DiagnosticException">The CronJob doesn't exist.</exception>
-    public async Task<JsonObject> GetAsync(KubeClient client, bool isTest, CancellationToken cancellationToken) =>
-        await client.GetAsync(
-            BackupJob.ApiVersion, "CronJob", null, isTest ? BackupLayout.TestOf(CronJob) : CronJob, cancellationToken)
+    public async Task<JsonObject> GetAsync(KubeClient client, string cronJob, CancellationToken cancellationToken) =>
+        await client.GetAsync(BackupJob.ApiVersion, "CronJob", null, cronJob, cancellationToken)
         ?? throw new DiagnosticException(Unreadable("it doesn't exist"));
+
+    /// <summary>Runs the check for held backups now, so that status and the alert don't wait for its schedule.
+    /// </summary>
+    /// <param name="client">The Kubernetes cluster.</param>
+    /// <param name="result">What the command has done, which stays true if the check can't run.</param>
+    /// <param name="cancellationToken">Ends the check.</param>
+    /// <returns>The result, followed by a note if the check couldn't run.</returns>
+    public async Task<string> CheckHoldsAsync(KubeClient client, string result, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var job = BackupJob.From(await GetAsync(client, BackupLayout.HoldCheckOf(CronJob), cancellationToken));
+            await job.RunAsync(client, [BackupLayout.HoldCommand], _ => { }, cancellationToken);
+            return result;
+        }
+        catch (DiagnosticException failure) when (failure.Diagnostics[0].Is(HoldErrors.KeysDropped))
+        {
+            return result;
+        }
+        catch (DiagnosticException failure)
+        {
+            return $"{result}\nStatus and alerts only learn this from the next check.\n{failure.Message}";
+        }
+    }
 
     private Diagnostic Unreadable(string why) => BackupErrors.ScheduleFailing.At(
         Name, $"The CronJob of the backups couldn't be read: {why.TrimEnd('.')}.",

@@ -227,11 +227,15 @@ internal sealed class StatusTables(Observation observation, DeploymentHealth hea
         Word("target", backups.Target),
         LastSuccessOf("last backup", backups.CronJob) with { Key = "lastBackup" },
         LastSuccessOf("last test that passed", BackupLayout.TestOf(backups.CronJob)) with { Key = "lastTest" },
+        Number("held", CountHeld(backups.CronJob)) with { IsHiddenIfEmpty = true },
     ];
+
+    private int? CountHeld(string cronJob) => HoldReport.FindCurrent(
+        observation.FindHistory(cronJob), observation.FindHistory(BackupLayout.HoldCheckOf(cronJob)))?.Held;
 
     private StatusCell LastSuccessOf(string column, string cronJob)
     {
-        if (observation.Backups.FirstOrDefault(found => found.Name == cronJob) is not { } history)
+        if (observation.FindHistory(cronJob) is not { } history)
             return Word(column, null);
         var text = history.LastSuccess is { } time ? $"{Amounts.About(observation.Time - time)} ago" : "none";
         return new StatusCell(column, history.LastSuccess, text);

@@ -27,10 +27,13 @@ public static class CronJobs
         // A Job starts later than scheduled if the Job before it was still running.
         var lastScheduled = ownJobs.Where(job => job.GetAnnotation(ScheduledAt) is not null)
             .Select(job => job.CreationTimestamp()).Append(cronJob.Status?.LastScheduleTime).Max();
+        var ownPods = pods.Where(pod => ownJobs.Any(job => pod.HasOwner(job.Uid())));
         return new(cronJob.Name(), createdAt ?? default, TimeSpan.FromSeconds(overdueSeconds), lastSuccess, lastFailure)
         {
             LastScheduled = lastScheduled,
             FailureReason = failed is null ? "" : ReasonOf(failed, pods),
+            LastFinishedSchedule = cronJob.Status?.Active is { Count: > 0 } ? null : cronJob.Status?.LastScheduleTime,
+            Holds = ownPods.Select(pod => LastWordsOf(pod)?.Holds).MaxBy(report => report?.Time),
         };
     }
 
@@ -38,16 +41,19 @@ public static class CronJobs
     private static string ReasonOf(V1Job job, IEnumerable<V1Pod> pods)
     {
         var lastPod = pods.Where(pod => pod.HasOwner(job.Uid())).MaxBy(pod => pod.CreationTimestamp());
-        var agent = lastPod?.Status?.ContainerStatuses?.FirstOrDefault(container => container.Name == PodLayout.Agent);
-        var end = agent?.State?.Terminated;
-        if (BackupJson.Read<LogLine>(end?.Message ?? "") is { IsLast: true } lastLine)
+        if (LastWordsOf(lastPod) is { IsLast: true } lastLine)
             return lastLine.Reason;
-        if (end?.Reason == "OOMKilled")
+        if (EndOfAgent(lastPod)?.Reason == "OOMKilled")
             return "Its agent ran out of memory.";
 
         var message = lastPod?.Status?.Message ?? job.Condition("Failed")?.Message;
         return string.IsNullOrWhiteSpace(message) ? "" : $"{message.TrimEnd('.', ' ')}.";
     }
+
+    private static V1ContainerStateTerminated? EndOfAgent(V1Pod? pod) =>
+        pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.Agent)?.State?.Terminated;
+
+    private static LogLine? LastWordsOf(V1Pod? pod) => BackupJson.Read<LogLine>(EndOfAgent(pod)?.Message ?? "");
 
     private static bool HasFailed(V1Job job) =>
         job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;

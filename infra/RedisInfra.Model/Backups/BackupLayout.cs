@@ -32,6 +32,18 @@ public static class BackupLayout
     /// <summary>The agent's command that restores. Its temporary server must be able to load the files.</summary>
     public const string RestoreCommand = "restore";
 
+    /// <summary>The agent's command that fails while a backup is held.</summary>
+    public const string HoldCommand = "check-holds";
+
+    /// <summary>The agent's command that releases all held backups, or the one whose id follows.</summary>
+    public const string ReleaseCommand = "release-backup";
+
+    /// <summary>The agent's command that deletes the backup whose id follows. <see cref="Force"/> may follow.</summary>
+    public const string DeleteCommand = "delete-backup";
+
+    /// <summary>The argument with which a protected backup is deleted.</summary>
+    public const string Force = "force";
+
     /// <summary>The user that restores.</summary>
     public const string RestoreUser = "redisinfra-restore";
 
@@ -130,4 +142,7 @@ public static class BackupLayout
 
     /// <summary>The name of the CronJob that tests the backups of the given CronJob.</summary>
     public static string TestOf(string cronJob) => $"{cronJob}-test";
+
+    /// <summary>The name of the CronJob that fails while one of the given CronJob's backups is held.</summary>
+    public static string HoldCheckOf(string cronJob) => $"{cronJob}-hold";
 }

@@ -33,6 +33,18 @@ public sealed record BackupManifest(
     /// </summary>
     public long Sequence { get; init; } = Time.ToUnixTimeMilliseconds();
 
+    /// <summary>
+    /// The ids of the newest backups if their manifests couldn't be read when this backup was taken. One of them may be
+    /// its real predecessor, with which it is then compared later.
+    /// </summary>
+    public IReadOnlyList<string> Unread { get; init; } = [];
+
+    /// <summary>
+    /// The ids of the deployment's backups that were held when this backup was taken. It only matters if nothing in the
+    /// folder of one of them can be read any more.
+    /// </summary>
+    public IReadOnlyList<string> Held { get; init; } = [];
+
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021).</summary>
     public string ClusterIdentity { get; init; } = "";
 
@@ -43,10 +55,12 @@ public sealed record BackupManifest(
     /// Who has taken the backup, for messages and for telling deployments apart: deployments in different Kubernetes
     /// clusters can have the same namespace and name.
     /// </summary>
-    public string Origin() =>
-        ClusterIdentity == "" ? Deployment : $"{Deployment} in the Kubernetes cluster {ClusterIdentity}";
+    public string Origin() => OriginOf(Deployment, ClusterIdentity);
 
     /// <summary>"1,234 keys in 1.5 MiB".</summary>
     public string Contents() =>
         $"{Amounts.Count(Files.Sum(file => file.Keys), "key")} in {Amounts.Bytes(Files.Sum(file => file.Bytes))}";
+
+    internal static string OriginOf(string deployment, string clusterIdentity) =>
+        clusterIdentity == "" ? deployment : $"{deployment} in the Kubernetes cluster {clusterIdentity}";
 }

@@ -35,6 +35,9 @@ public sealed record BackupRow(
     /// <summary>See <see cref="LeftBackups.ReasonFor"/>.</summary>
     public string? LeftBecause { get; init; }
 
+    /// <summary>The drop of keys after which the backup is held; null if there was none, or after a release.</summary>
+    public string? Held { get; init; }
+
     /// <summary>Null for a folder without a manifest, which is no backup.</summary>
     public static BackupRow? From(StoredBackup backup, BackupSettings settings)
     {
@@ -45,6 +48,7 @@ public sealed record BackupRow(
         return row with
         {
             SignatureFault = backup.SignatureFault == Backups.SignatureFault.None ? null : backup.SignatureFault,
+            Held = backup.MayBeHeld() ? backup.Hold?.Drop : null,
             Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
             KeyFingerprint = backup.NamedKey == BackupKey.None ? null : backup.NamedKey,
             ClusterIdentity = backup.Manifest?.ClusterIdentity,

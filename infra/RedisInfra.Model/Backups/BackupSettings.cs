@@ -40,6 +40,9 @@ public sealed record BackupSettings(
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021); "" for a restore.</summary>
     public string ClusterIdentity { get; init; } = "";
 
+    /// <summary>How a backup finds out that keys have disappeared since its predecessor.</summary>
+    public DropDetection DropDetection { get; init; }
+
     /// <summary>How long a backup waits for a failover, a move or a save to end. 5 minutes by default.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(5);
 
@@ -64,6 +67,9 @@ public sealed record BackupSettings(
         && manifest.Deployment == Deployment
         && manifest.ClusterIdentity == ClusterIdentity
         && manifest.KeyFingerprint == KeyFingerprint;
+
+    /// <summary>The <see cref="BackupManifest.Origin"/> of this deployment's backups.</summary>
+    public string Origin() => BackupManifest.OriginOf(Deployment, ClusterIdentity);
 
     /// <summary>Why a change to these settings needs a backup first; empty if it needs none.</summary>
     public IReadOnlyList<string> RisksAfter(BackupSettings running)

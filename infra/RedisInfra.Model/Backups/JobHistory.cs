@@ -21,6 +21,15 @@ public sealed record JobHistory(
     /// <summary>Why the last Job that failed has failed, as sentences; "" if that isn't known.</summary>
     public string FailureReason { get; init; } = "";
 
+    /// <summary>
+    /// When the last scheduled Job was due; null if none was, or while a Job runs. Unlike <see cref="LastFailure"/>, it
+    /// outlives the Jobs. If it is later than <see cref="LastSuccess"/>, that Job hasn't succeeded.
+    /// </summary>
+    public DateTimeOffset? LastFinishedSchedule { get; init; }
+
+    /// <summary>The newest report in the pods of the Jobs; null if they have none, or are gone.</summary>
+    public HoldReport? Holds { get; init; }
+
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {

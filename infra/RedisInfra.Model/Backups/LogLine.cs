@@ -20,6 +20,9 @@ public sealed record LogLine(string Decision, string Reason)
     /// <summary>The findings with which the agent has failed. <see cref="Reason"/> has them as text.</summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
+    /// <summary>In a termination message, the held backups; null if the Job hasn't looked for them.</summary>
+    public HoldReport? Holds { get; init; }
+
     /// <summary>Whether the Job ends with this line.</summary>
     public bool IsLast => Decision is Done or Fail or Unreachable;
 }

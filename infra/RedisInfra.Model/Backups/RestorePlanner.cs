@@ -28,13 +28,16 @@ public sealed class RestorePlanner(BackupSettings settings)
     public StoredBackup Choose(IReadOnlyList<StoredBackup> stored)
     {
         var isLatest = Request.Backup == RestoreRequest.Latest;
-        var newestFirst = stored.Where(folder => folder.Manifest is not null || folder.IsUnreadable)
-            .OrderByDescending(folder => folder.Manifest?.Time ?? StoredBackup.TimeOf(folder.Id)).ToList();
+        var newestFirst = BackupOrder.NewestFirst(
+            stored.Where(folder => folder.Manifest is not null || folder.IsUnreadable));
         var readable = newestFirst.FindAll(folder => folder.Manifest is not null);
         var newest = readable.DistinctBy(folder => folder.Manifest!.Deployment).ToList();
         var backup = newestFirst.Find(folder => isLatest || folder.Id == Request.Backup);
         var usable = readable.ConvertAll(folder => folder.Id);
         var newestIds = usable.Count == 0 ? "" : $" The newest usable backups are {Amounts.List(usable)}.";
+        // This comes first, because the other refusals suggest the newest backups, which lack the keys.
+        if (isLatest && backup is not null && new BackupHolds(stored).RefuseLatest(backup, settings.Place) is { } drop)
+            throw new DiagnosticException(drop);
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal with { Remedy = refusal.Remedy + newestIds });
         var why = backup switch
@@ -140,8 +143,8 @@ public sealed class RestorePlanner(BackupSettings settings)
     public static long ServerMemoryFor(long usedMemory) => ServerReserve + WithHeadroom(usedMemory);
 
     /// <summary>
-    /// Finds the newest backup with more than twice as many keys; null if there is none. After a FLUSHALL, the latest
-    /// backup may be a backup of empty servers.
+    /// Finds the newest backup with more than twice as many keys; null if there is none. No backup is held for
+    /// keys that had a TTL, or that disappeared little by little.
     /// </summary>
     private static StoredBackup? FindFuller(StoredBackup backup, IReadOnlyList<StoredBackup> stored) =>
         stored.Where(other => Keys(other) > 2 * Keys(backup)).MaxBy(other => other.Manifest!.Time);

@@ -16,30 +16,8 @@ public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Mont
     /// <summary>Up to this age, a folder without a manifest may belong to a Job that is still running.</summary>
     public static TimeSpan LongestRun { get; } = TimeSpan.FromDays(1);
 
-    /// <summary>
-    /// The folders to delete after a backup. These always stay: the newest backup that has passed a test, backups of
-    /// other deployments, and backups that can't be read. A backup whose test has failed or can't be read displaces no
-    /// other backup.
-    /// </summary>
-    /// <param name="stored">All folders.</param>
-    /// <param name="taken">The backup that was just taken. It stays, even if others seem newer.</param>
-    public IReadOnlyList<string> Expired(IReadOnlyList<StoredBackup> stored, StoredBackup taken)
-    {
-        var ofDeployment = stored.Where(backup => backup.Manifest?.Deployment == taken.Manifest!.Deployment)
-            .OrderByDescending(backup => backup.Manifest!.Time).ToList();
-        var trusted = ofDeployment.Where(backup => !backup.IsUnreadable && backup.Test?.HasPassed != false).ToList();
-        var newestTested = ofDeployment.Where(backup => backup.Test?.HasPassed == true).Take(1);
-        var kept = Kept(ofDeployment).Concat(Kept(trusted)).Concat(newestTested).Append(taken);
-        var abandoned = stored.Where(backup =>
-            backup.Manifest is null && taken.Manifest!.Time - StoredBackup.TimeOf(backup.Id) > LongestRun);
-        return
-        [
-            .. ofDeployment.Concat(abandoned).Where(backup => !backup.IsUnreadable).Select(backup => backup.Id)
-                .Except(kept.Select(backup => backup.Id)).Order(StringComparer.Ordinal),
-        ];
-    }
-
-    private IEnumerable<StoredBackup> Kept(List<StoredBackup> newestFirst)
+    /// <summary>The backups that these rules keep. <see cref="BackupHistory"/> keeps some more.</summary>
+    public IEnumerable<StoredBackup> Choose(IReadOnlyList<StoredBackup> newestFirst)
     {
         return newestFirst.Take(Last)
             .Concat(NewestOf(Daily, time => (time.Year, time.DayOfYear)))

@@ -18,7 +18,8 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     private const int RandomDigits = 6;
 
     /// <summary>The files that describe a backup. Only the manifest must exist.</summary>
-    public static IReadOnlyList<string> FileNames { get; } = [BackupManifest.FileName, RestoreTest.FileName];
+    public static IReadOnlyList<string> FileNames { get; } =
+        [BackupManifest.FileName, RestoreTest.FileName, BackupHold.FileName];
 
     /// <summary>
     /// Whether one of its <see cref="FileNames"/> couldn't be read, is damaged, is from a newer RedisInfra, or lacks a
@@ -41,6 +42,12 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>Whether it names the fingerprint of a key that this Job doesn't have.</summary>
     public bool NeedsOtherKey { get; init; }
 
+    /// <summary>The drop of keys after this backup; null if there was none, or if its file is unreadable.</summary>
+    public BackupHold? Hold { get; init; }
+
+    /// <summary>Whether the backup has a file with a hold, or may have one, that can't be read.</summary>
+    public bool IsHoldUnreadable { get; init; }
+
     /// <summary>Reads the files of a folder.</summary>
     /// <param name="id">The folder's name.</param>
     /// <param name="files">The folder's files. A file is only left out if it is certain that it doesn't exist.</param>
@@ -57,14 +64,21 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
         // The id was made from the time. With a later time, this backup would stay the newest one.
         if (TimeOf(id) is { } timeOfId && manifest?.Time - timeOfId > Retention.LongestRun)
-            manifest = manifest! with { Time = timeOfId };
+        {
+            var isOrderedByTime = manifest!.Sequence == manifest.Time.ToUnixTimeMilliseconds();
+            var sequence = isOrderedByTime ? timeOfId.ToUnixTimeMilliseconds() : manifest.Sequence;
+            manifest = manifest with { Time = timeOfId, Sequence = sequence };
+        }
 
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
+        var hold = ReadTrusted<BackupHold>(BackupHold.FileName);
         var namedKey = KeyNamedIn(Find(BackupManifest.FileName));
         return new(id, manifest, test)
         {
             NamedKey = namedKey,
             NeedsOtherKey = namedKey is not (null or BackupKey.None) && namedKey != signer?.Fingerprint,
+            Hold = hold,
+            IsHoldUnreadable = hold is null && Find(BackupHold.FileName) is not null,
             IsUnreadable = reasons.Count > 0,
             UnreadableReason = reasons.FirstOrDefault(""),
             SignatureFault = Check(Find(BackupManifest.FileName)),
@@ -92,6 +106,15 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             return null;
         }
     }
+
+    /// <summary>Whether nothing speaks against the backup. It may never have been tested.</summary>
+    public bool IsTrusted() => Manifest is not null && !IsUnreadable && Test?.HasPassed != false;
+
+    /// <summary>Whether the manifest is unreadable for a reason that may pass, unlike a wrong signature.</summary>
+    public bool MayBecomeReadable() => Manifest is null && IsUnreadable && SignatureFault == SignatureFault.None;
+
+    /// <summary>Whether the backup is held and hasn't been released, or that can't be ruled out.</summary>
+    public bool MayBeHeld() => IsHoldUnreadable || Hold is { Released: null };
 
     /// <summary>
     /// The refusal of a backup that needs another key, or that the declared key hasn't signed; null for any other.

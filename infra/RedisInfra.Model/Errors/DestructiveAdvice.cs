@@ -193,6 +193,22 @@ public static class DestructiveAdvice
         + $"`redisinfra replace-node NODE --accept-data-loss {pod}`. A backup can then be restored: see "
         + "docs/how-to/restore.md";
 
+    /// <summary>Offers to end the protection of the last backup before a drop of keys.</summary>
+    /// <param name="id">The held backup.</param>
+    public static string ReleaseBackup(string id) =>
+        "Only if the keys are back, or aren't needed, accept that their last backup expires: run "
+        + $"`redisinfra backup release --backup {id}`";
+
+    /// <summary>Offers to delete a backup that retention would keep.</summary>
+    public static string DeleteProtectedBackup(string id) =>
+        $"To accept the loss of all keys that only this backup has, run `redisinfra backup delete --backup {id} "
+        + "--force`";
+
+    /// <summary>Offers to make room in a full backup storage.</summary>
+    public static string DeleteBackups() =>
+        "To accept the loss of older backups instead, lower the numbers in backups.keep, or use redisinfra backup "
+        + "delete: see docs/how-to/backups.md#when-the-target-is-full";
+
     /// <summary>Offers to start a deployment over.</summary>
     public static string DestroyDeployment() =>
         "To accept the loss of all its keys instead, destroy this deployment first";

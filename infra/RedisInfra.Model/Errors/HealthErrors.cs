@@ -33,7 +33,7 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor Suspended = new(
         "RI4905",
-        Text: "The CronJob of backups or of test restores is suspended, or a Deployment is paused.",
+        Text: "A CronJob for backups is suspended, or a Deployment is paused.",
         Cause: "It does nothing until it is resumed.",
         Remedy: "Run `redisinfra up`, or `pulumi up --refresh`, which resumes it.");
 

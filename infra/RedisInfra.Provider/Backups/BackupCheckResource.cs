@@ -101,7 +101,9 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 throw new DiagnosticException(missing);
             var check = inputs.Job.With(settings with { RequiredKey = key.Required });
             var remedy = $"{Untouched}. Correct the cause, and run up again.";
-            await log.InfoAsync(change.Urn, await RunAsync(check, BackupLayout.CheckCommand, remedy));
+            var result = await RunAsync(check, BackupLayout.CheckCommand, remedy);
+            // A deployment that already had backups knows that its folder has some.
+            await ReportAsync(result, withFindings: change.IsNew);
         }
 
         if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
@@ -111,12 +113,21 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
                 + "backups.beforeChanges to false to go on without one.";
             var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
-            await log.InfoAsync(change.Urn, result);
+            await ReportAsync(result, withFindings: true);
         }
 
         change.Outputs[RequiredKeyOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
         // The IdentityGuard sets the identity afterwards.
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
+
+        // The lines after the first line of a result are findings.
+        async Task ReportAsync(string result, bool withFindings)
+        {
+            var lines = result.Split('\n');
+            await log.InfoAsync(change.Urn, lines[0]);
+            foreach (var finding in withFindings ? lines[1..] : [])
+                await log.WarnAsync(change.Urn, finding);
+        }
 
         async Task<string> RunAsync(BackupJob job, string command, string remedy)
         {

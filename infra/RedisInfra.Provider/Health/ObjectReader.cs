@@ -184,8 +184,9 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     private IEnumerable<JobHistory> Backups(Declaration declaration)
     {
         var jobs = All<V1Job>().ToImmutableArray();
+        var pods = jobs.IsEmpty ? [] : All<V1Pod>().ToImmutableArray();
         return declaration.OfKind(Kinds.CronJob).Select(declared => Find<V1CronJob>(declared.Name)).OfType<V1CronJob>()
-            .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs, All<V1Pod>()));
+            .Select(cronJob => CronJobs.HistoryOf(cronJob, jobs, pods));
     }
 
     /// <summary>Null without a key. A CronJob or a Secret that is missing or unreadable has its own finding.</summary>

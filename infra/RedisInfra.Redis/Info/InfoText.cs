@@ -90,6 +90,9 @@ public sealed class InfoText
         return new InfoText(fields);
     }
 
+    /// <summary>The number of keys in one database.</summary>
+    public long KeyCountOf(int database) => Part(Text($"db{database}"), "keys");
+
     /// <summary>A field's text, or "" if the server doesn't have it.</summary>
     public string Text(string name) => _fields.GetValueOrDefault(name, "");
 

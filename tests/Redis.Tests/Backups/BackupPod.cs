@@ -64,6 +64,9 @@ internal sealed class BackupPod : IAsyncDisposable
             .Where(id => ManifestOf(id) is not null).OrderBy(id => ManifestOf(id).Time),
     ];
 
+    /// <summary>The report in the termination message.</summary>
+    public HoldReport Report => BackupJson.Read<LogLine>(TerminationMessage)!.Holds!;
+
     public string PathOf(string id, string file) =>
         Path.Combine(Directory.GetDirectories(Folder, id, SearchOption.AllDirectories).Single(), file);
 

@@ -37,6 +37,7 @@ public sealed class ArgsTests
         ["KeepDaily"] = args => args.KeepDaily = 1,
         ["KeepWeekly"] = args => args.KeepWeekly = 1,
         ["KeepMonthly"] = args => args.KeepMonthly = 1,
+        ["DropDetection"] = args => args.DropDetection = RedisDropDetection.Counts,
         ["BeforeChanges"] = args => args.BeforeChanges = false,
     };
 

@@ -76,6 +76,13 @@ public sealed class BackupRulesTests
     public void Schedule_IsOverdueAfterTwiceItsLongestPause_OrIsRefused(string schedule, int? minutes) =>
         Assert.Equal(2 * 60L * minutes, CronSchedule.IsValid(schedule) ? CronSchedule.OverdueSeconds(schedule) : null);
 
+    [Theory]
+    [InlineData("0 * * * *", "10 * * * *")]
+    [InlineData("55 3 * * sun", "5 * * * *")]
+    [InlineData("@daily", "10 * * * *")]
+    public void HourlyAfter_AnySchedule_RunsTenMinutesLater(string schedule, string expected) =>
+        Assert.Equal(expected, CronSchedule.HourlyAfter(schedule));
+
     [Fact]
     public Task Alerts_UseMetricsOfKubeStateMetrics()
     {

@@ -1,5 +1,6 @@
 using k8s.Models;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 
@@ -32,5 +33,23 @@ public sealed class CronJobsTests
         };
 
         Assert.Equal(expected, CronJobs.HistoryOf(cronJob, [job], [pod]).Judge(now, isTest: true)?.Cause);
+    }
+
+    [Fact]
+    public void History_PodOfAJobHasLeftAReport_HasIt()
+    {
+        var cronJob = new V1CronJob { Metadata = new() { Name = "backup", Uid = "cron" } };
+        var job = new V1Job { Metadata = new() { Uid = "job", OwnerReferences = [new() { Uid = "cron" }] } };
+        var report = new HoldReport(DateTimeOffset.UnixEpoch, Held: 1, "Keys have disappeared.") { Newest = "id" };
+        var message = BackupJson.Line(new LogLine("report", "") { Holds = report });
+        var state = new V1ContainerState { Terminated = new() { Message = message } };
+        var pod = new V1Pod
+        {
+            Metadata = new() { OwnerReferences = [new() { Uid = "job" }] },
+            Status = new() { ContainerStatuses = [new() { Name = "agent", State = state }] },
+        };
+
+        Assert.Equal(report, CronJobs.HistoryOf(cronJob, [job], [pod]).Holds);
+        Assert.Null(CronJobs.HistoryOf(cronJob, [], [pod]).Holds);
     }
 }

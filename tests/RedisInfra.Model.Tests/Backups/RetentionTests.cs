@@ -30,8 +30,13 @@ public class RetentionTests
         Assert.Equal("0 1 2", Kept(new(2), Of(0), Of(1) with { IsUnreadable = true }, Of(2), Of(3)));
 
     [Fact]
-    public void Expired_OthersAreFromTheFuture_KeepsTheOneJustTaken() =>
-        Assert.Equal("0 -9", Kept(new(1), Of(0), Of(-8), Of(-9)));
+    public void Expired_OthersAreFromTheFuture_KeepsTheOneJustTaken()
+    {
+        StoredBackup[] earlier = [Of(-8), Of(-9)];
+        var manifest = new BackupHistory(SettingsOf(new(1)), earlier).Append(Of(0).Manifest!, []).Manifest;
+
+        Assert.Equal("0", Kept(new(1), [Of(0) with { Manifest = manifest }, .. earlier]));
+    }
 
     [Fact]
     public void Expired_LeavesWhatMayStillBeWritten_WhatCannotBeRead_AndOtherDeployments() => Assert.Equal(
@@ -55,9 +60,12 @@ public class RetentionTests
             passed is { } hasPassed ? new(time, hasPassed, "") : null);
     }
 
+    private static BackupSettings SettingsOf(Retention keep) =>
+        new("shop/orders", BackupTopology.Cluster, [], "", "folder", keep);
+
     /// <summary>The ages of those that stay. The first one was just taken.</summary>
     private static string Kept(Retention keep, params StoredBackup[] stored) => string.Join(
         ' ',
-        stored.Select(backup => backup.Id).Except(keep.Expired(stored, stored[0]))
+        stored.Select(backup => backup.Id).Except(new BackupHistory(SettingsOf(keep), stored).FindExpired(s_now))
             .Select(id => (s_now - StoredBackup.TimeOf(id)!.Value).TotalHours));
 }

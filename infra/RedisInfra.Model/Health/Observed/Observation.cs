@@ -56,6 +56,9 @@ public sealed record Observation(DateTimeOffset Time)
     public ObservedObject? Find(string kind, string name) =>
         Objects.FirstOrDefault(found => found.Kind == kind && found.Name == name);
 
+    /// <summary>The Jobs of a CronJob; null if it doesn't exist, or couldn't be read.</summary>
+    public JobHistory? FindHistory(string cronJob) => Backups.FirstOrDefault(history => history.Name == cronJob);
+
     /// <summary>Whether the named object could be read; without a name, whether the kind could be read.</summary>
     public bool Knows(string kind, string? name = null) =>
         !Gaps.Any(gap => gap.Kind == kind && (gap.Name is null || gap.Name == name));

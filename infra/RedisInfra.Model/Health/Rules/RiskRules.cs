@@ -22,6 +22,7 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         .. observation.Certificates.Select(ExpiringCertificate).OfType<Finding>(),
         .. observation.BackupKeys.Select(ChangedKey).OfType<Finding>(),
         .. observation.Backups.Select(FailingBackups).OfType<Finding>(),
+        .. declaration.OfKind(Kinds.CronJob).Select(DroppedKeys).OfType<Finding>(),
         .. DeclaredRisks(),
     ];
 
@@ -115,10 +116,23 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         // A suspended CronJob has its own finding, which names the cause.
         if (observation.Find(Kinds.CronJob, history.Name) is { IsSuspended: true })
             return null;
+        // The failure of a check for held backups is its result.
+        if (declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.HoldCheckOf(other.Name) == history.Name))
+            return null;
         var isTest = declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.TestOf(other.Name) == history.Name);
         if (history.Judge(observation.Time, isTest) is not { } failure)
             return null;
         return new Finding(failure.Severity == Severity.Error ? HealthLevel.AtRisk : HealthLevel.Ok, failure);
+    }
+
+    private Finding? DroppedKeys(DeclaredObject cronJob)
+    {
+        var checkName = BackupLayout.HoldCheckOf(cronJob.Name);
+        if (declaration.OfKind(Kinds.CronJob).All(other => other.Name != checkName))
+            return null;
+        var drop = HoldReport.Judge(
+            cronJob.Name, observation.FindHistory(cronJob.Name), observation.FindHistory(checkName));
+        return drop is null ? null : new Finding(HealthLevel.AtRisk, drop);
     }
 
     /// <summary>The user has chosen these risks, so they are only notes.</summary>

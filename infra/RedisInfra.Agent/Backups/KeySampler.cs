@@ -1,0 +1,135 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
+using static RedisInfra.Agent.BackupCommand;
+
+namespace RedisInfra.Agent;
+
+/// <summary>
+/// Takes the <see cref="KeySample"/> of a new backup, and looks up the sample of its predecessor. That happens before
+/// writes are paused, and on connections of its own, so that it neither lengthens the pause nor can break the backup.
+/// </summary>
+/// <param name="masters">All masters. No keys move between them.</param>
+/// <param name="servers">Their connections, in the same order.</param>
+internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnlyList<KeyServer> servers)
+{
+    private const int PicksPerRound = 64;
+    private const int MaxRounds = 32;
+
+    /// <summary>What PTTL says about a key that exists and never expires.</summary>
+    private const int NoTtl = -1;
+
+    /// <summary>Finds the owner of a key in a Redis Cluster, where no other master answers for it.</summary>
+    private readonly KeyRouter? _owner =
+        masters[0].Node is null ? null : KeyRouters.Create(masters, declared: null);
+
+    /// <summary>The samples of a backup; empty if it has none, or if they can't be read.</summary>
+    public static async Task<IReadOnlyList<KeySample>> ReadAsync(
+        BackupSettings settings, BackupStore store, StoredBackup? backup)
+    {
+        if (backup is null || settings.DropDetection != DropDetection.Names)
+            return [];
+
+        List<KeySample> samples = [];
+        await RetentionRun.TryAsync(async () =>
+        {
+            if (await store.SizeAsync(backup, KeySample.FileName) is null or > KeySample.MaxFileBytes)
+                return;
+            var path = await store.DownloadAsync(backup, KeySample.FileName, KeySample.FileName);
+            samples = BackupJson.Read<List<KeySample>>(await File.ReadAllTextAsync(path)) ?? [];
+        });
+        return samples.FindAll(sample => sample is not null && sample.Names.All(name => name is not null));
+    }
+
+    /// <returns>Nothing if a server fails. The counts of keys still show most drops then.</returns>
+    public static async Task<Result> RunAsync(
+        BackupSettings settings, IReadOnlyList<ServerReading> masters, IReadOnlyList<KeySample> earlier)
+    {
+        if (settings.DropDetection != DropDetection.Names)
+            return new([], []);
+
+        List<RespConnection> connections = [];
+        try
+        {
+            foreach (var master in masters)
+                connections.Add(await RespConnection.ConnectAsync(BackupConnection.OptionsOf(master.Server, settings)));
+            return await new KeySampler(masters, connections.ConvertAll(KeyServer.From)).RunAsync(earlier);
+        }
+        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
+        {
+            JobPod.Log.Write("count", $"only the numbers of keys are compared: {exception.Message}");
+            return new([], []);
+        }
+        finally
+        {
+            foreach (var connection in connections)
+                await connection.DisposeAsync();
+        }
+    }
+
+    private static RespCommand Select(int database) => RespCommand.Create("SELECT", $"{database}");
+
+    /// <summary>The names whose keys exist on the server, and have no TTL.</summary>
+    private static async Task<List<byte[]>> FindPersistentAsync(KeyServer server, int database, List<byte[]> names)
+    {
+        if (names is [])
+            return [];
+        var replies = await server.ExecuteAsync(
+            [Select(database), .. names.Select(name => RespCommand.OfBinary(["PTTL"], name))], default);
+        return [.. names.Where((_, index) => replies[index + 1].Integer == NoTtl)];
+    }
+
+    private static async Task<KeySample> TakeAsync(ServerReading master, KeyServer server, int database)
+    {
+        var wanted = Math.Min(KeySample.Size, master.Info.PersistentKeys[database]);
+        var picks = (int)Math.Min(PicksPerRound, master.Info.KeyCountOf(database));
+        HashSet<string> seen = [];
+        List<byte[]> names = [];
+        for (var round = 0; round < MaxRounds && names.Count < wanted; round++)
+        {
+            var replies = await server.ExecuteAsync(
+                [Select(database), .. Enumerable.Repeat(RespCommand.Create("RANDOMKEY"), picks)], default);
+            var unseen = replies.Skip(1).Where(reply => !reply.IsNull && reply.Bytes.Length <= KeySample.MaxNameBytes)
+                .Select(reply => reply.Bytes.ToArray()).Where(name => seen.Add(Convert.ToBase64String(name)));
+            names.AddRange(await FindPersistentAsync(server, database, [.. unseen]));
+        }
+
+        return new(master.Server.Shard, database, [.. names.Take(KeySample.Size)]);
+    }
+
+    private async Task<Result> RunAsync(IReadOnlyList<KeySample> earlier)
+    {
+        List<KeySample> samples = [];
+        foreach (var (master, server) in masters.Zip(servers))
+        {
+            foreach (var database in KeySample.DatabasesOf(master))
+                samples.Add(await TakeAsync(master, server, database));
+        }
+
+        // The lookup comes last, so that it is as close as possible to the moment of the snapshots.
+        List<SampleLookup> lookups = [];
+        foreach (var sample in earlier)
+            lookups.Add(await LookUpAsync(sample));
+        return new(samples, lookups);
+    }
+
+    /// <summary>Looks for the keys wherever they may have moved, beginning with the shard that had them.</summary>
+    private async Task<SampleLookup> LookUpAsync(KeySample sample)
+    {
+        var missing = sample.Names.ToList();
+        var order = Enumerable.Range(0, masters.Count).OrderBy(index => masters[index].Server.Shard != sample.Shard);
+        foreach (var index in order)
+        {
+            var asked = missing.FindAll(name => _owner is null || _owner(name) == index);
+            var found = await FindPersistentAsync(servers[index], sample.Database, asked);
+            missing.RemoveAll(found.Contains);
+        }
+
+        return new(sample.Shard, sample.Database, sample.Names.Count, missing.Count);
+    }
+
+    /// <param name="Samples">The samples of the new backup.</param>
+    /// <param name="Lookups">What has become of the samples of its predecessor.</param>
+    internal sealed record Result(IReadOnlyList<KeySample> Samples, IReadOnlyList<SampleLookup> Lookups);
+}

@@ -1,0 +1,121 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using static RedisInfra.Agent.BackupCommand;
+
+namespace RedisInfra.Agent;
+
+/// <summary>Deletes backups, and reports and releases the held ones. <see cref="BackupHistory"/> decides.</summary>
+internal static class RetentionRun
+{
+    private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
+
+    /// <summary>The command that fails while a backup is held, which is what the alert watches.</summary>
+    public static async Task CheckHoldsAsync(BackupSettings settings, BackupStore store)
+    {
+        var time = Now;
+        var report = new BackupHistory(settings, await store.ListAsync()).Report(time);
+        LeaveReport(report);
+        if (report.ToDiagnostic(settings.Place) is { } drop)
+            throw new DiagnosticException(drop);
+        JobPod.Log.Write(LogLine.Done, "no backup is held");
+    }
+
+    /// <param name="id">Null for all held backups of the deployment.</param>
+    public static async Task ReleaseAsync(BackupSettings settings, BackupStore store, string? id)
+    {
+        var held = new BackupHistory(settings, await store.ListAsync()).ChooseToRelease(id);
+        foreach (var backup in held)
+        {
+            var hold = backup.Hold ?? new(Sequence: 0, settings.Origin(), "the earlier hold couldn't be read");
+            await store.RecordHoldAsync(backup.Id, hold with { Released = Now });
+        }
+
+        var ids = Amounts.List(held.Select(backup => backup.Id));
+        JobPod.Log.Write(LogLine.Done, held is [] ? "no backup is held" : $"released {ids}");
+    }
+
+    /// <param name="isForced">Whether a protected backup is deleted, too.</param>
+    public static async Task DeleteAsync(BackupSettings settings, BackupStore store, string id, bool isForced)
+    {
+        var stored = await store.ListAsync();
+        var backup = stored.FirstOrDefault(folder => folder.Id == id)
+            ?? throw new DiagnosticException(BackupErrors.NoUsableBackup.At(
+                settings.Place, $"Backup {id} can't be deleted: there is no such backup.",
+                remedy: "Find its id with redisinfra backup list."));
+        var protection = new BackupHistory(settings, stored).FindProtection(backup, Now);
+        if (protection is not null && !isForced)
+        {
+            throw new DiagnosticException(HoldErrors.BackupProtected.At(
+                settings.Place, $"Backup {id} wasn't deleted: {protection}.",
+                remedy: $"{DestructiveAdvice.DeleteProtectedBackup(id)}."));
+        }
+
+        await store.DeleteAsync(id);
+        JobPod.Log.Write(LogLine.Done, $"deleted backup {id}{(protection is null ? "" : $", although {protection}")}");
+    }
+
+    /// <summary>Deletes what no rule keeps.</summary>
+    /// <param name="taken">The backup that this Job has just stored. It stays, even if others seem newer.</param>
+    /// <returns>Whether anything was deleted.</returns>
+    public static async Task<bool> DeleteExpiredAsync(BackupHistory history, BackupStore store, string? taken = null)
+    {
+        // The evidence for these holds is in backups that may be deleted next.
+        foreach (var backup in history.FindLateHolds())
+            await store.RecordHoldAsync(backup.Id, backup.Hold!);
+
+        var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
+        foreach (var id in expired)
+        {
+            JobPod.Log.Write("delete", $"no rule keeps {id}");
+            await store.DeleteAsync(id);
+        }
+
+        return expired is not [];
+    }
+
+    /// <summary>
+    /// Writes to the backup storage. If that fails, the storage may be full, so the backups that no rule keeps are
+    /// deleted, and the write is tried again. Each kind of storage words that failure differently, so any failure
+    /// counts: those backups would be deleted after a success, too.
+    /// </summary>
+    public static async Task WriteWithRoomAsync(BackupSettings settings, BackupStore store, Func<Task> write)
+    {
+        if (await TryAsync(write) is not { } failure)
+            return;
+
+        BackupHistory? history = null;
+        var hasDeleted = false;
+        var cleanupFailure = await TryAsync(async () =>
+        {
+            hasDeleted = await DeleteExpiredAsync(new(settings, await store.ListAsync()), store);
+            history = new(settings, await store.ListAsync());
+        });
+        if (hasDeleted)
+        {
+            if (await TryAsync(write) is not { } secondFailure)
+                return;
+            failure = secondFailure;
+        }
+
+        if (history is { Own: not [] })
+            throw new UnreachableException([.. failure.Diagnostics, history.DescribeUsage(Now)]);
+        throw new UnreachableException([.. failure.Diagnostics, .. cleanupFailure?.Diagnostics ?? []]);
+    }
+
+    /// <summary>Runs a step that uses the backup storage.</summary>
+    /// <returns>Its failure, which is also logged; null if it has succeeded.</returns>
+    public static async Task<UnreachableException?> TryAsync(Func<Task> step)
+    {
+        try
+        {
+            await step();
+            return null;
+        }
+        catch (UnreachableException failure)
+        {
+            JobPod.Log.Write("warn", failure.Message);
+            return failure;
+        }
+    }
+}

@@ -1,0 +1,145 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Backups;
+
+/// <summary>A folder of backups as one deployment sees it: which backups are its own, and which may go.</summary>
+/// <param name="settings">The deployment, and its rules for retention.</param>
+/// <param name="stored">All folders.</param>
+public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredBackup> stored)
+{
+    /// <summary>The backups of this deployment, newest first.</summary>
+    public IReadOnlyList<StoredBackup> Own { get; } = BackupOrder.NewestFirst(stored.Where(settings.IsOwn));
+
+    /// <summary>The backup with which a new backup is compared; null if there is none, or no drop is sought.</summary>
+    public StoredBackup? Predecessor => SeeksDrops && Own is [var newest, ..] ? newest : null;
+
+    /// <summary>The held backups of this deployment, newest first.</summary>
+    public IReadOnlyList<StoredBackup> Held => Holds.Held.FindAll(
+        backup => settings.IsOwn(backup) || (backup.Manifest is null && Holds.OriginOf(backup) == settings.Origin()));
+
+    private BackupHolds Holds { get; } = new(stored);
+
+    private bool SeeksDrops => settings.DropDetection != DropDetection.None;
+
+    private StoredBackup? NewestTested => Own.FirstOrDefault(backup => backup.Test?.HasPassed == true);
+
+    /// <summary>The backups of this deployment whose <see cref="LateHolds"/> must be stored.</summary>
+    public IEnumerable<StoredBackup> FindLateHolds() => LateHolds.Find(Own);
+
+    /// <summary>Gives a new backup its place in the history, and compares it with its predecessor.</summary>
+    /// <param name="taken">The description of the new snapshots.</param>
+    /// <param name="lookups">What has become of the samples of the <see cref="Predecessor"/>.</param>
+    public BackupPlan Append(BackupManifest taken, IReadOnlyList<SampleLookup> lookups)
+    {
+        var manifest = taken with
+        {
+            Sequence = BackupOrder.NextSequence(stored, taken.Time),
+            Unread = SeeksDrops ? LateHolds.FindUnread(stored, Predecessor) : [],
+        };
+        StoredBackup? held = null;
+        // A hold that is already there comes from a Job that found the drop, and then failed to store its backup.
+        if (Predecessor is { Hold: null or { Released: not null } } predecessor
+            && KeyDrops.Find(predecessor.Manifest!, manifest, lookups) is { } hold)
+        {
+            held = predecessor with { Hold = hold };
+        }
+
+        var next = held is null ? this : new(settings, [held, .. stored.Where(backup => backup.Id != held.Id)]);
+        var heldIds = next.Held.Select(backup => backup.Id).ToList();
+        return new(manifest with { Held = heldIds }, held, next.Report(manifest.Time));
+    }
+
+    /// <param name="time">When the folders were listed.</param>
+    public HoldReport Report(DateTimeOffset time) => Holds.Report(Held, time);
+
+    /// <summary>
+    /// The folders that no rule keeps. These always stay: the backups from before a drop, the newest backup that has
+    /// passed a test, backups of other deployments, and backups that can't be read. A backup whose test has failed or
+    /// can't be read displaces no other backup.
+    /// </summary>
+    public IReadOnlyList<string> FindExpired(DateTimeOffset now)
+    {
+        var trusted = Own.Where(backup => backup.IsTrusted()).ToList();
+        var kept = Holds.FindProtected();
+        kept.UnionWith(settings.Keep.Choose(Own).Concat(settings.Keep.Choose(trusted)).Select(backup => backup.Id));
+        kept.UnionWith(LateHolds.FindWitnesses(stored, Own));
+        if (NewestTested is { } tested)
+            kept.Add(tested.Id);
+
+        var abandoned = stored.Where(backup => backup.Manifest is null && !MayBeWritten(backup, now));
+        return
+        [
+            .. Own.Concat(abandoned).Where(backup => !backup.IsUnreadable).Select(backup => backup.Id).Except(kept)
+                .Order(StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>What speaks against deleting a folder by hand, as a clause; null if nothing does.</summary>
+    public string? FindProtection(StoredBackup backup, DateTimeOffset now)
+    {
+        if (Holds.FindProtected().Contains(backup.Id))
+            return "it is kept because keys have disappeared since it was taken";
+        if (backup.Manifest is not { } manifest)
+            return !backup.IsUnreadable && MayBeWritten(backup, now) ? "a Job may still be storing it" : null;
+        if (!settings.IsOwn(backup))
+            return $"another deployment or another key has written it ({manifest.Origin()})";
+        if (backup.Id == Own.FirstOrDefault(own => own.IsTrusted())?.Id)
+            return "it is the newest usable backup";
+        return backup.Id == NewestTested?.Id ? "it is the newest backup that has passed a test" : null;
+    }
+
+    /// <summary>The held backups that a release applies to.</summary>
+    /// <param name="id">The id of a backup; null for all held backups of this deployment.</param>
+    /// <exception cref="DiagnosticException">That backup doesn't exist, or only others are held.</exception>
+    public IReadOnlyList<StoredBackup> ChooseToRelease(string? id)
+    {
+        if (id is null)
+            return Held;
+
+        // Without the key, the release wouldn't be signed, and the owner of the backup couldn't read it.
+        var held = Holds.Held.FindAll(backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true);
+        if (held.Find(backup => backup.Id == id) is { } named)
+            return [named];
+
+        // A runbook may release a backup twice, or one that was never held. That only hides a mistake if others are.
+        if (held is [] && stored.Any(backup => backup.Id == id))
+            return [];
+
+        var ids = Amounts.List(held.Select(backup => backup.Id));
+        throw new DiagnosticException(HoldErrors.NotHeld.At(
+            settings.Place, $"Backup {id} isn't held, so nothing was released.",
+            remedy: held is [] ? null : $"The held backups are {ids}."));
+    }
+
+    /// <summary>What a new deployment should know about the backups that it finds; null if none has keys.</summary>
+    public Diagnostic? DescribeEarlierBackups()
+    {
+        var namesakes = BackupOrder.NewestFirst(
+            stored.Where(backup => backup.Manifest?.Deployment == settings.Deployment));
+        var withKeys = namesakes.Find(backup => backup.Manifest!.Files.Any(file => file.Keys > 0));
+        return withKeys is null
+            ? null
+            : HoldErrors.EarlierBackups.At(
+                settings.Place,
+                $"The folder already has {Amounts.Count(namesakes.Count, "backup")} of {settings.Deployment}. The "
+                + $"newest backup with keys is {withKeys.Id}, with {withKeys.Manifest!.Contents()}.");
+    }
+
+    /// <summary>The finding for a write that has failed, although all expired backups are gone.</summary>
+    public Diagnostic DescribeUsage(DateTimeOffset now)
+    {
+        var bytes = Own.SelectMany(backup => backup.Manifest!.Files).Sum(file => file.Bytes);
+        var unfinished = stored.Where(backup => backup is { Manifest: null, IsUnreadable: false })
+            .Where(backup => MayBeWritten(backup, now)).Select(backup => backup.Id).ToList();
+        var text = $"The folder has {Amounts.Count(Own.Count, "backup")} of this deployment in {Amounts.Bytes(bytes)}, "
+            + $"with {Held.Count} held after a drop of keys.";
+        if (unfinished is not [])
+            text += $" These folders are unfinished, and are deleted after a day: {Amounts.List(unfinished)}.";
+        return HoldErrors.NoRoom.At(
+            settings.Place, text, remedy: $"{HoldErrors.NoRoom.Remedy} {DestructiveAdvice.DeleteBackups()}.");
+    }
+
+    private static bool MayBeWritten(StoredBackup backup, DateTimeOffset now) =>
+        now - StoredBackup.TimeOf(backup.Id) <= Retention.LongestRun;
+}

@@ -1,0 +1,48 @@
+namespace RedisInfra.Model.Backups;
+
+/// <summary>
+/// If the newest manifest can't be read, a new backup can't be compared with it. The new backup names it as
+/// <see cref="BackupManifest.Unread"/>, and stays as a witness until the counts of both can be compared.
+/// </summary>
+internal static class LateHolds
+{
+    /// <summary>The ids of the unreadable backups that may be the real predecessor of a new backup.</summary>
+    /// <param name="stored">All folders.</param>
+    /// <param name="predecessor">The newest readable backup of the deployment.</param>
+    public static List<string> FindUnread(IReadOnlyList<StoredBackup> stored, StoredBackup? predecessor)
+    {
+        var since = predecessor is null ? DateTimeOffset.MinValue : StoredBackup.TimeOf(predecessor.Id);
+        return [.. Unreadable(stored).Where(id => StoredBackup.TimeOf(id) >= since)];
+    }
+
+    /// <summary>The ids of the backups that wait for the comparison with an unreadable backup.</summary>
+    /// <param name="stored">All folders.</param>
+    /// <param name="newestFirst">The backups of one deployment.</param>
+    public static IEnumerable<string> FindWitnesses(
+        IReadOnlyList<StoredBackup> stored, IReadOnlyList<StoredBackup> newestFirst) => Unreadable(stored)
+        .Select(id => newestFirst.LastOrDefault(backup => backup.Manifest!.Unread.Contains(id))?.Id)
+        .OfType<string>();
+
+    /// <summary>The backups that turn out to precede a drop, each with a hold that isn't stored yet.</summary>
+    /// <param name="newestFirst">The backups of one deployment.</param>
+    public static IEnumerable<StoredBackup> Find(IReadOnlyList<StoredBackup> newestFirst)
+    {
+        foreach (var (successor, backup) in newestFirst.Zip(newestFirst.Skip(1)))
+        {
+            var wasSkipped = successor.Manifest!.Unread.Contains(backup.Id);
+            var hasNoHold = backup is { Hold: null, IsHoldUnreadable: false };
+            if (wasSkipped && hasNoHold && KeyDrops.Find(backup.Manifest!, successor.Manifest!, []) is { } hold)
+                yield return backup with { Hold = hold };
+        }
+    }
+
+    /// <summary>All folders, with the late holds of all deployments.</summary>
+    public static IEnumerable<StoredBackup> Apply(IReadOnlyList<StoredBackup> stored) => stored
+        .Where(backup => backup.Manifest is not null)
+        .GroupBy(backup => backup.Manifest!.Origin())
+        .SelectMany(ofOrigin => Find(BackupOrder.NewestFirst(ofOrigin)))
+        .UnionBy(stored, backup => backup.Id);
+
+    private static IEnumerable<string> Unreadable(IReadOnlyList<StoredBackup> stored) =>
+        stored.Where(backup => backup.MayBecomeReadable()).Select(backup => backup.Id);
+}

@@ -1,0 +1,191 @@
+using System.Diagnostics;
+using System.Text;
+using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Resp;
+using static RedisInfra.Model.Backups.BackupLayout;
+using static RedisInfra.Model.Backups.BackupTopology;
+
+namespace Redis.Tests.Backups;
+
+/// <summary>The last backup before a drop of keys stays, and a full target is no dead end.</summary>
+public sealed class HoldTests : IDisposable
+{
+    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
+
+    private CancellationToken Token => _deadline.Token;
+
+    public void Dispose() => _deadline.Dispose();
+
+    [Theory]
+    [InlineData(Cluster, 3)]
+    [InlineData(Twemproxy, 3)]
+    [InlineData(Standalone, 1)]
+    public async Task Backup_OneShardWasFlushed_HoldsItsPredecessorUntilItIsReleased(
+        BackupTopology topology, int shards)
+    {
+        await using var servers = await BackedUpServers.StartAsync(topology, shards, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+        await FillAsync(servers, "key", 900);
+        var good = await pod.BackUpAsync();
+        await servers.SendAsync(shards - 1, "FLUSHALL");
+
+        Assert.Matches($"\nRI7040 .*{good}: shard-{shards - 1} had ", await pod.SucceedsAsync(RunCommand));
+        var newest = await pod.BackUpAsync();
+
+        Assert.Equal([good, newest], pod.Ids);
+        Assert.Equal(good, pod.Report.Newest);
+        await pod.FailsAsync(HoldCommand, $"RI7040 .*{good}");
+        await pod.FailsAsync($"{DeleteCommand} {good}", "RI7044 ");
+        var own = pod.Settings;
+        pod.RestoreInto(servers);
+        await pod.FailsAsync(PlanCommand, $"RI7042 .* use {good}");
+        pod.Settings = own;
+        await pod.SucceedsAsync($"{ReleaseCommand} {good}");
+        await pod.SucceedsAsync(HoldCommand);
+        Assert.Equal(0, pod.Report.Held);
+        Assert.Equal([await pod.BackUpAsync()], pod.Ids);
+    }
+
+    [Fact]
+    public async Task Backup_DatabaseWasFlushedAndRefilled_IsFoundByNamesThatOnlyTheKeyReveals()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Encrypt("the key");
+        await FillAsync(servers, "kept", 5000);
+        await InDatabaseAsync("DEBUG POPULATE 1000 secret");
+        var good = await pod.BackUpAsync();
+        Assert.DoesNotContain(
+            "c2VjcmV0", Encoding.ASCII.GetString(File.ReadAllBytes(pod.PathOf(good, $"{KeySample.FileName}.bin"))));
+        await InDatabaseAsync("FLUSHDB", "DEBUG POPULATE 2000 other");
+
+        Assert.Contains(
+            $"{good}: database 3 of shard-0 had 1,000 keys without a TTL, of which about 100 % are gone.",
+            await pod.SucceedsAsync(RunCommand));
+
+        // A release needs the key.
+        var hold = pod.PathOf(good, BackupHold.FileName);
+        var forged = BackupJson.Read<BackupHold>(File.ReadAllText(hold))! with { Released = DateTimeOffset.UnixEpoch };
+        await File.WriteAllTextAsync(hold, BackupJson.Write(forged), Token);
+        await pod.FailsAsync(HoldCommand, $"RI7040 .*{good}");
+        await pod.SucceedsAsync(ReleaseCommand);
+        await pod.SucceedsAsync(HoldCommand);
+
+        Task InDatabaseAsync(params string[] lines)
+        {
+            string[] commands = ["SELECT 3", .. lines, "SELECT 0"];
+            return servers.SendAsync(0, [.. commands.Select(line => RespCommand.Create(line.Split(' ')))]);
+        }
+    }
+
+    [Fact]
+    public async Task Backup_KeysHaveMovedToMoreShards_OnlyHoldsIfSomeAreGone()
+    {
+        await using var three = await BackedUpServers.StartAsync(Cluster, 3, 0, Token);
+        await using var five = await BackedUpServers.StartAsync(Cluster, 5, 0, Token);
+        await using var pod = new BackupPod(three, Token);
+        foreach (var servers in new[] { three, five })
+        {
+            await FillAsync(servers, "key", 300);
+            await FillAsync(servers, "{b}", 3000);
+        }
+
+        await pod.BackUpAsync();
+        pod.Settings = pod.Settings with { Servers = five.Declared };
+        var good = await pod.BackUpAsync();
+        Assert.Equal(0, pod.Report.Held);
+
+        // The keys of the neighbors hide this drop from the counts.
+        await three.SendAsync(2, "FLUSHALL");
+        await FillAsync(three, "{a}", 3000);
+        pod.Settings = pod.Settings with { Servers = three.Declared };
+        await pod.BackUpAsync();
+        Assert.Equal(good, pod.Report.Newest);
+    }
+
+    [Fact]
+    public async Task Backup_KeysWithATtlOrEvictableKeysWereReplaced_HoldsNothing()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET session 1 EX 1000");
+        await servers.SendAsync(1, "CONFIG SET maxmemory-policy allkeys-lru");
+        await servers.SendAsync(1, "DEBUG POPULATE 1000 old");
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL");
+        await servers.SendAsync(1, "FLUSHALL");
+        await servers.SendAsync(1, "DEBUG POPULATE 900 new");
+
+        await pod.BackUpAsync();
+
+        Assert.Equal(0, pod.Report.Held);
+    }
+
+    [Fact]
+    public async Task Delete_UnreadableOrProtectedBackup_OnlyNeedsForceForTheProtectedOne()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET a 1");
+        var damaged = await pod.BackUpAsync();
+        var newest = await pod.BackUpAsync();
+        await File.WriteAllTextAsync(pod.PathOf(damaged, BackupManifest.FileName), "{", Token);
+        Assert.Matches($"\nRI7046 .*{newest}, with 1 key", await pod.SucceedsAsync(CheckCommand));
+
+        await pod.FailsAsync($"{DeleteCommand} ..", "RI7004 ");
+        await pod.SucceedsAsync($"{DeleteCommand} {damaged}");
+        await pod.FailsAsync($"{DeleteCommand} {newest}", "RI7044 .* newest");
+        Assert.Contains("although", await pod.SucceedsAsync($"{DeleteCommand} {newest} {Force}"));
+
+        Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
+    }
+
+    [MountFact]
+    public async Task Backup_TargetIsFull_LeavesNoFolder_AndFirstDeletesWhatNoRuleKeeps()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "CONFIG SET rdbcompression no");
+        await servers.SendAsync(0, "DEBUG POPULATE 1 key 280000");
+        Directory.CreateDirectory(pod.Folder);
+        await RunAsync("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", pod.Folder);
+        try
+        {
+            string[] stored = [await pod.BackUpAsync(), await pod.BackUpAsync(), await pod.BackUpAsync()];
+            await pod.FailsAsync(RunCommand, "RI7002 .*RI7045 .* 3 backups", LogLine.Unreachable);
+            Assert.Equal(stored.Order(), Directory.GetDirectories(pod.Folder).Select(Path.GetFileName).Order());
+
+            pod.Settings = pod.Settings with { Keep = new(Last: 2) };
+            var newest = await pod.BackUpAsync();
+            Assert.Equal([stored[2], newest], pod.Ids);
+
+            // Not even the file of the check fits now.
+            await using (var other = new FileStream($"{pod.Folder}/other", FileMode.Create, FileAccess.Write))
+                other.Write(new byte[new DriveInfo(pod.Folder).AvailableFreeSpace]);
+            pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+            await pod.SucceedsAsync(CheckCommand);
+            Assert.Equal([newest], pod.Ids);
+        }
+        finally
+        {
+            await RunAsync("umount", "--lazy", pod.Folder);
+        }
+    }
+
+    /// <summary>Sends each key to every shard. In a cluster, only its owner accepts it.</summary>
+    private static async Task FillAsync(BackedUpServers servers, string prefix, int count)
+    {
+        List<RespCommand> commands =
+            [.. Enumerable.Range(0, count).Select(number => RespCommand.Create("SET", $"{prefix}:{number}", "1"))];
+        for (var shard = 0; shard < servers.Shards; shard++)
+            await servers.SendAsync(shard, commands);
+    }
+
+    private static async Task RunAsync(string program, params string[] arguments)
+    {
+        using var process = Process.Start(program, arguments);
+        await process.WaitForExitAsync();
+        Assert.Equal(0, process.ExitCode);
+    }
+}
