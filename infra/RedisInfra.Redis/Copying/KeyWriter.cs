@@ -24,12 +24,8 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
     /// <summary>A server looks at each client at least once a second, and shrinks a buffer the second time.</summary>
     private static readonly TimeSpan s_bufferShrinkTime = TimeSpan.FromSeconds(2.5);
 
-    private static readonly RespWord s_restore = "RESTORE";
-    private static readonly RespWord s_noExpiry = "0";
-    private static readonly RespWord s_absoluteExpiry = "ABSTTL";
-
-    private List<(SnapshotKey Key, KeyCounts Counts, RespCommand Command)> _batch = [];
-    private long _batchBytes;
+    private readonly RestorePipeline _pipeline = new();
+    private List<(SnapshotKey Key, KeyCounts Counts)> _batch = [];
     private Task _sending = Task.CompletedTask;
     private int _database = UnknownDatabase;
 
@@ -57,10 +53,9 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
             return;
         }
 
-        var command = Restore(key);
-        _batch.Add((key, counts, command));
-        _batchBytes += command.Encoded.Length;
-        if (_batchBytes >= BatchBytes)
+        _pipeline.Add(key, VersionOf(key.Value));
+        _batch.Add((key, counts));
+        if (_pipeline.Bytes >= BatchBytes)
             await StartBatchAsync(cancellationToken);
     }
 
@@ -128,14 +123,6 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
             counts.Persistent++;
     }
 
-    private static RespWord ExpiryOf(SnapshotKey key) => key.Expiry == SnapshotKey.NoExpiry ? s_noExpiry : key.Expiry;
-
-    private RespCommand Restore(SnapshotKey key)
-    {
-        ReadOnlyMemory<byte> payload = key.Value.ReadPayload(VersionOf(key.Value));
-        return FromWords(s_restore, key.Name, ExpiryOf(key), payload, s_absoluteExpiry);
-    }
-
     private async Task<RespCommand> StreamedRestoreAsync(SnapshotKey key, CancellationToken cancellationToken)
     {
         // After a large argument, Redis 7 and Valkey allocate a buffer of the same size for the next argument. Both
@@ -147,7 +134,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
         var payload = new StreamedWord(
             value.PayloadBytes, (stream, token) => value.WritePayloadAsync(stream, VersionOf(value), token),
             needsPause ? s_bufferShrinkTime : TimeSpan.Zero);
-        return FromWords([s_restore, key.Name, ExpiryOf(key)], payload, s_absoluteExpiry);
+        return FromWords(["RESTORE", key.Name, key.RestoreExpiry], payload, "ABSTTL");
     }
 
     /// <summary>A value that can't be converted is sent as it is, so that the server says why it fails.</summary>
@@ -159,7 +146,7 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
         if (await HasAsync(key, cancellationToken))
             Count(key, counts, isAdded: false);
         else
-            await SendAsync([(key, counts, await StreamedRestoreAsync(key, cancellationToken))], cancellationToken);
+            await SendAsync(await StreamedRestoreAsync(key, cancellationToken), [(key, counts)], cancellationToken);
     }
 
     /// <summary>Waits until the server has all keys so far, and selects a database.</summary>
@@ -173,18 +160,19 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
     private async Task StartBatchAsync(CancellationToken cancellationToken)
     {
         await _sending;
-        _sending = SendAsync(_batch, cancellationToken);
+        if (_batch.Count == 0)
+            return;
+        _sending = SendAsync(_pipeline.Take(), _batch, cancellationToken);
         _batch = new(_batch.Count);
-        _batchBytes = 0;
     }
 
     private async Task SendAsync(
-        List<(SnapshotKey Key, KeyCounts Counts, RespCommand Command)> batch, CancellationToken cancellationToken)
+        RespCommand restores, List<(SnapshotKey Key, KeyCounts Counts)> batch, CancellationToken cancellationToken)
     {
-        var replies = await target.SendAsync(batch.ConvertAll(entry => entry.Command), cancellationToken);
+        var replies = await target.SendAsync([restores], cancellationToken);
         for (var i = 0; i < replies.Length; i++)
         {
-            var (key, counts, _) = batch[i];
+            var (key, counts) = batch[i];
             if (replies[i].IsError && replies[i].ErrorCode != "BUSYKEY")
             {
                 throw new RedisErrorException(

@@ -9,6 +9,9 @@ internal sealed record SnapshotKey(int Database, ReadOnlyMemory<byte> Name, long
 {
     public const long NoExpiry = -1;
 
+    /// <summary>The expiry time for RESTORE with ABSTTL, for which 0 means never.</summary>
+    public long RestoreExpiry => Expiry == NoExpiry ? 0 : Expiry;
+
     /// <summary>
     /// Whether the key can vanish by itself. Fields only expire in the encodings of hashes that were added after Redis
     /// and Valkey had split.

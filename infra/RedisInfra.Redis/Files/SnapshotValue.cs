@@ -35,16 +35,14 @@ internal readonly record struct SnapshotValue(
     public static SnapshotValue WithoutBytes(string type) =>
         new(type, byte.MaxValue, int.MaxValue, Stream.Null, Offset: 0, Bytes: 0);
 
-    /// <summary>Reads the argument of RESTORE into memory.</summary>
-    public byte[] ReadPayload(int version)
+    /// <summary>Reads the argument of RESTORE into a buffer of <see cref="PayloadBytes"/>.</summary>
+    public void ReadPayload(Span<byte> payload, int version)
     {
-        var payload = new byte[PayloadBytes];
-        payload[0] = Encoding;
+        var body = payload[..^DumpFormat.FooterBytes];
+        body[0] = Encoding;
         Source.Position = Offset;
-        Source.ReadExactly(payload, 1, (int)Bytes);
-        var footer = payload.AsSpan(^DumpFormat.FooterBytes);
-        WriteFooter(footer, version, SnapshotFormat.Checksum(payload.AsSpan(..^DumpFormat.FooterBytes)));
-        return payload;
+        Source.ReadExactly(body[1..]);
+        WriteFooter(payload[body.Length..], version, SnapshotFormat.Checksum(body));
     }
 
     /// <summary>Writes the argument of RESTORE piece by piece.</summary>

@@ -23,6 +23,9 @@ public sealed class RespCommand
     /// <summary>The bytes as they are sent.</summary>
     internal byte[] Encoded { get; }
 
+    /// <summary>The number of replies: 1, unless this is a whole pipeline.</summary>
+    internal int Replies { get; private init; } = 1;
+
     /// <summary>What is sent after <see cref="Encoded"/>; null if that is the whole command.</summary>
     internal (StreamedWord Word, byte[] Encoded)? Rest { get; private init; }
 
@@ -60,6 +63,9 @@ public sealed class RespCommand
             arguments[i] = words[i].Bytes;
         return Encode(arguments);
     }
+
+    /// <summary>Several commands that are encoded already. Each gets its own reply.</summary>
+    internal static RespCommand FromPipeline(byte[] encoded, int commands) => new(encoded) { Replies = commands };
 
     /// <summary>A command whose last word but one is streamed. It can't be part of a pipeline.</summary>
     internal static RespCommand FromWords(ReadOnlySpan<RespWord> first, StreamedWord streamed, RespWord last)

@@ -107,7 +107,7 @@ public sealed class RespConnection : IRedisConnection
         if (commands.Count == 0)
             return [];
         cancellationToken.ThrowIfCancellationRequested();
-        var batch = new Batch(commands.Count);
+        var batch = new Batch(commands.Sum(command => command.Replies));
         var limit = (timeout ?? _options.CommandTimeout) + (commands[0].Rest?.Word.Time ?? TimeSpan.Zero);
         using var deadline = new CancellationTokenSource(limit, _options.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);

@@ -188,7 +188,7 @@ public sealed class RestoreTests : IDisposable
         await using var desired = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old);
-        await old.SendAsync(0, "DEBUG POPULATE 400000 more");
+        await old.SendAsync(0, [RespCommand.Create("DEBUG", "POPULATE", "400000", "more")]);
         await pod.BackUpAsync();
         pod.RestoreInto(desired, s_inPieces);
         foreach (var share in new[] { 1, 2, 3 })
@@ -228,7 +228,7 @@ public sealed class RestoreTests : IDisposable
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(0, "DEBUG POPULATE 500000");
+        await servers.SendAsync(0, [RespCommand.Create("DEBUG", "POPULATE", "500000")]);
         await pod.BackUpAsync();
         await servers.SendAsync(0, "FLUSHALL");
         pod.RestoreInto(servers);

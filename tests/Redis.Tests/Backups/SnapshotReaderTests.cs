@@ -49,7 +49,9 @@ public sealed class SnapshotReaderTests : IDisposable
             Assert.Equal((await servers.InfoAsync(shard)).KeyCount, keys.Count);
             foreach (var key in keys)
             {
-                ReadOnlyMemory<byte> payload = key.Value.ReadPayload(key.Value.Version);
+                var bytes = new byte[key.Value.PayloadBytes];
+                key.Value.ReadPayload(bytes, key.Value.Version);
+                ReadOnlyMemory<byte> payload = bytes;
                 var replies = await servers.SendAsync(
                     shard,
                     [
