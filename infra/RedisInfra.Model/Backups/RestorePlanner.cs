@@ -7,8 +7,8 @@ namespace RedisInfra.Model.Backups;
 /// <param name="settings">The deployment that gets the keys, and its request.</param>
 public sealed class RestorePlanner(BackupSettings settings)
 {
-    /// <summary>A little slower than in docs/explanation/benchmarks.md, where no network is in between.</summary>
-    private const double KeysPerSecond = 25_000;
+    /// <summary>Slower than in docs/explanation/benchmarks.md, which has no network, replicas or AOF.</summary>
+    private const double KeysPerSecond = 75_000;
     private const double BytesPerSecond = 20 << 20;
 
     /// <summary>Files are compressed, and small keys have much overhead in memory.</summary>
