@@ -102,6 +102,7 @@ internal sealed class RestoreJob
             Backup = _args.Backup,
             Files = _args.Files,
             Scope = new() { Shards = _args.Shards, Databases = _args.Databases },
+            HasSaveRules = _source.Server.Persistence.Snapshots,
             Ring = ring,
         });
         return Output.Tuple(_pod.SettingsOf(_source, folder), request)

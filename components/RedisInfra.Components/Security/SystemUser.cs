@@ -69,11 +69,15 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
         + " +randomkey +pttl",
         null);
 
-    /// <summary>The user that restores. It can write and count, but can't empty a server.</summary>
+    /// <summary>
+    /// The user that restores. It can change any key, but can't flush a server, or read settings, which include
+    /// passwords. The commands that write aren't listed, because older servers refuse a rule for a newer command.
+    /// </summary>
     public static SystemUser Restore { get; } = new(
         "restore",
         "resetchannels ~* +@write -@dangerous +restore +scan +exists +strlen +llen +scard +zcard +hlen +xlen +select"
-        + " +info +function +cluster|info +cluster|nodes +bgsave +config|get +get +getbit +client|no-evict",
+        + " -function +function|list +function|dump +function|load +function|delete"
+        + " +info +cluster|info +cluster|nodes +bgsave +get +getbit +client|no-evict",
         null);
 
     public string Name => Prefix + Task;

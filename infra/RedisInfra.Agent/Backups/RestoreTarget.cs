@@ -140,6 +140,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
             why => new IOException($"the keys at {master.Name} aren't safe: {why}"))
         {
             Report = message => JobPod.Log.Write("wait", message),
+            HasSaveRules = settings.Restore!.HasSaveRules,
         };
         return wait.UntilAsync(default);
     }

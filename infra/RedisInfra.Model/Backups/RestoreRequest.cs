@@ -50,6 +50,11 @@ public sealed record RestoreRequest
     /// <summary>The argument AllowDataLoss, with which a cache may evict the keys that don't fit.</summary>
     public string AllowDataLoss { get; init; } = "";
 
+    /// <summary>
+    /// Whether the servers save snapshots. The restore's user may not read that, because settings include passwords.
+    /// </summary>
+    public bool HasSaveRules { get; init; }
+
     /// <summary>The number of databases that clients can select.</summary>
     public int Databases { get; init; } = 1;
 

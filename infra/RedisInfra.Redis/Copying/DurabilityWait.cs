@@ -31,6 +31,9 @@ internal sealed class DurabilityWait(
     /// <summary>Receives a message when the wait for replicas takes long, and when their state changes.</summary>
     public Action<string>? Report { get; init; }
 
+    /// <summary>Whether the server saves snapshots; null to ask it with CONFIG GET.</summary>
+    public bool? HasSaveRules { get; init; }
+
     public Task UntilAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(OnDiskAsync(cancellationToken), OnReplicasAsync(cancellationToken));
 
@@ -77,11 +80,15 @@ internal sealed class DurabilityWait(
             return;
         }
 
+        if (HasSaveRules ?? await AskForSaveRulesAsync(cancellationToken))
+            await SaveAsync(cancellationToken);
+    }
+
+    private async Task<bool> AskForSaveRulesAsync(CancellationToken cancellationToken)
+    {
         var replies = await server.SendAsync([RespCommand.Create("CONFIG", "GET", "save")], cancellationToken);
         // If the ACL forbids the command, persistence is assumed.
-        var hasNoSaveRules = replies[0].Items is [_, { Text: "" }];
-        if (!hasNoSaveRules)
-            await SaveAsync(cancellationToken);
+        return replies[0].Items is not [_, { Text: "" }];
     }
 
     /// <summary>Waits for a snapshot that started after the last copy.</summary>
