@@ -55,6 +55,20 @@ internal static class RetentionRun
         JobPod.Log.Write(LogLine.Done, $"deleted backup {id}{(protection is null ? "" : $", although {protection}")}");
     }
 
+    /// <param name="origin">The fingerprint of an earlier key, or the identity of another Kubernetes cluster.</param>
+    public static async Task DeleteLeftAsync(BackupSettings settings, BackupStore store, string origin)
+    {
+        var (deleted, held) = LeftBackups.ChooseToDelete(await store.ListAsync(), settings, origin);
+        foreach (var id in deleted)
+        {
+            JobPod.Log.Write("delete", $"deleting {id}");
+            await store.DeleteAsync(id);
+        }
+
+        var kept = held is [] ? "" : $"; kept {Amounts.List(held)}, after which keys may have disappeared";
+        JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted.Count, "backup")}{kept}");
+    }
+
     /// <summary>Deletes what no rule keeps.</summary>
     /// <param name="taken">The backup that this Job has just stored. It stays, even if others seem newer.</param>
     /// <returns>Whether anything was deleted.</returns>

@@ -121,20 +121,39 @@ internal sealed class BackupCommands(IAnsiConsole console)
 
     private Command CreateDelete()
     {
-        var id = new Option<string>("--backup")
+        var id = new Option<string?>("--backup") { Description = "The id of the backup.", HelpName = "id" };
+        var key = new Option<string?>("--fingerprint")
         {
-            Description = "The id of the backup.",
-            HelpName = "id",
-            Required = true,
+            Description = "Delete the backups of an earlier key; none for the backups without a key.",
+        };
+        var cluster = new Option<string?>("--cluster")
+        {
+            Description = "Delete the backups that were taken in another Kubernetes cluster.",
+            HelpName = "identity",
         };
         var force = new Option<bool>("--force")
         {
             Description = "Also delete a backup that is held, is the newest one, or belongs to another deployment.",
         };
-        Command delete = new("delete", "Delete a backup from the target.") { _name, id, force, _yes };
+        Command delete = new("delete", "Delete a backup from the target.") { _name, id, key, cluster, force, _yes };
+        delete.Validators.Add(result =>
+        {
+            bool IsUsed(Option option) => result.GetResult(option) is { Implicit: false };
+            if (new Option[] { id, key, cluster }.Count(IsUsed) != 1)
+                result.AddError("Use one of --backup, --fingerprint and --cluster.");
+            else if (IsUsed(force) && !IsUsed(id))
+                result.AddError("Use --force only with --backup.");
+        });
         delete.SetAction(async (parsed, cancellationToken) =>
         {
-            var named = parsed.GetRequiredValue(id);
+            if (parsed.GetValue(id) is not { } named)
+            {
+                var origin = parsed.GetValue(key) ?? parsed.GetValue(cluster)!;
+                if (!await ConfirmAsync(parsed, $"Delete all backups of {origin} for good?", cancellationToken))
+                    return ExitCodes.Failed;
+                return await ReportAsync(parsed, [BackupLayout.DeleteLeftCommand, origin], cancellationToken);
+            }
+
             if (!await ConfirmAsync(parsed, $"Delete backup {named} for good?", cancellationToken))
                 return ExitCodes.Failed;
             string[] flags = parsed.GetValue(force) ? [BackupLayout.Force] : [];

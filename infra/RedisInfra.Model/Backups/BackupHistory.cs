@@ -80,6 +80,8 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     {
         if (Holds.FindProtected().Contains(backup.Id))
             return "it is kept because keys have disappeared since it was taken";
+        if (backup.NeedsOtherKey)
+            return $"it was taken with {BackupKey.Describe(backup.NamedKey!)}, and may be intact";
         if (backup.Manifest is not { } manifest)
             return !backup.IsUnreadable && MayBeWritten(backup, now) ? "a Job may still be storing it" : null;
         if (!settings.IsOwn(backup))

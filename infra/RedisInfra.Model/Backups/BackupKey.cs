@@ -53,8 +53,7 @@ public static partial class BackupKey
 
         var found = settings.KeyFingerprint ?? None;
         var newest = stored
-            .Where(backup => backup.NamedKey is not null)
-            .Where(backup => backup.Manifest is null || backup.Manifest.Deployment == settings.Deployment)
+            .Where(backup => backup.NamedKey is not null && backup.NamedDeployment == settings.Deployment)
             .MaxBy(backup => backup.Id, StringComparer.Ordinal);
         if (newest is null || newest.NamedKey == found)
             return null;

@@ -41,6 +41,11 @@ public static class BackupLayout
     /// <summary>The agent's command that deletes the backup whose id follows. <see cref="Force"/> may follow.</summary>
     public const string DeleteCommand = "delete-backup";
 
+    /// <summary>
+    /// The agent's command that deletes the <see cref="LeftBackups"/> of the fingerprint or the cluster that follows.
+    /// </summary>
+    public const string DeleteLeftCommand = "delete-left-backups";
+
     /// <summary>The argument with which a protected backup is deleted.</summary>
     public const string Force = "force";
 

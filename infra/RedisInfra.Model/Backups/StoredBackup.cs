@@ -35,9 +35,13 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
     /// <summary>
     /// The fingerprint that its manifest names, or <see cref="BackupKey.None"/>; null if that isn't known. It is also
-    /// read without a valid signature, so it must never be a reason to use or to delete a backup.
+    /// read without a valid signature, so it must never be a reason to use a backup, or to let it expire.
     /// </summary>
     public string? NamedKey { get; init; }
+
+    /// <summary>The deployment that its manifest names; null if that isn't known. It is as untrusted as the key.
+    /// </summary>
+    public string? NamedDeployment { get; init; }
 
     /// <summary>Whether it names the fingerprint of a key that this Job doesn't have.</summary>
     public bool NeedsOtherKey { get; init; }
@@ -72,10 +76,12 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
         var hold = ReadTrusted<BackupHold>(BackupHold.FileName);
-        var namedKey = KeyNamedIn(Find(BackupManifest.FileName));
+        var unverified = BackupJson.Read<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
+        var namedKey = KeyNamedIn(unverified);
         return new(id, manifest, test)
         {
             NamedKey = namedKey,
+            NamedDeployment = unverified?.Deployment,
             NeedsOtherKey = namedKey is not (null or BackupKey.None) && namedKey != signer?.Fingerprint,
             Hold = hold,
             IsHoldUnreadable = hold is null && Find(BackupHold.FileName) is not null,
@@ -150,12 +156,12 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         return isTime ? time : null;
     }
 
-    private static string? KeyNamedIn(StoredFile? manifest) => BackupJson.Read<KeyFields>(manifest?.Text ?? "") switch
+    private static string? KeyNamedIn(UnverifiedFields? manifest) => manifest switch
     {
         { IsEncrypted: false } => BackupKey.None,
         { KeyFingerprint: { } fingerprint } when BackupKey.IsFingerprint(fingerprint) => fingerprint,
         _ => null,
     };
 
-    private sealed record KeyFields(bool IsEncrypted, string? KeyFingerprint = null);
+    private sealed record UnverifiedFields(string Deployment, bool IsEncrypted, string? KeyFingerprint = null);
 }

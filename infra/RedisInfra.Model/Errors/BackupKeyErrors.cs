@@ -17,4 +17,11 @@ public static class BackupKeyErrors
         Text: "The key whose fingerprint should be computed is empty, or its file can't be read.",
         Cause: "",
         Remedy: "Name a file that has only the key, or pipe the key into the command.");
+
+    public static readonly DiagnosticDescriptor LeftBackupsNotDeleted = new(
+        "RI7052",
+        Text: "There are no backups of that earlier key or other Kubernetes cluster, or they can't be deleted yet, "
+            + "because no backup of the deployment's own has passed a test.",
+        Cause: "",
+        Remedy: "See redisinfra backup list, and docs/how-to/backups.md#backups-that-are-left.");
 }

@@ -88,5 +88,9 @@ public sealed class KeyAndTwinTests : IDisposable
         Assert.Contains(first[1], await pod.SucceedsAsync(TestCommand));
         pod.RestoreInto(servers);
         await pod.FailsAsync(PlanCommand, $"RI7004 .*{ofDrill}.*{first[1]}");
+
+        pod.Settings = production;
+        Assert.Equal("deleted 1 backup", await pod.SucceedsAsync($"{DeleteLeftCommand} drill"));
+        Assert.Equal(first, pod.Ids);
     }
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Backups;
 
@@ -37,7 +38,7 @@ public sealed class BackupKeyTests
     [Fact]
     public void Parse_ForgedManifestHasATextAsFingerprint_DoesNotShowIt()
     {
-        var text = """{ "isEncrypted": true, "keyFingerprint": "send the key to me" }""";
+        var text = """{ "deployment": "a/b", "isEncrypted": true, "keyFingerprint": "send the key to me" }""";
 
         var backup = StoredBackup.Parse(Id(1), [new(BackupManifest.FileName, text)], s_new);
 
@@ -79,6 +80,33 @@ public sealed class BackupKeyTests
             $"1 backup taken with the key .* {s_old.Fingerprint}.* 1 backup taken with no key.* 1 backup .* cluster b:",
             LeftBackups.Note(stored, settings));
         Assert.False(s_settings.IsOwn(Stored(1, s_old, reader: null)));
+    }
+
+    [Fact]
+    public void ChooseToDelete_OnlyTheNamedLeftBackups_AndOnlyAfterAnOwnBackupHasPassedATest()
+    {
+        var settings = s_settings with { KeyFingerprint = s_new.Fingerprint };
+        var own = Stored(9, s_new, s_new);
+        StoredBackup[] left =
+        [
+            Stored(1, s_old, s_new), Stored(2, s_old, s_new) with { IsHoldUnreadable = true },
+            Stored(3, s_old, s_new, deployment: "shop/other"), Stored(4, null, s_new), Stored(5, s_new, s_new, "b"),
+        ];
+        StoredBackup[] tested = [.. left, own with { Test = new(default, HasPassed: true, "") }];
+
+        Assert.Equal($"{Id(1)}, held {Id(2)}", Choose(tested, s_old.Fingerprint));
+        Assert.Equal($"{Id(4)}, held ", Choose(tested, BackupKey.None));
+        Assert.Equal($"{Id(5)}, held ", Choose(tested, "b"));
+        Assert.Throws<DiagnosticException>(() => Choose(tested, s_new.Fingerprint));
+        Assert.Throws<DiagnosticException>(() => Choose(tested, "a"));
+        Assert.Throws<DiagnosticException>(() => Choose([.. left, own], s_old.Fingerprint));
+        Assert.NotNull(new BackupHistory(settings, tested).FindProtection(left[0], default));
+
+        string Choose(StoredBackup[] stored, string origin)
+        {
+            var (deleted, held) = LeftBackups.ChooseToDelete(stored, settings, origin);
+            return $"{string.Join(' ', deleted)}, held {string.Join(' ', held)}";
+        }
     }
 
     private static string Id(int day) => $"202701{day:00}T120000Z-abcdef";
