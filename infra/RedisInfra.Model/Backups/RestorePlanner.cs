@@ -31,7 +31,7 @@ public sealed class RestorePlanner(BackupSettings settings)
         var newestFirst = BackupOrder.NewestFirst(
             stored.Where(folder => folder.Manifest is not null || folder.IsUnreadable));
         var readable = newestFirst.FindAll(folder => folder.Manifest is not null);
-        var newest = readable.DistinctBy(folder => folder.Manifest!.Deployment).ToList();
+        var newest = readable.DistinctBy(folder => folder.Manifest!.Origin()).ToList();
         var backup = newestFirst.Find(folder => isLatest || folder.Id == Request.Backup);
         var usable = readable.ConvertAll(folder => folder.Id);
         var newestIds = usable.Count == 0 ? "" : $" The newest usable backups are {Amounts.List(usable)}.";
@@ -46,7 +46,7 @@ public sealed class RestorePlanner(BackupSettings settings)
             { Manifest: null } => $"{backup.Id} is unreadable, because {backup.UnreadableReason}",
             _ when !isLatest => null,
             _ when newest.Count > 1 => "the folder has backups of "
-                + string.Join(" and ", newest.Select(last => $"{last.Manifest!.Deployment} (newest: {last.Id})")),
+                + string.Join(" and ", newest.Select(last => $"{last.Manifest!.Origin()} (newest: {last.Id})")),
             { Test.HasPassed: false } => $"the test restore of {backup.Id} has failed",
             { IsUnreadable: true } => $"{backup.Id} may have failed its test, because {backup.UnreadableReason}",
             _ => null,
