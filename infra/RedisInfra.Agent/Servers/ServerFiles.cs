@@ -81,7 +81,7 @@ internal sealed class ServerFiles
 
     /// <summary>The login for the server of a peer. It only works at this address.</summary>
     public Login PeerLoginAt(IPAddress address) =>
-        new(PeerUser.Name, PeerUser.PasswordAt(address, Access.AdminPassword));
+        new(PeerUser.Name, PeerUser.PasswordAt($"{address}", Access.AdminPassword));
 
     /// <summary>The value of a directive in redis.conf.</summary>
     /// <exception cref="FormatException">The file can't be parsed.</exception>

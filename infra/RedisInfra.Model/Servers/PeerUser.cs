@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Model.Pods;
@@ -15,21 +14,21 @@ public static class PeerUser
 {
     public const string Name = "redisinfra-peer";
 
-    /// <summary>The password of the server at this address.</summary>
-    public static string PasswordAt(IPAddress address, string adminPassword) => Derive(Digest(adminPassword), address);
+    /// <summary>The password of the server at this IP.</summary>
+    public static string PasswordAt(string ip, string adminPassword) => Derive(Digest(adminPassword), ip);
 
     /// <summary>The user's line in redis.conf; "" for a server that has no peers.</summary>
     /// <param name="kind">What the server is.</param>
     /// <param name="access">The files that its pod mounts now.</param>
-    /// <param name="addresses">The IPs that lead to it. Strings that aren't IPs are ignored.</param>
+    /// <param name="addresses">The IPs that lead to it. Missing ones are ignored.</param>
     internal static string Line(ServerKind kind, MountedAccess access, IEnumerable<string?> addresses)
     {
         if (RulesAt(kind) is not { } rules)
             return "";
 
-        var ips = addresses.Select(text => IPAddress.TryParse(text, out var ip) ? ip : null).OfType<IPAddress>();
+        var ips = addresses.OfType<string>().Where(ip => ip != "");
         var passwords = AdminDigests(access).SelectMany(admin => ips.Select(ip => $"#{Digest(Derive(admin, ip))}"));
-        return string.Join(' ', ["user", Name, "reset", "on", .. passwords.Distinct(), rules]);
+        return $"user {Name} reset on {string.Join(' ', passwords.Distinct().Append(rules))}";
     }
 
     private static string? RulesAt(ServerKind kind) => kind switch
@@ -51,8 +50,8 @@ public static class PeerUser
         .Select(word => word[1..])
         .Append(Digest(access.AdminPassword));
 
-    private static string Derive(string adminDigest, IPAddress address) => Convert.ToHexStringLower(
-        HMACSHA256.HashData(Encoding.ASCII.GetBytes(adminDigest), Encoding.ASCII.GetBytes($"{Name} {address}")));
+    private static string Derive(string adminDigest, string ip) => Convert.ToHexStringLower(
+        HMACSHA256.HashData(Encoding.ASCII.GetBytes(adminDigest), Encoding.ASCII.GetBytes($"{Name} {ip}")));
 
     private static string Digest(string password) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(password)));

@@ -24,7 +24,7 @@ public sealed class PeerUserTests : SetTest
 
         foreach (var pod in Set.All.Where(pod => pod != gone))
         {
-            var own = (PeerUser.Name, PeerUser.PasswordAt(IPAddress.Parse(pod.Address), AdminPassword));
+            var own = (PeerUser.Name, PeerUser.PasswordAt(pod.Address, AdminPassword));
             Assert.StartsWith("NOAUTH", await Set.AskAsync(pod, (PeerUser.Name, password), "ACL", "LIST"));
             Assert.StartsWith("NOPERM", await Set.AskAsync(pod, own, "ACL", "LIST"));
         }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using RedisInfra.Model.Pods;
@@ -23,7 +22,7 @@ public sealed class PeerUserTests
 
         var line = PeerUser.Line(ServerKind.Cluster, access, ["10.0.0.1", "10.96.0.1", null]);
 
-        Assert.Equal(expected, line.Split(' ').Contains(Digest(PeerUser.PasswordAt(IPAddress.Parse(ip), admin))));
+        Assert.Equal(expected, line.Split(' ').Contains(Digest(PeerUser.PasswordAt(ip, admin))));
     }
 
     private static string Digest(string password) =>
