@@ -64,15 +64,18 @@ internal sealed class SnapshotCursor(Stream file)
     /// <summary>Reads a length, or any other unsigned number.</summary>
     public long ReadLength() => ReadLength(ReadByte());
 
-    /// <returns>The string; null if it has more than <paramref name="maxBytes"/>, and was skipped.</returns>
-    public byte[]? ReadString(int maxBytes)
+    /// <param name="maxBytes">A longer string is skipped.</param>
+    /// <param name="skipsCompressed">Whether a compressed string is skipped, too.</param>
+    /// <returns>The string; null if it was skipped.</returns>
+    public byte[]? ReadString(int maxBytes, bool skipsCompressed = false)
     {
         var first = ReadByte();
         if (first is Int8 or Int16 or Int32)
             return Encoding.ASCII.GetBytes(ReadInteger(first).ToString(CultureInfo.InvariantCulture));
 
         var (stored, length) = ReadStringLengths(first);
-        if (Math.Max((ulong)stored, (ulong)length) > (ulong)maxBytes)
+        var isTooLong = Math.Max((ulong)stored, (ulong)length) > (ulong)maxBytes;
+        if (isTooLong || (skipsCompressed && first == Compressed))
         {
             Skip(stored);
             return null;

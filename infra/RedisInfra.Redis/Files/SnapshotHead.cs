@@ -61,6 +61,6 @@ public sealed record SnapshotHead(string Signature, IReadOnlyDictionary<string, 
             return head;
         }
 
-        string ReadText() => Encoding.ASCII.GetString(cursor.ReadString(MaxStringBytes) ?? []);
+        string ReadText() => Encoding.ASCII.GetString(cursor.ReadString(MaxStringBytes, skipsCompressed: true) ?? []);
     }
 }
