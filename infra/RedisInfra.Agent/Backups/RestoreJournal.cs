@@ -9,18 +9,18 @@ namespace RedisInfra.Agent;
 internal sealed class RestoreJournal
 {
     private readonly RestoreTarget _target;
-    private readonly int _fileCount;
+    private readonly IReadOnlyList<int> _files;
     private RestoreProgress[] _records;
 
-    private RestoreJournal(RestoreTarget target, int fileCount, RestoreProgress[] records)
+    private RestoreJournal(RestoreTarget target, IReadOnlyList<int> files, RestoreProgress[] records)
     {
         _target = target;
-        _fileCount = fileCount;
+        _files = files;
         _records = records;
     }
 
     /// <summary>The indexes of the files whose keys some master may lack.</summary>
-    public IReadOnlyList<int> FilesLeft => [.. Enumerable.Range(0, _fileCount).Except(_records[0].Files.Keys)];
+    public IReadOnlyList<int> FilesLeft => [.. _files.Except(_records[0].Files.Keys)];
 
     /// <summary>The counts of each finished file at each master.</summary>
     public IReadOnlyList<KeyCounts> Counts => [.. _records.SelectMany(record => record.Files.Values)];
@@ -29,9 +29,10 @@ internal sealed class RestoreJournal
 
     /// <summary>Finds out which files are finished. It writes nothing.</summary>
     /// <param name="restore">The result of <see cref="RestoreProgress.Identify"/>.</param>
+    /// <param name="files">The indexes of the files that may have keys for these masters.</param>
     /// <param name="hasBegun">Whether a master has the marker of this restore.</param>
     public static async Task<RestoreJournal> ReadAsync(
-        RestoreTarget target, string restore, int fileCount, Func<ServerReading, bool> hasBegun)
+        RestoreTarget target, string restore, IReadOnlyList<int> files, Func<ServerReading, bool> hasBegun)
     {
         var found = await Task.WhenAll(target.Masters.Select(async (master, index) =>
         {
@@ -42,7 +43,7 @@ internal sealed class RestoreJournal
             return RestoreProgress.Read(restore, master.Reading.Info, copies);
         }));
         var agreed = RestoreProgress.Agree(restore, found);
-        return new(target, fileCount, [.. agreed.Select((record, i) => record.For(target.Masters[i].Reading.Info))]);
+        return new(target, files, [.. agreed.Select((record, i) => record.For(target.Masters[i].Reading.Info))]);
     }
 
     /// <summary>Deletes the records that aren't trusted. A new marker would make them look valid.</summary>

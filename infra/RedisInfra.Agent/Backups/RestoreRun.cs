@@ -151,10 +151,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     {
         var files = source.Files.All;
         var restore = RestoreProgress.Identify(settings, files, target.Masters.Select(master => master.Reading));
-        var journal = await RestoreJournal.ReadAsync(target, restore, files.Count, master => master.Restore == Marker);
+        var ring = source.Files.Backup?.Manifest!.Ring;
+        List<int> needed = [.. Enumerable.Range(0, files.Count).Where(index => target.MayNeed(files[index], ring))];
+        var journal = await RestoreJournal.ReadAsync(target, restore, needed, master => master.Restore == Marker);
         var left = journal.FilesLeft.Count;
-        if (left < files.Count)
-            JobPod.Log.Write("continue", $"continuing with {left} of {Amounts.Count(files.Count, "file")}");
+        if (left < needed.Count)
+            JobPod.Log.Write("continue", $"continuing with {left} of {Amounts.Count(needed.Count, "file")}");
         return journal;
     }
 
@@ -214,7 +216,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         var expectedKeys = counts.Sum(count => count.Persistent);
         var persistentKeys = masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
         var missing = expectedKeys - persistentKeys - evicted;
-        if (missing > 0)
+        // Clients keep working during a partial restore, and a key that they delete must not come back once more.
+        if (missing > 0 && !Scope.IsPartial())
         {
             throw Unfinished(
                 $"the servers lack {Amounts.Count(missing, "key")}",
@@ -228,6 +231,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_origin}"];
         if (existing > 0)
             summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
+        if (missing > 0)
+            summary.Add($"clients have deleted at least {Amounts.Count(missing)} of them since, or have set a TTL");
         if (expired > 0)
             summary.Add($"{Amounts.Count(expired)} more had expired");
         if (misplaced > 0)

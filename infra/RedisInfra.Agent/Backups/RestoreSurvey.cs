@@ -38,6 +38,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     public IEnumerable<(int File, SnapshotKey Key)> LargeKeys => _largeKeys
         .OrderByDescending(entry => entry.Value.Value.Bytes).Select(entry => (entry.Key.File, entry.Value));
 
+    private bool IsPartial => settings.Restore!.Scope.IsPartial();
+
     public bool IsAmongLargeKeys(int file, SnapshotKey key) => _largeKeys.ContainsKey((file, key.Value.Offset));
 
     /// <param name="indexes">The files to check.</param>
@@ -78,18 +80,26 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         // The last element is for the keys that are left out.
         var bytes = new long[_memory.Length + 1];
         var filter = new RestoreKeyFilter(settings.Restore!.Scope, source.Files, index, target);
+        var existing = target.Masters.ConvertAll(master => new ExistingKeyMeter(
+            master.Server, master.Writer, IsPartial ? [.. master.Reading.Info.Databases] : []));
         await source.EachKeyAsync(index, async key =>
         {
             if (key.Value.Memory > MeasuredBytes)
                 key = key with { Value = key.Value with { Memory = await MemoryOfAsync(index, key) } };
             var master = filter.MasterOf(key);
-            bytes[master ?? _memory.Length] += MemoryPerKey + key.Name.Length + key.Value.Memory;
-            if (master is not null)
-                await NoteAsync(index, key, master.Value);
+            var size = MemoryPerKey + key.Name.Length + key.Value.Memory;
+            bytes[master ?? _memory.Length] += size;
+            if (master is null)
+                return;
+            await NoteAsync(index, key, master.Value);
+            await existing[master.Value].AddAsync(key, size);
         });
 
         for (var i = 0; i < _memory.Length; i++)
-            _memory[i] += (double)info.DataMemory * bytes[i] / Math.Max(1, bytes.Sum());
+        {
+            var lacking = bytes[i] - await existing[i].SumAsync();
+            _memory[i] += (double)info.DataMemory * lacking / Math.Max(1, bytes.Sum());
+        }
     }
 
     private async Task<long> MemoryOfAsync(int index, SnapshotKey key)

@@ -21,6 +21,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly List<RespConnection> _connections = [];
+    private List<ServerReading> _allMasters = [];
 
     /// <summary>The masters of the shards in the restore's scope. No other master gets a write.</summary>
     public List<(ServerReading Reading, KeyServer Server, KeyWriter Writer)> Masters { get; } = [];
@@ -40,9 +41,9 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     public async Task ConnectAsync()
     {
-        var all = await ReadMastersAsync();
-        var masters = all.FindAll(IsFilled);
-        Route = KeyRouters.Create(all, masters, settings.Restore!.Ring);
+        _allMasters = await ReadMastersAsync();
+        var masters = _allMasters.FindAll(IsFilled);
+        Route = KeyRouters.Create(_allMasters, masters, settings.Restore!.Ring);
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
@@ -56,6 +57,12 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
             Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), MaxKeyBytes)));
         }
     }
+
+    /// <summary>Whether a file may have keys for these masters. Other files aren't even downloaded.</summary>
+    /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
+    public bool MayNeed(BackupFile file, string? ring) =>
+        Masters.Count == _allMasters.Count
+        || Masters.Exists(master => KeyRouters.MayRoute(file, ring, master.Reading, _allMasters));
 
     /// <summary>Sends a command to all masters at once. Errors are among the replies.</summary>
     public async Task<IEnumerable<RespValue>> SendAsync(RespCommand command)

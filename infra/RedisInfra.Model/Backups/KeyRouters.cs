@@ -51,6 +51,22 @@ public static class KeyRouters
         return key => KeySlot.Compute(key) % masters.Count;
     }
 
+    /// <summary>False if it is certain that no key of a file belongs to a master.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
+    /// <param name="master">The master.</param>
+    /// <param name="masters">All masters.</param>
+    public static bool MayRoute(
+        BackupFile file, string? ring, ServerReading master, IReadOnlyList<ServerReading> masters)
+    {
+        if (file.Slots is { } slots && master.Node is { } node)
+            return node.Slots.Overlaps(SlotSet.Parse(slots));
+
+        var isSameRing = ConsistentSnapshotPlanner.RingOf(masters) is { IsCertain: true } current
+            && RingFenceText.Lines(current) == ring;
+        return !isSameRing || file.Shard == master.Server.Shard;
+    }
+
     private static RingPool? Read(string? ring)
     {
         if (ring is null)

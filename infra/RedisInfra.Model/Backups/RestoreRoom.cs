@@ -65,7 +65,8 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
             return null;
 
         // The keys of an earlier attempt are among the keys to restore. Even an empty server holds some memory.
-        var isContinued = info.KeyCount > 0 && master.Restore != "";
+        // A partial restore only measures the keys that the master lacks, so all keys that it has take room.
+        var isContinued = info.KeyCount > 0 && master.Restore != "" && !Request.Scope.IsPartial();
         var backlog = info.Number("repl_backlog_active") * info.Number("repl_backlog_size");
         var taken = info.Number("used_memory_startup") + backlog + (isContinued ? 0 : info.DataMemory);
         // The old servers had the same overhead, so an estimate could only refuse keys that are known to fit.

@@ -28,7 +28,10 @@ public sealed class PartialRestoreTests : IDisposable
         await using var pod = new BackupPod(servers, Token);
         await FillShardsAsync(servers);
         await servers.SendAsync(2, Library("lost", "lost"));
-        await pod.BackUpAsync();
+        var id = await pod.BackUpAsync();
+        // The files of other shards aren't needed, so their damage doesn't matter.
+        var other = pod.PathOf(id, pod.ManifestOf(id).Files.Single(file => file.Shard == "shard-0").Name);
+        await File.WriteAllBytesAsync(other, new byte[new FileInfo(other).Length], Token);
         var lost = await KeysAsync(servers, 2);
         var deleted = (await KeysAsync(servers, 0))[0];
         await servers.SendAsync(0, $"DEL {deleted}");
@@ -180,7 +183,7 @@ public sealed class PartialRestoreTests : IDisposable
         await servers.SendAsync(1, "REPLICAOF 127.0.0.1 1");
 
         var agent = await pod.StartAsync(RestoreCommand);
-        await servers.UntilAsync(0, info => info.KeyCount == Keys);
+        await servers.UntilAsync(0, info => info.PersistentKeys.GetValueOrDefault(0) == Keys);
         await SendAsync(servers, "DEL key:1", "EXPIRE key:2 900", "FUNCTION FLUSH", flushes ? "FLUSHALL" : "PING");
         await servers.SendAsync(1, $"REPLICAOF 127.0.0.1 {servers[0].Port}");
         await agent.WaitForExitAsync(Token);
