@@ -56,6 +56,7 @@ public sealed class StoreTests : IDisposable
         pod.Settings = pod.Settings with { Size = new JobLimits().ForBackup(memory: 2 << 20) };
         await pod.FailsAsync(RunCommand, "RI7082 .*backups.scratchSize");
         Assert.Equal([id], pod.Ids);
+        await servers.SendAsync(0, "FLUSHALL");
         pod.RestoreInto(servers);
         await pod.FailsAsync(RestoreCommand, "RI7082 .*restore.scratchSize");
     }
