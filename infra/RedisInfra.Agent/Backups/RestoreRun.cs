@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;

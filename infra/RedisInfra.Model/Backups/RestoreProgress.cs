@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Slots;
 

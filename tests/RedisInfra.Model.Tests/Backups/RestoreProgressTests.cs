@@ -1,5 +1,5 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Backups;

@@ -1,4 +1,4 @@
-namespace RedisInfra.Redis.Copying;
+namespace RedisInfra.Redis.Files;
 
 /// <summary>What has become of the keys of one file that belong to one server.</summary>
 public sealed class KeyCounts
