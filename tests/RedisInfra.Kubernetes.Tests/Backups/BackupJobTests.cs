@@ -28,7 +28,7 @@ public sealed class BackupJobTests
     public void Failure_AgentHasLoggedFindings_ReportsThemBesideThatOfTheJob()
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
-        var refusal = RestorePlanner.ExistingKeys("prod/cache", "they have 3 keys");
+        var refusal = OccupiedServers.Refusal("prod/cache", "they have 3 keys");
         var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
 
         var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged))
