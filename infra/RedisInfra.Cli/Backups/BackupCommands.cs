@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
@@ -52,7 +51,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
         {
             var json = await RunAsync(parsed, [BackupLayout.ListCommand], cancellationToken);
             var rows = BackupJson.Read<List<BackupRow>>(json)!;
-            return await WriteAsync(parsed, new { Backups = rows }, () => Show(rows));
+            return await WriteAsync(parsed, new { Backups = rows }, () => BackupTable.Show(console, rows));
         });
         run.SetAction((parsed, cancellationToken) => ReportAsync(parsed, [BackupLayout.RunCommand], cancellationToken));
         verify.SetAction((parsed, cancellationToken) =>
@@ -79,13 +78,6 @@ internal sealed class BackupCommands(IAnsiConsole console)
         var names = string.Join(", ", records.Select(record => record.Name));
         throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
     }
-
-    private static string FormatTest(RestoreTest? test) => test switch
-    {
-        null => "",
-        { HasPassed: true } => "[green]passed[/]",
-        _ => "[red]failed[/]",
-    };
 
     /// <summary>Whether a command may have changed which backups are held.</summary>
     private static bool AffectsHolds(string[] command, string result) => command switch
@@ -235,42 +227,5 @@ internal sealed class BackupCommands(IAnsiConsole console)
         else
             show();
         return ExitCodes.Done;
-    }
-
-    private void Show(List<BackupRow> rows)
-    {
-        var table = new Table().Border(TableBorder.Rounded).AddColumn(new TableColumn("backup").NoWrap())
-            .AddColumns("of", "server");
-        foreach (var number in new[] { "shards", "keys", "size" })
-            table.AddColumn(new TableColumn(number).RightAligned());
-        table.AddColumn("test");
-        foreach (var row in rows.Where(row => row.Shards > 0))
-        {
-            table.AddRow(
-                row.Id, Markup.Escape(row.Deployment), Markup.Escape(row.Server),
-                row.Shards.ToString(CultureInfo.InvariantCulture), Amounts.Count(row.Keys), Amounts.Bytes(row.Bytes),
-                FormatTest(row.Test));
-        }
-
-        if (rows is [])
-            console.WriteLine("There are no backups yet.");
-        else
-            console.Write(table);
-        foreach (var row in rows.Where(row => row.Test?.HasPassed == false))
-            console.WriteLine($"{row.Id}: {row.Test!.Summary}");
-        foreach (var row in rows.Where(row => row.Held is not null))
-            console.WriteLine($"{row.Id} is held, because keys have disappeared after it: {row.Held}.");
-        foreach (var row in rows.Where(row => row is { Unreadable: not null, SignatureFault: null }))
-            console.WriteLine($"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.");
-        foreach (var row in rows.Where(row => row is { SignatureFault: not null, LeftBecause: null }))
-        {
-            console.WriteLine(row.SignatureFault == SignatureFault.Missing
-                ? $"{row.Id} isn't signed, so it is neither used nor deleted ({BackupErrors.NotSigned.Code})."
-                : $"{row.Id} isn't signed with this key, so it is neither used nor deleted "
-                    + $"({BackupErrors.WrongKey.Code}).");
-        }
-
-        foreach (var line in OriginNotes.For(rows))
-            console.WriteLine(line);
     }
 }
