@@ -49,10 +49,13 @@ internal static class BackupRun
             history = new(settings, stored);
             report = history.Report(time);
             LeaveReport(report);
-            await RetentionRun.DeleteExpiredAsync(history, store, taken: id);
+            var (_, retention) = await RetentionRun.DeleteExpiredAsync(settings, stored, store, taken: id);
+            report = report with { Retention = retention };
+            LeaveReport(report);
         });
-        var drop = report.ToDiagnostic(settings.Place) is { } finding ? $"\n{finding}" : "";
-        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}{drop}");
+        Diagnostic?[] findings = [report.Retention?.ToDiagnostic(settings.Place), report.ToDiagnostic(settings.Place)];
+        var notes = string.Concat(findings.OfType<Diagnostic>().Select(finding => $"\n{finding}"));
+        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}{notes}");
     }
 
     private static async Task<(BackupManifest Manifest, string Folder, KeySampler.Result Sampled)> TakeSnapshotsAsync(

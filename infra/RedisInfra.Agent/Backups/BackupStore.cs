@@ -91,13 +91,23 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
         }
     }
 
-    /// <summary>Stores a file, and deletes it again.</summary>
+    /// <summary>Stores a file, reads it, and deletes it again.</summary>
     public async Task TryWritingAsync()
     {
         var root = await RootAsync(settings.IsEncrypted);
         var name = $"check-{Guid.NewGuid():N}";
         await WriteAsync(root, name, settings.Deployment);
-        await rclone.CallAsync($"delete {name}", "operations/deletefile", new { fs = root, remote = name });
+        try
+        {
+            // A list doesn't fail for credentials that may not read: it only marks all backups as unreadable.
+            await rclone.CallAsync(
+                $"read {name}", "operations/copyfile",
+                new { srcFs = root, srcRemote = name, dstFs = BackupCommand.Scratch("json"), dstRemote = name });
+        }
+        finally
+        {
+            await rclone.CallAsync($"delete {name}", "operations/deletefile", new { fs = root, remote = name });
+        }
     }
 
     /// <summary>Refuses downloads of so many bytes if the scratch volume has no room for them.</summary>
@@ -155,9 +165,12 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     public async Task DeleteAsync(string id)
     {
         var what = $"delete backup {id}";
-        await rclone.CallAsync(
-            what, "operations/deletefile", new { fs = settings.Target, remote = $"{id}/{BackupManifest.FileName}" },
-            missing: new JsonObject());
+        var manifest = new { fs = settings.Target, remote = $"{id}/{BackupManifest.FileName}" };
+        var reply = await rclone.TryCallAsync("operations/deletefile", manifest, CancellationToken.None);
+        // A folder with the manifest's name is no manifest, and is deleted with the rest.
+        var isFolder = reply.Error.Contains("is a directory", StringComparison.Ordinal);
+        if (reply.Result is null && !reply.IsMissing && !isFolder)
+            throw rclone.Failure(what, reply);
         await rclone.CallAsync(
             what, "operations/purge", new { fs = settings.Target, remote = id }, missing: new JsonObject());
     }

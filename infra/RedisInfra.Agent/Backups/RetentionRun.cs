@@ -8,6 +8,9 @@ namespace RedisInfra.Agent;
 /// <summary>Deletes backups, and reports and releases the held ones. <see cref="BackupHistory"/> decides.</summary>
 internal static class RetentionRun
 {
+    /// <summary>Failed deletions may be slow, and must not use up the deadline of a Job whose backup is good.</summary>
+    private static readonly TimeSpan s_failureTimeout = TimeSpan.FromMinutes(2);
+
     private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
     /// <summary>The command that fails while a backup is held, which is what the alert watches.</summary>
@@ -69,23 +72,39 @@ internal static class RetentionRun
         JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted.Count, "backup")}{kept}");
     }
 
-    /// <summary>Deletes what no rule keeps.</summary>
+    /// <summary>Deletes what no rule keeps. A backup that can't be deleted doesn't keep the others.</summary>
     /// <param name="taken">The backup that this Job has just stored. It stays, even if others seem newer.</param>
-    /// <returns>Whether anything was deleted.</returns>
-    public static async Task<bool> DeleteExpiredAsync(BackupHistory history, BackupStore store, string? taken = null)
+    /// <returns>Whether anything was deleted, and what is left.</returns>
+    public static async Task<(bool HasDeleted, RetentionReport? Left)> DeleteExpiredAsync(
+        BackupSettings settings, IReadOnlyList<StoredBackup> stored, BackupStore store, string? taken = null)
     {
+        var history = new BackupHistory(settings, stored);
+        var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
         // The evidence for these holds is in backups that may be deleted next.
         foreach (var backup in history.FindLateHolds())
-            await store.RecordHoldAsync(backup.Id, backup.Hold!);
+        {
+            if (await TryAsync(() => store.RecordHoldAsync(backup.Id, backup.Hold!)) is { } unrecorded)
+                return (false, RetentionReport.Create(stored, expired.Count, unrecorded.Diagnostics[0].Text));
+        }
 
-        var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
+        var start = TimeProvider.System.GetTimestamp();
+        var deleted = 0;
+        string? firstFailure = null;
         foreach (var id in expired)
         {
             JobPod.Log.Write("delete", $"no rule keeps {id}");
-            await store.DeleteAsync(id);
+            if (await TryAsync(() => store.DeleteAsync(id)) is not { } failure)
+            {
+                deleted++;
+                continue;
+            }
+
+            firstFailure ??= failure.Diagnostics[0].Text;
+            if (TimeProvider.System.GetElapsedTime(start) > s_failureTimeout)
+                break;
         }
 
-        return expired is not [];
+        return (deleted > 0, RetentionReport.Create(stored, expired.Count - deleted, firstFailure));
     }
 
     /// <summary>
@@ -99,10 +118,11 @@ internal static class RetentionRun
             return;
 
         BackupHistory? history = null;
+        RetentionReport? left = null;
         var hasDeleted = false;
         var cleanupFailure = await TryAsync(async () =>
         {
-            hasDeleted = await DeleteExpiredAsync(new(settings, await store.ListAsync()), store);
+            (hasDeleted, left) = await DeleteExpiredAsync(settings, await store.ListAsync(), store);
             history = new(settings, await store.ListAsync());
         });
         if (hasDeleted)
@@ -112,6 +132,8 @@ internal static class RetentionRun
             failure = secondFailure;
         }
 
+        if (left is { Undeleted: > 0 })
+            throw new UnreachableException([.. failure.Diagnostics, left.ToDiagnostic(settings.Place)]);
         if (history is { Own: not [] })
             throw new UnreachableException([.. failure.Diagnostics, history.DescribeUsage(Now)]);
         throw new UnreachableException([.. failure.Diagnostics, .. cleanupFailure?.Diagnostics ?? []]);

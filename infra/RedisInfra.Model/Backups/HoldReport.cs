@@ -15,6 +15,9 @@ public sealed record HoldReport(DateTimeOffset Time, int Held, string Text)
     /// <summary>The id of the newest held backup; null if no backup is held.</summary>
     public string? Newest { get; init; }
 
+    /// <summary>What the retention of this Job has left; null if it left nothing, or didn't run.</summary>
+    public RetentionReport? Retention { get; init; }
+
     /// <summary>The newest report that is still true, as far as Kubernetes knows; null if there is none.</summary>
     /// <param name="backups">The CronJob that takes the backups.</param>
     /// <param name="check">The CronJob that fails while a backup is held.</param>

@@ -57,7 +57,7 @@ public sealed record JobHistory(
         }
 
         if (LastFailure is not { } failedAt || failedAt <= LastSuccess)
-            return null;
+            return Holds?.Retention?.ToDiagnostic(Name);
         var failure = BackupErrors.ScheduleFailing.At(
             Name, $"The last Job failed {Amounts.About(now - failedAt)} ago.", cause, remedy);
         return failure with { Severity = isTest ? Severity.Error : Severity.Warning };

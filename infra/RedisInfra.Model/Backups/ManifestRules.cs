@@ -49,6 +49,7 @@ public static class ManifestRules
     private static IEnumerable<string?> NamesIn(BackupManifest manifest) =>
     [
         manifest.Deployment, manifest.Image, manifest.ClusterIdentity, manifest.KeyFingerprint ?? "",
+        .. manifest.Unread, .. manifest.Held,
         .. manifest.Files.SelectMany(file => file.Modules.Concat([file.Name, file.Shard, file.Server])),
     ];
 

@@ -17,4 +17,19 @@ public static class BackupStorageErrors
         Cause: "",
         Remedy: "Set the setting that the message names to a copy of the image in a registry that works, or correct "
             + "pod.pullSecrets.");
+
+    public static readonly DiagnosticDescriptor RetentionFailing = new(
+        "RI7092",
+        Text: "Backups that no rule keeps couldn't be deleted, so the target fills up. For one or two backups, this is "
+            + "a warning.",
+        Cause: "",
+        Remedy: "Allow the Jobs to delete in the target, or let keep cover the time for which the bucket locks its "
+            + "objects. The next backup tries again.");
+
+    public static readonly DiagnosticDescriptor BackupsUnreadable = new(
+        "RI7093",
+        Text: "Backups in the target can't be read, so retention never deletes them.",
+        Cause: "",
+        Remedy: "Run redisinfra backup list for the reasons, and see docs/reference/backups.md#unreadable-backups.",
+        Severity.Warning);
 }

@@ -46,7 +46,7 @@ public sealed class TargetTests : IDisposable
 
         try
         {
-            await pod.SucceedsAsync(RunCommand);
+            Assert.Contains("RI7093", await pod.SucceedsAsync(RunCommand));
             await pod.PassesAsync();
             await pod.SucceedsAsync(CheckCommand);
             var rows = await ListAsync(pod);
@@ -55,6 +55,8 @@ public sealed class TargetTests : IDisposable
             string[] reasons = ["permission denied", "permission denied", "directory", "larger than 4"];
             Assert.All(reasons.Zip(rows), pair => Assert.Contains(pair.First, pair.Second.Unreadable));
             Assert.Equal([rows[^1]], rows.Where(row => row.Unreadable is null));
+            await pod.SucceedsAsync($"{DeleteCommand} {odd[2]} {Force}");
+            Assert.False(Directory.Exists($"{pod.Folder}/{odd[2]}"));
 
             await servers.SendAsync(0, "FLUSHALL");
             pod.RestoreInto(servers, new() { Backup = odd[1] });
@@ -75,6 +77,24 @@ public sealed class TargetTests : IDisposable
             File.SetUnixFileMode(pod.Folder, Usual);
             File.SetUnixFileMode($"{pod.Folder}/{odd[1]}", Usual);
         }
+    }
+
+    [Fact]
+    public async Task OldestBackupCannotBeDeleted_TheOthersAre_AndTheResultSaysSo()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token) { ObeysPermissions = true };
+        var stuck = await pod.BackUpAsync();
+        var expired = await pod.BackUpAsync();
+        File.SetUnixFileMode($"{pod.Folder}/{stuck}", Usual & ~UnixFileMode.UserWrite);
+        pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+
+        var result = await pod.SucceedsAsync(RunCommand);
+
+        File.SetUnixFileMode($"{pod.Folder}/{stuck}", Usual);
+        Assert.Matches($"RI7092 .* 1 expired backup.*{stuck}.*permission denied", result);
+        Assert.DoesNotContain(expired, pod.Ids);
+        Assert.DoesNotContain("RI7092", await pod.SucceedsAsync(RunCommand));
     }
 
     [Theory]
