@@ -88,6 +88,9 @@ public sealed record BackupSettings(
         return risks;
     }
 
+    /// <summary>Whether a change to these settings removes shards or changes the ring.</summary>
+    public bool MovesKeysAfter(BackupSettings running) => CountShards() < running.CountShards() || Ring != running.Ring;
+
     /// <summary>The names of the declared shards. The position of a name is the number of its shard.</summary>
     public List<string> ShardNames() => [.. Servers.Select(server => server.Shard).Distinct()];
 

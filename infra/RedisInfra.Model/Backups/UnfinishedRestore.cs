@@ -24,6 +24,30 @@ public static class UnfinishedRestore
     public static Diagnostic Finding(string where, string summary) => BackupErrors.RestoreUnfinished.At(
         where, $"The restore of {summary} hasn't finished, so keys may be missing, and no backup is taken.");
 
+    /// <summary>
+    /// The finding for an update whose backup was refused. Usually it is a warning, because only an update can finish
+    /// the restore or give it up. A change that moves keys must wait: clients may have written keys that no backup has.
+    /// </summary>
+    /// <param name="where">The deployment.</param>
+    /// <param name="why">Why the update needs a backup.</param>
+    /// <param name="movesKeys">Whether the update removes shards or changes the ring.</param>
+    public static Diagnostic BeforeChange(string where, string why, bool movesKeys)
+    {
+        var text = $"A backup is needed because {why}, but none can be taken while a restore is unfinished.";
+        if (movesKeys)
+        {
+            return BackupErrors.RestoreUnfinished.At(
+                where, $"{text} No pod was restarted, and no key was moved.",
+                remedy: "Roll back the change of the shards or the ring, and run up: that finishes the restore, or "
+                    + "gives it up if you remove restore. Then make the change again.");
+        }
+
+        var finding = BackupErrors.RestoreUnfinished.At(
+            where, $"{text} The update goes on without a backup.",
+            remedy: "Run redisinfra backup run when this update has succeeded.");
+        return finding with { Severity = Severity.Warning };
+    }
+
     /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
     /// </summary>
     /// <param name="where">The restore.</param>

@@ -82,13 +82,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         await sizes.ShowAsync(change);
         await sizes.CheckRoomAsync(change, cancellationToken);
-        if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
-        {
-            await StuckBackupJobs.DeleteAsync(objects, inputs.Job.Namespace, stuck, cancellationToken);
-            var warning = stuck.Warning(
-                $"CronJob {inputs.Job.Name}", "The Jobs of these pods were deleted, so that backups start again.");
-            await log.WarnAsync(change.Urn, warning.ToString());
-        }
+        await DeleteStuckJobsAsync(objects, change, cancellationToken);
 
         var key = await ReadKeyAsync(objects, change, cancellationToken);
         if (key.Refusal(inputs.Settings.Place) is { } refusal)
@@ -103,7 +97,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             var remedy = $"{Untouched}. Correct the cause, and run up again.";
             var result = await RunAsync(check, BackupLayout.CheckCommand, remedy);
             // A deployment that already had backups knows that its folder has some.
-            await ReportAsync(result, withFindings: change.IsNew);
+            await ReportAsync(change.Urn, result, withFindings: change.IsNew);
         }
 
         if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
@@ -112,22 +106,23 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
                 + "backups.beforeChanges to false to go on without one.";
-            var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
-            await ReportAsync(result, withFindings: true);
+            try
+            {
+                var result = await RunAsync(backup.Job, BackupLayout.RunCommand, remedy);
+                await ReportAsync(change.Urn, result, withFindings: true);
+            }
+            catch (DiagnosticException failure) when (failure.Has(BackupErrors.RestoreUnfinished))
+            {
+                var finding = UnfinishedRestore.BeforeChange(settings.Deployment, backup.Why, backup.MovesKeys);
+                if (finding.Severity == Severity.Error)
+                    throw new DiagnosticException(finding);
+                await log.WarnAsync(change.Urn, finding.ToString());
+            }
         }
 
         change.Outputs[RequiredKeyOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
         // The IdentityGuard sets the identity afterwards.
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
-
-        // The lines after the first line of a result are findings.
-        async Task ReportAsync(string result, bool withFindings)
-        {
-            var lines = result.Split('\n');
-            await log.InfoAsync(change.Urn, lines[0]);
-            foreach (var finding in withFindings ? lines[1..] : [])
-                await log.WarnAsync(change.Urn, finding);
-        }
 
         async Task<string> RunAsync(BackupJob job, string command, string remedy)
         {
@@ -139,6 +134,28 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             {
                 throw failure.WithRemedy(BackupErrors.JobFailed, remedy);
             }
+        }
+    }
+
+    /// <summary>The lines after the first line of a result are findings.</summary>
+    private async Task ReportAsync(Urn urn, string result, bool withFindings)
+    {
+        var lines = result.Split('\n');
+        await log.InfoAsync(urn, lines[0]);
+        foreach (var finding in withFindings ? lines[1..] : [])
+            await log.WarnAsync(urn, finding);
+    }
+
+    private async Task DeleteStuckJobsAsync(
+        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
+        {
+            await StuckBackupJobs.DeleteAsync(objects, inputs.Job.Namespace, stuck, cancellationToken);
+            var warning = stuck.Warning(
+                $"CronJob {inputs.Job.Name}", "The Jobs of these pods were deleted, so that backups start again.");
+            await log.WarnAsync(change.Urn, warning.ToString());
         }
     }
 
@@ -170,7 +187,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// <param name="change">The update.</param>
     /// <param name="settings">The declared settings, with the required key and the cluster's identity.</param>
     /// <param name="cancellationToken">Cancels the reads.</param>
-    private static async Task<(BackupJob Job, string Why)?> PlanAsync(
+    private static async Task<(BackupJob Job, string Why, bool MovesKeys)?> PlanAsync(
         IKubernetesObjects objects, Change<DeclaredBackups> change, BackupSettings settings,
         CancellationToken cancellationToken)
     {
@@ -188,12 +205,12 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 return null;
             var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
             var job = declared.With(before) with { Owner = deployed.Owner };
-            return (job, string.Join(" and ", risks));
+            return (job, string.Join(" and ", risks), settings.MovesKeysAfter(running));
         }
 
         var hasServersWithoutBackup = change.IsNew
             && await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken) is [_, ..];
-        return hasServersWithoutBackup ? (declared, "the servers already run, and have none yet") : null;
+        return hasServersWithoutBackup ? (declared, "the servers already run, and have none yet", false) : null;
     }
 
     /// <summary>

@@ -80,6 +80,34 @@ public sealed class BackupCheckTests
     }
 
     [Theory]
+    [InlineData("image")]
+    [InlineData("consent")]
+    public async Task Update_RestoreIsUnfinished_GoesOnWithAWarning(string change)
+    {
+        AddCronJob();
+        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache", "backup one"));
+
+        await UpdateAsync(Inputs(s_running), Inputs(s_changes[change]));
+
+        Assert.Contains(_engine.Lines, line => line.Message.Contains("The update goes on without a backup"));
+    }
+
+    [Theory]
+    [InlineData("fewer shards")]
+    [InlineData("ring")]
+    public async Task Update_KeysWouldMoveDuringAnUnfinishedRestore_IsRefusedUntilItIsRolledBack(string change)
+    {
+        AddCronJob();
+        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache", "backup one"));
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(
+            () => UpdateAsync(Inputs(s_running), Inputs(s_changes[change])));
+
+        Assert.Matches("(?s)RI7033 .*Roll back the change", failure.Message);
+        await UpdateAsync(Inputs(s_changes[change]), Inputs(s_running));
+    }
+
+    [Theory]
     [InlineData(false, "check-target")]
     [InlineData(true, "check-target backup")]
     public async Task Create_TriesTheTarget_AndBacksUpServersThatRun(bool run, string commands)
