@@ -48,20 +48,28 @@ internal static class FinalBackupEffects
             .Select(backup => FinalBackups.EffectOf(backup, NamespaceOf(healthCheck)));
     }
 
-    /// <summary>The same stack may declare the PVC to which the backups are written, or its namespace.</summary>
+    /// <summary>
+    /// The same stack may declare the PVC to which the backups are written, the Secret with their key, or the namespace
+    /// of both.
+    /// </summary>
     private static IEnumerable<Effect> LostTargetsOf(PlannedStep backupCheck, List<PlannedStep> deletions)
     {
         var needs = Value(backupCheck.OldInputs, SpecJson.InputName, "needs") as JsonArray ?? [];
         var ownNamespace = NamespaceOf(backupCheck);
-        return needs.Where(need => Text(need, "kind") == Pvc).Select(need => Text(need, "name"))
-            .Where(pvc => deletions.Any(step => IsNamespace(step) || IsPvc(step, pvc)))
-            .Select(pvc => new Effect(EffectKind.DataLoss, $"PVC {pvc}, which has its backups, is deleted, too"));
+        foreach (var need in needs.Where(need => deletions.Any(step => IsNamespace(step) || IsObject(step, need))))
+        {
+            var name = Text(need, "name");
+            if (Text(need, "kind") == Pvc)
+                yield return new(EffectKind.DataLoss, $"PVC {name}, which has its backups, is deleted, too");
+            else if (Text(need, "key") == BackupKey.Entry)
+                yield return new(EffectKind.DataLoss, $"Secret {name}, which has its backups' key, is deleted, too");
+        }
 
         bool IsNamespace(PlannedStep step) =>
             step.Type == "kubernetes:core/v1:Namespace" && Text(step.OldInputs, "metadata", "name") == ownNamespace;
 
-        bool IsPvc(PlannedStep step, string? name) => step.Type == $"kubernetes:core/v1:{Pvc}"
-            && Text(step.OldInputs, "metadata", "name") == name
+        bool IsObject(PlannedStep step, JsonNode? need) => step.Type == $"kubernetes:core/v1:{Text(need, "kind")}"
+            && Text(step.OldInputs, "metadata", "name") == Text(need, "name")
             && (Text(step.OldInputs, "metadata", "namespace") ?? ownNamespace) == ownNamespace;
     }
 

@@ -122,6 +122,19 @@ public sealed class PreviewEffectsTests
         Assert.Contains("data-loss: orders: PVC a, which has its backups, is deleted, too", Lines());
     }
 
+    [Theory]
+    [InlineData("key", true)]
+    [InlineData("AWS_ACCESS_KEY_ID", false)]
+    public void In_SecretOfTheBackupsIsDeleted_IsDataLossIfItHasTheKey(string entry, bool isLoss)
+    {
+        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
+            $$"""{ "spec": { "needs": [{ "kind": "Secret", "name": "a", "key": "{{entry}}" }] } }""", null);
+        Add("delete", "kubernetes:core/v1:Secret", "a", """{ "metadata": { "name": "a" } }""", null);
+
+        const string Loss = "data-loss: orders: Secret a, which has its backups' key, is deleted, too";
+        Assert.Equal(isLoss, Lines().Contains(Loss));
+    }
+
     [Fact]
     public void In_ShardRemovedAfterItsDrain_IsNoLoss()
     {
