@@ -62,8 +62,23 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         var name = $"{kubernetes.Namespace}/{backup.Name}";
         var failure = BackupErrors.FinalBackupFailed.At(
             name, $"The servers and their data weren't deleted, because no backup could be taken first: {why.Text}.",
-            remedy: $"Correct the cause, and run the command again. {DestructiveAdvice.SkipFinalBackup(name)}.");
+            remedy: $"{RemedyFor(backup, why)} {DestructiveAdvice.SkipFinalBackup(name)}.");
         return new DiagnosticException([failure, .. why.Findings]);
+    }
+
+    /// <summary>The CronJob doesn't know the servers or the key of an update that hasn't succeeded.</summary>
+    private static string RemedyFor(FinalBackup backup, FailureReason why)
+    {
+        const string Retry = "Correct the cause, and run the command again.";
+        var isPool = backup.Name.Contains('/');
+        if (isPool && why.Findings.Any(finding => finding.Is(BackupKeyErrors.KeyChanged)))
+        {
+            return $"{Retry} If the update that removes the pool also changes the key, declare the pool again, run up, "
+                + "and then remove the pool.";
+        }
+
+        return $"{Retry} If an up that adds shards has failed, finish it or roll it back first: this backup only reads "
+            + "the servers of the last up that succeeded.";
     }
 
     /// <summary>Runs the Job of the CronJob, which describes the last update that has succeeded.</summary>

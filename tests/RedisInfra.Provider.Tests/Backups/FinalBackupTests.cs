@@ -69,6 +69,19 @@ public sealed class FinalBackupTests
         Assert.Matches($"^RI7083 .*{reason}.*REDISINFRA_SKIP_BACKUP=prod/cache/alpha", refusal.Message);
     }
 
+    [Theory]
+    [InlineData(true, "declare the pool again, run up, and then remove the pool")]
+    [InlineData(false, "If an up that adds shards has failed, finish it or roll it back first")]
+    public async Task Delete_TheCronJobIsOutdated_NamesTheWayOn(bool hasKeyChanged, string remedy)
+    {
+        var cause = hasKeyChanged ? BackupKeyErrors.KeyChanged : BackupErrors.NoConsistentSnapshot;
+        _cluster.JobFailure = new(cause.At("prod/cache/alpha"));
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
+
+        Assert.Contains(remedy, refusal.Message);
+    }
+
     [Fact]
     public async Task Delete_TheVariableNamesAPool_OnlyThatPoolGetsNoBackup()
     {
