@@ -14,6 +14,9 @@ internal sealed class PodFaults : IAsyncDisposable
     /// <summary>Its redis-server is stopped where it is: it answers nobody, and nobody is told.</summary>
     public static Task<PodFaults> StopProcessAsync(string uid) => StopAsync($"{FindProcess(uid)}");
 
+    /// <summary>Its agent is stopped where it is.</summary>
+    public static Task<PodFaults> StopAgentAsync(string uid) => StopAsync($"{FindProcess(uid, "dotnet")}");
+
     /// <summary>Its redis-server ends at once, as when the kernel needs memory.</summary>
     public static void KillProcess(string uid) => Process.GetProcessById(FindProcess(uid)).Kill();
 

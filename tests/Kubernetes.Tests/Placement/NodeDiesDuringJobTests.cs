@@ -62,8 +62,8 @@ public sealed class NodeDiesDuringJobTests : ProjectFixture
             await run.WaitForMomentAsync(
                 $"{master.Name} has its first keys", async () => await BulkKeys.CountAsync(Servers, master) > 0);
 
-            // The Job reads the keys from its own server, so the restore can't end while that server is stopped.
-            await using (await PodFaults.StopProcessAsync(jobUid))
+            // The Job's agent copies the keys, so the restore can't end while that agent is stopped.
+            await using (await PodFaults.StopAgentAsync(jobUid))
             {
                 var restored = await Task.WhenAll(masters.Select(pod => BulkKeys.CountAsync(Servers, pod)));
                 Assert.InRange(restored.Sum(), 1, BulkKeys.Count - 1);
