@@ -30,21 +30,30 @@ public sealed record JobHistory(
     /// <summary>The newest report in the pods of the Jobs; null if they have none, or are gone.</summary>
     public HoldReport? Holds { get; init; }
 
+    /// <summary>The finding for a schedule that starts no Jobs; null if it starts them.</summary>
+    /// <param name="now">The time of the observation.</param>
+    /// <param name="command">The backup command that does the work of these Jobs by hand.</param>
+    public Diagnostic? JudgeSchedule(DateTimeOffset now, string command)
+    {
+        var idle = now - (LastScheduled ?? Created);
+        if (idle <= OverdueAfter)
+            return null;
+        return BackupErrors.ScheduleFailing.At(
+            Name,
+            $"The schedule hasn't started a Job for {Amounts.About(idle)}, although it should start one every "
+            + $"{Amounts.About(OverdueAfter / 2)}.",
+            remedy: $"Look for the reason with kubectl describe cronjob {Name}, such as a Job that never ends or a "
+                + $"quota. Meanwhile, run redisinfra backup {command}.");
+    }
+
     /// <summary>What is wrong; null if nothing is. One backup that fails is only a warning.</summary>
     public Diagnostic? Judge(DateTimeOffset now, bool isTest)
     {
-        var idle = now - (LastScheduled ?? Created);
-        if (idle > OverdueAfter)
-        {
-            return BackupErrors.ScheduleFailing.At(
-                Name,
-                $"The schedule hasn't started a Job for {Amounts.About(idle)}, although it should start one every "
-                + $"{Amounts.About(OverdueAfter / 2)}.",
-                remedy: $"Look for the reason with kubectl describe cronjob {Name}, such as a Job that never ends or a "
-                    + $"quota. Meanwhile, run redisinfra backup {(isTest ? "verify" : "run")}.");
-        }
+        var command = isTest ? "verify" : "run";
+        if (JudgeSchedule(now, command) is { } stalled)
+            return stalled;
 
-        var remedy = $"Run redisinfra backup {(isTest ? "verify" : "run")}: it tries now, and says why it fails.";
+        var remedy = $"Run redisinfra backup {command}: it tries now, and says why it fails.";
         var cause = LastSuccess >= LastFailure ? "" : FailureReason;
         var age = now - (LastSuccess ?? Created);
         if (age > OverdueAfter)

@@ -1,6 +1,7 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Placement;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Shared;
@@ -8,8 +9,8 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Backups;
 
 /// <summary>
-/// Finds scheduled backups that have their result, but never finish: Kubernetes waits for their pods on a node that is
-/// down. The CronJob starts no further backup as long as such a Job exists.
+/// Finds scheduled Jobs that have their result, but never finish: Kubernetes waits for their pods on a node that is
+/// down. The CronJob starts no further Job as long as such a Job exists.
 /// </summary>
 internal static class StuckBackupJobs
 {
@@ -42,9 +43,12 @@ internal static class StuckBackupJobs
             await objects.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name, ""), cancellationToken);
     }
 
-    private static bool IsStuck(V1Job job, string cronJob)
+    /// <summary>Whether a Job of that CronJob, of its test or of its check for held backups fails to finish.</summary>
+    public static bool IsStuck(V1Job job, string cronJob)
     {
-        var isScheduled = (job.OwnerReferences() ?? []).Any(owner => owner.Kind == "CronJob" && owner.Name == cronJob);
+        List<string> cronJobs = [cronJob, BackupLayout.TestOf(cronJob), BackupLayout.HoldCheckOf(cronJob)];
+        var isScheduled = (job.OwnerReferences() ?? [])
+            .Any(owner => owner.Kind == "CronJob" && cronJobs.Contains(owner.Name));
         var hasResult = job.IsTrue("FailureTarget") || job.IsTrue("SuccessCriteriaMet");
         var hasFinished = job.IsTrue("Failed") || job.IsTrue("Complete");
         return isScheduled && hasResult && !hasFinished;

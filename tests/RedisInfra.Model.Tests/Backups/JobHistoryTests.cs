@@ -30,6 +30,21 @@ public class JobHistoryTests
     }
 
     [Theory]
+    [InlineData(10, false)]
+    [InlineData(130, true)]
+    public void JudgeSchedule_AllJobsFail_OnlyReportsThatNoneStarts(int scheduledMinutesAgo, bool isReported)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(57);
+        var scheduled = now.AddMinutes(-scheduledMinutesAgo);
+        var history = new JobHistory("a", now.AddDays(-1), TimeSpan.FromHours(2), LastSuccess: null, scheduled)
+        {
+            LastScheduled = scheduled,
+        };
+
+        Assert.Equal(isReported, history.JudgeSchedule(now, "list") is not null);
+    }
+
+    [Theory]
     [InlineData(null)]
     [InlineData(130)]
     public void Judge_OnlyAJobThatWasStartedByHandHasSucceeded_NamesTheSchedule(int? scheduledMinutesAgo)

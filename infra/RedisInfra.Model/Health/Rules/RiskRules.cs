@@ -116,11 +116,14 @@ internal sealed class RiskRules(Declaration declaration, Observation observation
         // A suspended CronJob has its own finding, which names the cause.
         if (observation.Find(Kinds.CronJob, history.Name) is { IsSuspended: true })
             return null;
-        // The failure of a check for held backups is its result.
-        if (declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.HoldCheckOf(other.Name) == history.Name))
-            return null;
-        var isTest = declaration.OfKind(Kinds.CronJob).Any(other => BackupLayout.TestOf(other.Name) == history.Name);
-        if (history.Judge(observation.Time, isTest) is not { } failure)
+        var cronJobs = declaration.OfKind(Kinds.CronJob).ToList();
+        var isHoldCheck = cronJobs.Any(other => BackupLayout.HoldCheckOf(other.Name) == history.Name);
+        var isTest = cronJobs.Any(other => BackupLayout.TestOf(other.Name) == history.Name);
+        // The failure of a check for held backups is its result, so only its schedule is judged.
+        var failure = isHoldCheck
+            ? history.JudgeSchedule(observation.Time, "list")
+            : history.Judge(observation.Time, isTest);
+        if (failure is null)
             return null;
         return new Finding(failure.Severity == Severity.Error ? HealthLevel.AtRisk : HealthLevel.Ok, failure);
     }
