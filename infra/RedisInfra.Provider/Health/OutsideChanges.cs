@@ -15,6 +15,16 @@ namespace RedisInfra.Provider.Health;
 /// </summary>
 internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog log)
 {
+    /// <summary>
+    /// The findings for which nothing has drifted. If no placement can be safe, a nightly check would fail for ever.
+    /// The others are about data, and must not refuse the update that restores it or changes its retention.
+    /// </summary>
+    private static readonly DiagnosticDescriptor[] s_withoutEffect =
+    [
+        HealthErrors.NoSafePlacement, HoldErrors.KeysDropped, BackupErrors.RestoreUnfinished,
+        BackupStorageErrors.RetentionFailing,
+    ];
+
     /// <summary>Reports the findings as effects.</summary>
     /// <returns>The reasons to refuse the update; null if they aren't known.</returns>
     public Task<IReadOnlyList<Diagnostic>?> ReviewAsync(
@@ -50,10 +60,9 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
     }
 
     /// <summary>The warning about a finding, marked with the effect for which <c>--fail-on</c> looks.</summary>
-    private static string Describe(Finding finding, Diagnostic message, bool isLoss)
+    public static string Describe(Finding finding, Diagnostic message, bool isLoss)
     {
-        // Nothing has drifted if no placement can be safe, and a nightly check would fail for ever.
-        if (finding.Message.Is(HealthErrors.NoSafePlacement))
+        if (s_withoutEffect.Any(descriptor => finding.Message.Is(descriptor)))
             return $"{message}";
         var kind = isLoss ? EffectKind.DataLoss : EffectOf(finding);
         return new Effect(kind, $"{message}").ToString();

@@ -4,9 +4,12 @@ using System.Text.RegularExpressions;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
+using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -42,6 +45,22 @@ public sealed class OutsideChangesTests
         Assert.StartsWith("RI4921 cache-1: ", refusal);
         var code = Regex.Match(refusal, "change-[0-9a-f]{8}").Value;
         Assert.Empty(await FindRefusalsAsync(inputs, inputs.SetItem("allowDataLoss", new PropertyValue(code))));
+    }
+
+    [Fact]
+    public void Describe_FindingThatARestoreOrRetentionRepairs_IsNoDrift()
+    {
+        Assert.False(HasEffect(HoldErrors.KeysDropped));
+        Assert.False(HasEffect(BackupErrors.RestoreUnfinished));
+        Assert.False(HasEffect(BackupStorageErrors.RetentionFailing));
+        Assert.True(HasEffect(BackupErrors.ScheduleFailing));
+
+        static bool HasEffect(DiagnosticDescriptor descriptor)
+        {
+            var message = descriptor.At("cache-backup");
+            var finding = new Finding(HealthLevel.AtRisk, message);
+            return OutsideChanges.Describe(finding, message, isLoss: false) != $"{message}";
+        }
     }
 
     [Fact]
