@@ -123,7 +123,8 @@ internal sealed class BackupPod
     private static Output<long?> BytesOf(Input<Quantity>? amount) =>
         amount?.Apply(long? (known) => known.Bytes) ?? Output.Create<long?>(default(long?));
 
-    private static Input<Quantity> QuantityOf(Output<long> bytes) => bytes.Apply(known => Quantity.Parse($"{known}"));
+    private static Input<Quantity> QuantityOf(Output<long> bytes) =>
+        bytes.Apply(known => Quantity.Parse(JobSize.QuantityOf(known)));
 
     /// <summary>
     /// Adds the disk space. The kubelet compares the sum of the limits of all containers with all that the pod has

@@ -8,8 +8,6 @@ namespace RedisInfra.Components;
 /// <summary>Describes the servers of a deployment to a restore, and to the test restore that imitates them.</summary>
 internal static class RestoreSettings
 {
-    private const long Mebibyte = 1 << 20;
-
     /// <summary>
     /// Parts of the names of directives that a Job doesn't get. They need files or replicas that its pod lacks, or
     /// their values may be secret.
@@ -63,7 +61,7 @@ internal static class RestoreSettings
         RedisScope scope, BackupSource source) => ServerConfig.ValuesOf(scope.Namespace, source.Server).Apply(config =>
     {
         var planned = RestorePlanner.ServerMemoryFor(config.Budget.Data);
-        var memory = Quantity.Mebibytes((int)((planned + Mebibyte - 1) / Mebibyte));
+        var memory = Quantity.Parse(JobSize.RoundedQuantityOf(planned));
         return (memory, memory.CompareTo(config.Memory) < 0 ? memory : config.Memory);
     });
 }

@@ -14,11 +14,21 @@ public sealed record JobSize(TimeSpan Deadline, long DiskRequest, long DiskLimit
     /// <summary>The resource of Kubernetes that stands for the disk of a node.</summary>
     public const string DiskResource = "ephemeral-storage";
 
+    private const long Mebibyte = 1 << 20;
+
     /// <summary>The size of the PVC for the snapshots; null if they are on the disk of the node.</summary>
     public long? PvcBytes { get; init; }
 
     /// <summary>The most bytes of snapshots that the Job is expected to need room for.</summary>
     public long DataBytes { get; init; }
+
+    /// <summary>
+    /// The bytes as a Kubernetes quantity. It is exact, because a declared limit may be all that a quota allows.
+    /// </summary>
+    public static string QuantityOf(long bytes) => bytes % Mebibyte == 0 ? $"{bytes / Mebibyte}Mi" : $"{bytes}";
+
+    /// <summary>An estimate as a Kubernetes quantity, rounded up to whole MiB.</summary>
+    public static string RoundedQuantityOf(long bytes) => $"{(bytes + Mebibyte - 1) / Mebibyte}Mi";
 
     /// <summary>The most bytes of snapshots that the Job has room for.</summary>
     public long ScratchBytes() => PvcBytes ?? (DiskLimit - Overhead);

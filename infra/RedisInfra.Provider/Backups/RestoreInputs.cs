@@ -12,7 +12,6 @@ namespace RedisInfra.Provider.Backups;
 internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 {
     private const string Entry = "record";
-    private const long Mebibyte = 1 << 20;
 
     public string Id => $"{Kubernetes.Namespace}/{Spec.Name}";
 
@@ -43,7 +42,7 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     public BackupJob RestoreJobFor(RestorePlan plan)
     {
         var job = JobFor(plan);
-        var memory = Spec.ServerMemory ?? $"{(plan.ServerMemory + Mebibyte - 1) / Mebibyte}Mi";
+        var memory = Spec.ServerMemory ?? JobSize.RoundedQuantityOf(plan.ServerMemory);
         return job.With(job.ReadSettings()! with { Size = Spec.Limits.ForRestore(plan) })
             .WithServer(Spec.ServerImage, memory);
     }
