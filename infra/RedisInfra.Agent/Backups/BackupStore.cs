@@ -20,6 +20,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
 
     private readonly BackupFolders _folders = new(settings.Target, rclone);
 
+    /// <summary>One for all downloads, because its reserve follows from the space that was free before them.</summary>
+    private readonly ScratchSpace _scratch = new(settings);
+
     /// <summary>Signs and verifies manifests and test results; null if no encryption key is declared.</summary>
     private BackupSigner? Signer => key?.Signer;
 
@@ -111,7 +114,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     }
 
     /// <summary>Refuses downloads of so many bytes if the scratch volume has no room for them.</summary>
-    public void RequireRoom(long bytes) => new ScratchSpace(settings).Take(bytes);
+    public void RequireRoom(long bytes) => _scratch.Require(bytes);
 
     /// <summary>Copies a file to the scratch volume.</summary>
     /// <param name="backup">The file's backup; null for a plain file in the folder of the backup storage.</param>

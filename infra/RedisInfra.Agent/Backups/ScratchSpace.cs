@@ -22,6 +22,10 @@ internal sealed class ScratchSpace
         _budget = new(settings, disk.TotalBytes, disk.FreeBytes);
     }
 
+    /// <summary>Checks that there is room for files, without counting them.</summary>
+    /// <exception cref="DiagnosticException">There is no room for them.</exception>
+    public void Require(long bytes) => Require(bytes, total: bytes);
+
     /// <summary>Takes the room for bytes that are about to be written.</summary>
     /// <exception cref="DiagnosticException">There is no room for them.</exception>
     public void Take(long bytes)
@@ -33,9 +37,14 @@ internal sealed class ScratchSpace
                 return;
 
             var step = Math.Max(StepBytes, _taken - _granted);
-            if (_budget.Refusal(step, _taken, JobPod.Files.MeasureVolume(_folder).FreeBytes) is { } refusal)
-                throw new DiagnosticException(refusal);
+            Require(step, _taken);
             _granted += step;
         }
+    }
+
+    private void Require(long bytes, long total)
+    {
+        if (_budget.Refusal(bytes, total, JobPod.Files.MeasureVolume(_folder).FreeBytes) is { } refusal)
+            throw new DiagnosticException(refusal);
     }
 }
