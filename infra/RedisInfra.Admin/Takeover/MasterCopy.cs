@@ -151,7 +151,7 @@ internal sealed class MasterCopy : IAsyncDisposable
         if (functions.IsError && info.Number("number_of_libraries") > 0)
             throw new RedisErrorException($"FUNCTION LIST at {Server.Name}", functions.Text);
         Libraries = [.. TargetServers.UserLibraries(functions)];
-        PersistentKeys = info.KeyCount - info.ExpiringKeyCount;
+        PersistentKeys = info.PersistentKeyCount;
 
         // A server that doesn't count its commands may have run any.
         var countsCommands = info.Calls("info") > 0;

@@ -172,7 +172,7 @@ internal sealed class TargetServers(Installation target, TimeProvider time) : IA
                 throw new IOException($"{before.Location} has evicted keys, so it needs more memory");
         }
 
-        return states.Sum(info => info.KeyCount - info.ExpiringKeyCount);
+        return states.Sum(info => info.PersistentKeyCount);
     }
 
     /// <summary>Stores at each master that it has taken over the keys of this source.</summary>

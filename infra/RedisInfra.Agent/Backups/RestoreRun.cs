@@ -215,7 +215,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         if (wasEmptied && evicted == 0)
             throw Unfinished("a database was emptied meanwhile", "Stop clients that delete keys");
         var expectedKeys = counts.Sum(count => count.Persistent);
-        var persistentKeys = masters.Sum(master => master.Info.KeyCount - master.Info.ExpiringKeyCount);
+        var persistentKeys = masters.Sum(master => master.Info.PersistentKeyCount);
         var missing = expectedKeys - persistentKeys - evicted;
         // Clients keep working during a partial restore, and a key that they delete must not come back once more.
         if (missing > 0 && !Scope.IsPartial())

@@ -81,11 +81,9 @@ internal sealed class BackupDownload(string parent)
         var line = await ReadLineAsync(tunnel, cancellationToken);
         if (BackupJson.Read<StoredBackup>(line) is not { Manifest: { } manifest } backup)
             throw new IOException("the Job has sent no manifest");
-        if (!manifest.Files.Select(file => file.Name).Append(backup.Id).All(IsPlain))
+        if (!manifest.Files.Select(file => file.Name).Append(backup.Id).All(ManifestRules.IsFileName))
             throw BackupTransfer.Failure(backup.Id, "its manifest names a file in another folder");
         return (backup.Id, manifest);
-
-        static bool IsPlain(string name) => name is [not '.', ..] && name == Path.GetFileName(name);
     }
 
     /// <summary>Reads byte by byte, because the files follow the line in the same stream.</summary>

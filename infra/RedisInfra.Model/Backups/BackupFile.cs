@@ -43,5 +43,9 @@ public sealed record BackupFile(string Name, long Bytes, string Sha256, long Key
     public long ExpiringHashes { get; init; }
 
     /// <summary>The version of <see cref="Server"/>; 0.0 for a plain file.</summary>
-    public ServerVersion WriterVersion() => ServerVersion.Parse(Server.Replace("redis ", "", StringComparison.Ordinal));
+    public ServerVersion WriterVersion() => ServerVersion.Parse(Server);
+
+    /// <summary>Whether the files are from exactly these shards.</summary>
+    internal static bool AreOfShards(IEnumerable<BackupFile> files, IEnumerable<string> shards) =>
+        shards.ToHashSet().SetEquals(files.Select(file => file.Shard));
 }

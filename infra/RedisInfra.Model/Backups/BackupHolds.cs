@@ -84,7 +84,7 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
             return $"Keys may have disappeared after backup {held.Id}: its {BackupHold.FileName} can't be read.";
 
         // Without a key, anybody who can write to the backup storage can choose this text.
-        var drop = string.Concat(hold.Drop.Where(letter => !char.IsControl(letter)).Take(MaxDropLength));
+        var drop = Excerpt.Printable(hold.Drop, MaxDropLength);
         var fallback = LastGoodUpTo(held) switch
         {
             null => " That backup is damaged or unreadable, and there is no good backup before it.",

@@ -51,7 +51,7 @@ public static partial class BackupKey
         if (settings.RequiredKey is not null)
             return null;
 
-        var found = settings.KeyFingerprint ?? None;
+        var found = settings.FingerprintOrNone();
         var newest = stored
             .Where(backup => backup.NamedKey is not null && backup.NamedDeployment == settings.Deployment)
             .MaxBy(backup => backup.Id, StringComparer.Ordinal);

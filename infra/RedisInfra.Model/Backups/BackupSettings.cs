@@ -68,6 +68,9 @@ public sealed record BackupSettings(
         && manifest.ClusterIdentity == ClusterIdentity
         && manifest.KeyFingerprint == KeyFingerprint;
 
+    /// <summary>The <see cref="KeyFingerprint"/>, or <see cref="BackupKey.None"/>.</summary>
+    public string FingerprintOrNone() => KeyFingerprint ?? BackupKey.None;
+
     /// <summary>The <see cref="BackupManifest.Origin"/> of this deployment's backups.</summary>
     public string Origin() => BackupManifest.OriginOf(Deployment, ClusterIdentity);
 

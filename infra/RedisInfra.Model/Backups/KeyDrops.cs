@@ -34,7 +34,7 @@ public static class KeyDrops
                 var had = $"{place} had {Amounts.Count(count, "key")} without a TTL";
                 var mostLeft = heirs.Sum(heir => heir.PersistentKeys.GetValueOrDefault(database));
                 var lookup = lookups.FirstOrDefault(found => found.Shard == file.Shard && found.Database == database);
-                if (2 * mostLeft < count)
+                if (AreMostGone(count, mostLeft))
                     drops.Add($"{had}, of which {DescribeRest(mostLeft)} left");
                 else if (lookup is not null && ShowsDrop(lookup, count))
                     drops.Add($"{had}, of which about {100 * lookup.Gone / lookup.Size} % are gone");
@@ -43,6 +43,9 @@ public static class KeyDrops
 
         return drops is [] ? null : new(after.Sequence, before.Origin(), Amounts.Clauses(drops));
     }
+
+    /// <summary>Whether over half of the keys are gone.</summary>
+    internal static bool AreMostGone(long before, long after) => 2 * after < before;
 
     private static string DescribeRest(long keys) => keys switch
     {
@@ -60,8 +63,7 @@ public static class KeyDrops
             return [.. after.Files.Where(heir => SlotSet.Parse(heir.Slots!).Overlaps(slots))];
         }
 
-        var hasSameShards = before.Files.Select(old => old.Shard).ToHashSet()
-            .SetEquals(after.Files.Select(heir => heir.Shard));
+        var hasSameShards = BackupFile.AreOfShards(after.Files, before.Files.Select(old => old.Shard));
         var haveKeysStayed = before.Topology == after.Topology && before.Ring == after.Ring && hasSameShards;
         return [.. after.Files.Where(heir => !haveKeysStayed || heir.Shard == file.Shard)];
     }

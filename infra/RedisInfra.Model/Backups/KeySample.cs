@@ -1,3 +1,5 @@
+using RedisInfra.Model.Servers;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>
@@ -31,7 +33,7 @@ public sealed record KeySample(string Shard, int Database, IReadOnlyList<byte[]>
     public static IEnumerable<int> DatabasesOf(ServerReading master)
     {
         // Such a server replaces keys without a TTL all the time, and that is no drop.
-        if (master.Info.Text("maxmemory_policy").StartsWith("allkeys-", StringComparison.Ordinal))
+        if (EvictionPolicy.EvictsAnyKey(master.Info.Text("maxmemory_policy")))
             return [];
 
         return master.Info.PersistentKeys

@@ -14,7 +14,7 @@ public static class LeftBackups
     {
         if ((backup.Manifest?.Deployment ?? backup.NamedDeployment) != settings.Deployment)
             return null;
-        if (backup.NamedKey is { } key && key != (settings.KeyFingerprint ?? BackupKey.None))
+        if (backup.NamedKey is { } key && key != settings.FingerprintOrNone())
             return $"taken with {BackupKey.Describe(key)}";
         if (backup.Manifest is { } twin && twin.ClusterIdentity != settings.ClusterIdentity)
             return $"taken in the Kubernetes cluster {twin.ClusterIdentity}";
@@ -42,7 +42,7 @@ public static class LeftBackups
         var ids = stored.Where(backup => ReasonFor(backup, settings) is not null)
             .Where(backup => backup.NamedKey == origin || backup.Manifest?.ClusterIdentity == origin)
             .Select(backup => backup.Id).ToList();
-        var isCurrent = origin == (settings.KeyFingerprint ?? BackupKey.None) || origin == settings.ClusterIdentity;
+        var isCurrent = origin == settings.FingerprintOrNone() || origin == settings.ClusterIdentity;
         if (isCurrent)
             throw Refusal("that is this deployment's own key or Kubernetes cluster", "See redisinfra backup list.");
         if (ids is [])

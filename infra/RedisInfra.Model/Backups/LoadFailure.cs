@@ -55,11 +55,7 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
     }
 
     /// <summary>A line of a server's log without the process, the time and the level, which are six words.</summary>
-    public static string MessageOf(string line)
-    {
-        var message = Printable(line.Split(' ', 7)[^1]);
-        return message[..Math.Min(message.Length, MaxQuotedLength)];
-    }
+    public static string MessageOf(string line) => Quote(line.Split(' ', 7)[^1]);
 
     /// <summary>The finding for a file of a backup that loads, but has fewer keys than its server had.</summary>
     public static Diagnostic LacksKeys(BackupFile file, long keys) => BackupErrors.DataDamaged.At(
@@ -111,10 +107,10 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
     private static string WriterOf(SnapshotHead head)
     {
         if (head.Fields.TryGetValue("valkey-ver", out var valkey))
-            return Printable($"Valkey {valkey} ({head.Signature})");
+            return Quote($"Valkey {valkey} ({head.Signature})");
         if (head.Fields.TryGetValue("redis-ver", out var redis))
-            return Printable($"Redis {redis} ({head.Signature})");
-        return Printable($"a server that writes {head.Signature}");
+            return Quote($"Redis {redis} ({head.Signature})");
+        return Quote($"a server that writes {head.Signature}");
     }
 
     private static string MemoryOf(SnapshotHead head) =>
@@ -123,5 +119,5 @@ public sealed record LoadFailure(LoadFault Fault, string? Message)
             : "";
 
     /// <summary>The server quotes the file, which may contain anything.</summary>
-    private static string Printable(string text) => string.Concat(text.Where(character => !char.IsControl(character)));
+    private static string Quote(string text) => Excerpt.Printable(text, MaxQuotedLength);
 }

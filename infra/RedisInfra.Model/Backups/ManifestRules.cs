@@ -36,6 +36,10 @@ public static class ManifestRules
         return null;
     }
 
+    /// <summary>Whether a name stays within its folder, and isn't hidden there.</summary>
+    public static bool IsFileName(string name) =>
+        name is [not '.', ..] && !name.Contains('\\', StringComparison.Ordinal) && name == Path.GetFileName(name);
+
     /// <summary>Why a text isn't a manifest. Of a newer format, only the number is known.</summary>
     internal static string ExplainInvalid(string text) =>
         BackupJson.Read<Header>(text) is { Format: not BackupManifest.CurrentFormat } header
@@ -54,8 +58,6 @@ public static class ManifestRules
     ];
 
     private static bool IsPrintable(string? name) => name is { Length: <= MaxNameLength } && !name.Any(char.IsControl);
-
-    private static bool IsFileName(string name) => name is [not '.', ..] && !name.AsSpan().ContainsAny('/', '\\');
 
     private static bool HasPossibleNumbers(IReadOnlyList<BackupFile> files)
     {

@@ -72,7 +72,7 @@ public static class OccupiedServers
     private static IEnumerable<DatabaseCount> Count(
         List<string> names, ShardKeys shard, IReadOnlyList<BackupFile> files)
     {
-        var hasSameShards = names.ToHashSet().SetEquals(files.Select(file => file.Shard));
+        var hasSameShards = BackupFile.AreOfShards(files, names);
         var sources = files.Where(file => !hasSameShards || file.Shard == shard.Name).ToList();
         foreach (var database in sources.SelectMany(file => file.Databases).Distinct().Order())
         {
@@ -86,6 +86,6 @@ public static class OccupiedServers
     /// <summary>The keys without a TTL, now and in the backup. Other keys may have expired.</summary>
     private sealed record DatabaseCount(int Shard, int Database, bool IsEmpty, long Keys, long BackedUp)
     {
-        public bool LooksEmptied => IsEmpty || 2 * Keys < BackedUp;
+        public bool LooksEmptied => IsEmpty || KeyDrops.AreMostGone(BackedUp, Keys);
     }
 }

@@ -104,7 +104,7 @@ public sealed class RestorePlanner(BackupSettings settings)
     public RestorePlan Plan(IReadOnlyList<long> sizes)
     {
         var bytes = sizes.Sum();
-        var maxNeeded = Room > 0 ? WithHeadroom(Room) : long.MaxValue;
+        var maxNeeded = Room > 0 ? MemoryToLoad(Room) : long.MaxValue;
         return new(
             Summary: $"{Amounts.Count(sizes.Count, "RDB file")} of {Amounts.Bytes(bytes)} in {settings.Place}",
             Time: EstimateTime(bytes / AssumedBytesPerKey, bytes),
@@ -140,18 +140,19 @@ public sealed class RestorePlanner(BackupSettings settings)
     }
 
     /// <summary>The bytes of memory that a temporary server needs for the file of a server that used so many.</summary>
-    public static long ServerMemoryFor(long usedMemory) => ServerReserve + WithHeadroom(usedMemory);
+    public static long ServerMemoryFor(long usedMemory) => ServerReserve + MemoryToLoad(usedMemory);
 
     /// <summary>
     /// Finds the newest backup with more than twice as many keys; null if there is none. No backup is held for
     /// keys that had a TTL, or that disappeared little by little.
     /// </summary>
     private static StoredBackup? FindFuller(StoredBackup backup, IReadOnlyList<StoredBackup> stored) =>
-        stored.Where(other => Keys(other) > 2 * Keys(backup)).MaxBy(other => other.Manifest!.Time);
+        BackupOrder.NewestFirst(stored).Find(other => KeyDrops.AreMostGone(Keys(other), Keys(backup)));
 
     private static long Keys(StoredBackup backup) => backup.Manifest?.Files.Sum(file => file.Keys) ?? 0;
 
-    private static long WithHeadroom(long bytes) => bytes * 13 / 10;
+    /// <summary>A server that loads a file needs more memory than the keys, for example for fragmentation.</summary>
+    private static long MemoryToLoad(long bytes) => bytes * 13 / 10;
 
     private static TimeSpan EstimateTime(long keys, long bytes) =>
         TimeSpan.FromSeconds(Math.Ceiling(10 + (keys / KeysPerSecond) + (bytes / BytesPerSecond)));

@@ -62,7 +62,7 @@ public sealed record RestoreProgress(
                 continue;
 
             var isInAllDatabases = record.Databases.All(database => copies.GetValueOrDefault(database) == text);
-            var persistentKeys = info.KeyCount - info.ExpiringKeyCount;
+            var persistentKeys = info.PersistentKeyCount;
             var hasItsKeys = persistentKeys >= record.Files.Values.Sum(counts => counts.Persistent);
             // The count doesn't notice the eviction of keys with a TTL.
             var evictedEarlier = info.Text("run_id") == record.RunId ? record.EvictedKeys : 0;

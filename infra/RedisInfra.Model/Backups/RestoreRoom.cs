@@ -175,9 +175,9 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
 
     private double EvictableShare()
     {
-        if (Request.Policy.StartsWith("allkeys", StringComparison.Ordinal))
+        if (EvictionPolicy.EvictsAnyKey(Request.Policy))
             return 1;
-        if (!Request.Policy.StartsWith("volatile", StringComparison.Ordinal))
+        if (!EvictionPolicy.EvictsOnlyExpiringKeys(Request.Policy))
             return 0;
         return 1 - ((double)files.Sum(file => file.PersistentKeys.Values.Sum()) / Math.Max(1, Keys));
     }

@@ -1,4 +1,5 @@
 using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups;
 
@@ -13,9 +14,7 @@ public sealed record SnapshotShard(ServerReading Master, ServerReading Source)
         {
             Shard = Master.Server.Shard,
             Slots = Master.Node?.Slots.ToString(),
-            Server = Source.ValkeyVersion == ""
-                ? $"redis {Source.Info.Text("redis_version")}"
-                : $"valkey {Source.ValkeyVersion}",
+            Server = ServerVersion.FullTextOf(Source.Info),
             Signature = SnapshotHead.Read(snapshot).Signature,
             Databases = [.. Master.Info.Databases.Order()],
             PersistentKeys = Master.Info.PersistentKeys,

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Rollout;
@@ -104,7 +105,7 @@ internal static class MemoryRules
             return 0;
 
         var summary = load.Answer.Summary;
-        return declared.Policy.StartsWith("volatile", StringComparison.Ordinal) ? summary.ExpiringKeys : summary.Keys;
+        return EvictionPolicy.EvictsOnlyExpiringKeys(declared.Policy) ? summary.ExpiringKeys : summary.Keys;
     }
 
     private static string Describe(Load load)

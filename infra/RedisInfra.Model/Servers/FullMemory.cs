@@ -36,7 +36,7 @@ public static class FullMemory
     internal static bool CanEvict(InfoText info)
     {
         var policy = info.Text("maxmemory_policy");
-        return policy.StartsWith("allkeys", StringComparison.Ordinal)
-            || (policy.StartsWith("volatile", StringComparison.Ordinal) && info.ExpiringKeyCount > 0);
+        return EvictionPolicy.EvictsAnyKey(policy)
+            || (EvictionPolicy.EvictsOnlyExpiringKeys(policy) && info.ExpiringKeyCount > 0);
     }
 }

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Storage;
@@ -171,7 +172,7 @@ public static class FolderPlanner
         }
 
         // A cache may evict its own keys, but that gives it no right to the files of others.
-        var evictsAnyKey = declared.Policy.StartsWith("allkeys", StringComparison.Ordinal);
+        var evictsAnyKey = EvictionPolicy.EvictsAnyKey(declared.Policy);
         var isEviction = group.Misfit.Kind == MisfitKind.AboveMaxMemory && evictsAnyKey;
         return isEviction && words.Contains(Consent.Always) ? (FolderAction.Adopt, Consent.Always) : null;
     }

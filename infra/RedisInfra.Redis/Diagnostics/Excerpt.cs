@@ -23,6 +23,10 @@ public static partial class Excerpt
         return (sorted[..MaxRows], sorted[MaxRows..]);
     }
 
+    /// <summary>The beginning of a text that anybody may have chosen, without its control characters.</summary>
+    public static string Printable(string text, int maxLength) =>
+        string.Concat(text.Where(character => !char.IsControl(character)).Take(maxLength));
+
     /// <summary>The first lines, and one line that counts the rest.</summary>
     /// <param name="lines">All lines, or at least the first of them.</param>
     /// <param name="count">The number of all lines, if some were already left out.</param>

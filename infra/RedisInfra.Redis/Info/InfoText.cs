@@ -35,6 +35,9 @@ public sealed class InfoText
     /// <summary>Number of keys with an expiry in all databases.</summary>
     public long ExpiringKeyCount => InAllDatabases("expires");
 
+    /// <summary>Number of keys without an expiry in all databases.</summary>
+    public long PersistentKeyCount => KeyCount - ExpiringKeyCount;
+
     /// <summary>Number of hashes with fields that expire, as Redis or Valkey calls them.</summary>
     public long ExpiringHashCount => InAllDatabases("subexpiry") + InAllDatabases("keys_with_volatile_items");
 

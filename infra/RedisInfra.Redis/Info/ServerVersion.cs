@@ -10,6 +10,7 @@ namespace RedisInfra.Redis.Info;
 public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
 {
     private const string Valkey = "valkey ";
+    private const string RedisPrefix = "redis ";
 
     /// <summary>The last format that Redis and Valkey have in common.</summary>
     private const int CommonFormat = 11;
@@ -35,11 +36,12 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     /// <summary>Whether this version is newer than those whose formats are known.</summary>
     private bool HasUnknownFormat => IsValkey ? IsAtLeast(9, 2) : IsAtLeast(8, 9);
 
-    /// <summary>Reads a version such as "8.6.3" or "valkey 9.1.2".</summary>
+    /// <summary>Reads a version such as "8.6.3", "redis 8.6.3" or "valkey 9.1.2".</summary>
     public static ServerVersion Parse(string text)
     {
         var isValkey = text.StartsWith(Valkey, StringComparison.Ordinal);
-        var parts = (isValkey ? text[Valkey.Length..] : text).Split('.');
+        var number = isValkey ? text[Valkey.Length..] : text.Replace(RedisPrefix, "", StringComparison.Ordinal);
+        var parts = number.Split('.');
         return new ServerVersion(isValkey, Number(parts, 0), Number(parts, 1));
     }
 
@@ -47,6 +49,10 @@ public sealed partial record ServerVersion(bool IsValkey, int Major, int Minor)
     /// </summary>
     public static string TextOf(InfoText info) =>
         info.Text("valkey_version") is { Length: > 0 } valkey ? Valkey + valkey : info.Text("redis_version");
+
+    /// <summary>Like <see cref="TextOf"/>, but always with the product: "redis 8.6.3".</summary>
+    public static string FullTextOf(InfoText info) =>
+        info.Text("valkey_version") == "" ? RedisPrefix + TextOf(info) : TextOf(info);
 
     /// <summary>The version that an image's name suggests; null if it has no product or no minor version.</summary>
     public static ServerVersion? OfImage(string image)

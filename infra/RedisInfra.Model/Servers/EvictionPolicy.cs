@@ -1,0 +1,9 @@
+namespace RedisInfra.Model.Servers;
+
+/// <summary>Which keys a value of maxmemory-policy lets a full server evict.</summary>
+internal static class EvictionPolicy
+{
+    public static bool EvictsAnyKey(string policy) => policy.StartsWith("allkeys", StringComparison.Ordinal);
+
+    public static bool EvictsOnlyExpiringKeys(string policy) => policy.StartsWith("volatile", StringComparison.Ordinal);
+}
