@@ -12,7 +12,8 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// A restore. It only adds keys, so after any fault it simply copies the unfinished files again. A marker in the
-/// masters says that they were empty when the restore began. See docs/adr/0029-restores.md.
+/// masters says that this restore has begun there, so that it may continue beside keys.
+/// See docs/adr/0029-restores.md.
 /// </summary>
 internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 {

@@ -1,7 +1,7 @@
 namespace RedisInfra.Model.Backups;
 
 /// <summary>The input record of a restore's DataImportCheck and DataImport.</summary>
-/// <param name="Name">The name of the Job, and of the Secret that records how far the restore has come.</param>
+/// <param name="Name">The name of the Job, and of the Secret with its plan and its state.</param>
 /// <param name="Settings">The settings of the Job, with its <see cref="BackupSettings.Restore"/>.</param>
 /// <param name="Pods">The label selector of the servers' pods.</param>
 public sealed record RestoreSpec(string Name, BackupSettings Settings, string Pods)

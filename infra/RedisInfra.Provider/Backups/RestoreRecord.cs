@@ -4,7 +4,7 @@ namespace RedisInfra.Provider.Backups;
 
 /// <summary>
 /// The progress of a restore. It is stored in Kubernetes, because the Pulumi state doesn't record a killed update. It
-/// is a Secret, because it decides what the Job runs and which keys it overwrites.
+/// is a Secret, because it decides what the Job runs and which servers it may fill.
 /// </summary>
 /// <param name="Request">What was declared: see <see cref="RestoreInputs.Request"/>.</param>
 /// <param name="Plan">The plan that the check made for this request.</param>
