@@ -1,5 +1,4 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Redis.Resp.RespCommand;

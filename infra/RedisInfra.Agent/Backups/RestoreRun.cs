@@ -1,6 +1,5 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
