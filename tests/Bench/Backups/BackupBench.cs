@@ -21,6 +21,9 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
     /// <summary>A new master refuses writes for its first seconds.</summary>
     private static readonly TimeSpan s_serverAge = TimeSpan.FromSeconds(2.5);
 
+    /// <summary>Whether <c>redis-cli --cluster import</c> is timed, which takes longer than all the rest.</summary>
+    public bool TimesImport { get; init; }
+
     /// <summary>One round, on new servers. They are ended, whatever happens.</summary>
     public async Task<BackupBenchRow> RunAsync()
     {
@@ -46,7 +49,9 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
         var backup = backups.Select(one => one.Ours).Order().ElementAt(Backups / 2);
         var sameShape = await FillAsync(nodes, data, Few, RestoreAsync);
         var restore = await FillAsync(nodes, data, Many, RestoreAsync);
-        var (load, import) = await FillAsync(nodes, data, Many, servers => ImportAsync(nodes, files, servers));
+        await using var sources = await LoopbackServers.StartSinglesAsync(build, Few, token);
+        var load = await LoadAsync(nodes, files, sources);
+        double? import = TimesImport ? await FillAsync(nodes, data, Many, many => ImportAsync(sources, many)) : null;
         return new()
         {
             Backup = backup.Time.TotalSeconds,
@@ -125,16 +130,19 @@ internal sealed class BackupBench(ServerBuild build, int keys, int valueBytes, C
             ? result : throw new InvalidOperationException("keys are missing or wrong");
     }
 
-    private async Task<(double Load, double Import)> ImportAsync(INodes nodes, string folder, LoopbackServers cluster)
+    private Task<double> LoadAsync(INodes nodes, string folder, LoopbackServers sources)
     {
-        await using var sources = await LoopbackServers.StartSinglesAsync(build, Few, token);
         foreach (var source in sources.Members)
             File.Copy($"{folder}/{source.Shard}.rdb", $"{sources.Folder}/{source.Port}/dump.rdb");
-        var load = await TimeAsync(() => Task.WhenAll(
+        return TimeAsync(() => Task.WhenAll(
             sources.Members.Select(source => ExecuteAsync(nodes, source, "DEBUG", "RELOAD", "NOSAVE"))));
+    }
+
+    private Task<double> ImportAsync(LoopbackServers sources, LoopbackServers cluster)
+    {
         var imports = sources.Members.Select(source => RedisCliAsync(
             "--cluster", "import", cluster.Members[0].Endpoint, "--cluster-from", source.Endpoint, "--cluster-copy"));
-        return (load, await TimeAsync(() => Task.WhenAll(imports)));
+        return TimeAsync(() => Task.WhenAll(imports));
     }
 
     /// <summary>One client for each master writes a key of it again and again.</summary>

@@ -18,8 +18,8 @@ public sealed record BackupBenchRow
     /// <summary>The same Job with as many shards as the backup has.</summary>
     public double SameShapeRestore { get; init; }
 
-    /// <summary><c>redis-cli --cluster import</c> of all files at once, from servers that have loaded them.</summary>
-    public double Import { get; init; }
+    /// <summary><c>redis-cli --cluster import</c> of all loaded files at once; null if it wasn't timed.</summary>
+    public double? Import { get; init; }
 
     /// <summary>One server for each file loads it, all at once.</summary>
     public double Load { get; init; }

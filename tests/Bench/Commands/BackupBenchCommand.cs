@@ -10,7 +10,7 @@ namespace RedisInfra.Bench.Commands;
 /// <summary><c>redisinfra bench backup</c>.</summary>
 internal static class BackupBenchCommand
 {
-    private static readonly (string Name, Func<BackupBenchRow, double> Of)[] s_figures =
+    private static readonly (string Name, Func<BackupBenchRow, double?> Of)[] s_figures =
     [
         ("backup, s", row => row.Backup),
         ("redis-cli --rdb and upload, s", row => row.RdbAndUpload),
@@ -33,10 +33,14 @@ internal static class BackupBenchCommand
         var keys = NumberOption.Create("--keys", "How many keys. Default: 1000000.", 1000, 100_000_000);
         var bytes = NumberOption.Create("--value-bytes", "The size of a value. Default: 100.", 32, 1_000_000);
         var rounds = NumberOption.Create("--rounds", "How often. Default: 3.", 1, 100);
+        var import = new Option<bool>("--import")
+        {
+            Description = "Also time redis-cli --cluster import, which takes minutes in each round.",
+        };
         var shared = new ServerBenchOptions("The servers");
         var command = new Command("backup", "A backup of 3 shards and its restore into 3 and 5, beside redis-cli.")
         {
-            keys.Option, bytes.Option, rounds.Option, shared.Server, shared.Json,
+            keys.Option, bytes.Option, rounds.Option, import, shared.Server, shared.Json,
         };
         command.SetAction((parsed, token) =>
         {
@@ -47,7 +51,10 @@ internal static class BackupBenchCommand
             findings.ThrowIfAny();
             return CommandRun.RunAsync(
                 console, parsed, parsed.GetValue(shared.Json), null,
-                (output, stop) => RunAsync(new(shared.Build(parsed), count, size, stop), times, output), token);
+                (output, stop) => RunAsync(CreateBench(stop), times, output), token);
+
+            BackupBench CreateBench(CancellationToken stop) =>
+                new(shared.Build(parsed), count, size, stop) { TimesImport = parsed.GetValue(import) };
         });
         return command;
     }
@@ -63,7 +70,9 @@ internal static class BackupBenchCommand
 
         foreach (var (name, of) in s_figures)
         {
-            var sorted = rows.Select(of).Order().ToList();
+            var sorted = rows.Select(of).OfType<double>().Order().ToList();
+            if (sorted.Count == 0)
+                continue;
             output.Report(FormattableString.Invariant(
                 $"{name,-46} {sorted[sorted.Count / 2],7:0.00} ({sorted[0]:0.00} to {sorted[^1]:0.00})"));
         }
