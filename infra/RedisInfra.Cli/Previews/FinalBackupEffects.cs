@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
-using RedisInfra.Provider.Backups;
+using RedisInfra.Provider.Health;
 using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;

@@ -57,12 +57,9 @@ public sealed record RestoreScope
                 remedy: "Correct restore.databases, or choose a backup from before the loss."));
         }
 
-        List<string> warnings =
-        [
-            $"No existing key is overwritten, but keys that clients have deleted from {Describe()} since the backup "
-            + "come back.",
-            .. plan.Warnings,
-        ];
+        var deletedKeys = $"No existing key is overwritten, but keys that clients have deleted from {Describe()} since "
+            + "the backup come back.";
+        var warnings = plan.Warnings.Prepend(deletedKeys).ToList();
         if (Shards.Count > 0 && manifest is not null && manifest.Files.Count != settings.CountShards())
         {
             warnings.Add($"The backup has {Amounts.Count(manifest.Files.Count, "shard")}, and the deployment has "

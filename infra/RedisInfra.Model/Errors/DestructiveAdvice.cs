@@ -1,4 +1,3 @@
-using RedisInfra.Model.Backups;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Errors;
@@ -215,9 +214,10 @@ public static class DestructiveAdvice
 
     /// <summary>Offers to delete a deployment or a pool of which no backup can be taken.</summary>
     /// <param name="name">"namespace/name", or "namespace/name/pool".</param>
-    public static string SkipFinalBackup(string name) =>
+    /// <param name="variable">The environment variable that skips the backup.</param>
+    public static string SkipFinalBackup(string name, string variable) =>
         "To accept the loss of all its keys that aren't in an earlier backup, run the command with "
-        + $"{FinalBackup.SkipVariable}={name}: see {Guide}#delete-a-deployment-without-a-backup";
+        + $"{variable}={name}: see {Guide}#delete-a-deployment-without-a-backup";
 
     /// <summary>Offers to deploy servers again on another NFS export.</summary>
     public static string ChangeExport() =>

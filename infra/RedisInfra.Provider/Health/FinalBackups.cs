@@ -8,7 +8,7 @@ using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 
-namespace RedisInfra.Provider.Backups;
+namespace RedisInfra.Provider.Health;
 
 /// <summary>
 /// Takes the backups before a deployment or a pool is deleted together with its data. The HealthCheck asks for them,
@@ -62,7 +62,7 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         var name = $"{kubernetes.Namespace}/{backup.Name}";
         var failure = BackupErrors.FinalBackupFailed.At(
             name, $"The servers and their data weren't deleted, because no backup could be taken first: {why.Text}.",
-            remedy: $"{RemedyFor(backup, why)} {DestructiveAdvice.SkipFinalBackup(name)}.");
+            remedy: $"{RemedyFor(backup, why)} {DestructiveAdvice.SkipFinalBackup(name, FinalBackup.SkipVariable)}.");
         return new DiagnosticException([failure, .. why.Findings]);
     }
 
