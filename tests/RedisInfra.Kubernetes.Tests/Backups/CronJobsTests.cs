@@ -14,6 +14,7 @@ public sealed class CronJobsTests
     {
         var now = DateTimeOffset.UnixEpoch.AddYears(57);
         var cronJob = new V1CronJob { Metadata = new() { Name = "test", Uid = "cron" } };
+        cronJob.Metadata.CreationTimestamp = now.UtcDateTime;
         var failed = new V1JobCondition
         {
             Type = "Failed",
