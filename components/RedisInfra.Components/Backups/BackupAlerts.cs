@@ -76,9 +76,10 @@ internal static class BackupAlerts
         return $"max({failed}) > ({LastSuccess(ns, cronJob)} or vector(0))";
     }
 
-    /// <summary>Only needs the CronJob, so it outlives the Jobs. It is also true while a scheduled Job runs.</summary>
+    /// <summary>Only needs the CronJob, so it outlives the Jobs. A Job that waits or runs hasn't failed.</summary>
     private static string LastScheduleFailed(string ns, string cronJob) =>
-        $"max(kube_cronjob_status_last_schedule_time{Series(ns, cronJob)}) > ({LastSuccess(ns, cronJob)} or vector(0))";
+        $"(max(kube_cronjob_status_last_schedule_time{Series(ns, cronJob)}) > ({LastSuccess(ns, cronJob)} or vector(0))"
+        + $" unless max(kube_cronjob_status_active{Series(ns, cronJob)}) > 0)";
 
     private static string Series(string ns, string cronJob) => $"{{namespace=\"{ns}\",cronjob=\"{cronJob}\"}}";
 
