@@ -38,9 +38,7 @@ internal static class BackupCommand
 
     public static async Task ListAsync(BackupSettings settings, BackupStore store)
     {
-        var stored = await store.ListAsync();
-        var rows = BackupOrder.NewestFirst(stored).Select(backup => BackupRow.From(backup, settings))
-            .OfType<BackupRow>().Reverse();
+        var rows = BackupRow.From(await store.ListAsync(), settings);
         JobPod.Log.Write(LogLine.Done, BackupJson.Line(rows));
     }
 
@@ -75,7 +73,7 @@ internal static class BackupCommand
     }
 
     /// <summary>The first finding usually has the cause, and the last one has the consequence.</summary>
-    private static string Summarize(IReadOnlyList<Diagnostic> findings)
+    public static string Summarize(IReadOnlyList<Diagnostic> findings)
     {
         var text = string.Join(' ', findings.Take(1).Union(findings.TakeLast(1)).Select(finding => finding.Text));
         return text.Length <= MaxReasonLength ? text : $"{text[..MaxReasonLength]}...";

@@ -19,13 +19,13 @@ internal static class BackupRun
         var history = new BackupHistory(settings, await store.ListAsync());
         var earlierSamples = await KeySampler.ReadAsync(settings, store, history.Predecessor);
         var (taken, folder, sampled) = await TakeSnapshotsAsync(settings, earlierSamples);
-        if (sampled.Samples is not [])
-            await File.WriteAllTextAsync($"{folder}/{KeySample.FileName}", BackupJson.Line(sampled.Samples));
+        if (sampled.Samples.Items is not [])
+            await File.WriteAllTextAsync($"{folder}/{KeySample.FileName}", BackupJson.Line(sampled.Samples.Items));
 
-        var (manifest, held, report) = history.Append(taken, sampled.Lookups);
+        var (manifest, held, report) = history.Append(taken, sampled.Lookups.Items, sampled.Lookups.Failure);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
-        if (held is not null)
-            JobPod.Log.Write("hold", $"{held.Id} is held, because {held.Hold!.Drop}");
+        foreach (var backup in held)
+            JobPod.Log.Write("hold", $"{backup.Id} is held, because {backup.Hold!.Drop}");
 
         // If a later step fails, status still learns about the drop.
         LeaveReport(report);
@@ -33,8 +33,8 @@ internal static class BackupRun
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
         await RetentionRun.WriteWithRoomAsync(settings, store, async () =>
         {
-            if (held is not null)
-                await store.RecordHoldAsync(held.Id, held.Hold!);
+            foreach (var backup in held)
+                await store.RecordHoldAsync(backup.Id, backup.Hold!);
             await store.AddAsync(id, manifest, folder);
         });
 
@@ -53,13 +53,16 @@ internal static class BackupRun
             report = report with { Retention = retention };
             LeaveReport(report);
         });
+        var unsampled = sampled.Samples.Failure is { } why
+            ? $"; no names of keys were sampled, so the next backup only compares the numbers of keys: {why}"
+            : "";
         Diagnostic?[] findings = [report.Retention?.ToDiagnostic(settings.Place), report.ToDiagnostic(settings.Place)];
         var notes = string.Concat(findings.OfType<Diagnostic>().Select(finding => $"\n{finding}"));
-        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{left}{notes}");
+        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{unsampled}{left}{notes}");
     }
 
     private static async Task<(BackupManifest Manifest, string Folder, KeySampler.Result Sampled)> TakeSnapshotsAsync(
-        BackupSettings settings, IReadOnlyList<KeySample> earlierSamples)
+        BackupSettings settings, KeySampler.Outcome<KeySample> earlierSamples)
     {
         var wait = new Wait("a consistent snapshot", settings.Timeout, s_retryInterval, TimeProvider.System);
         var pauses = new Queue<TimeSpan>(ConsistentSnapshotPlanner.Pauses);

@@ -59,7 +59,7 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     public async Task<StoredBackup> FindAsync(string? id)
     {
         var stored = await ListCandidatesAsync(id);
-        var candidates = id is null ? stored.Where(MayBeOfDeployment) : stored.Where(backup => backup.Id == id);
+        var candidates = id is null ? stored.Where(settings.MayBeOwn) : stored.Where(backup => backup.Id == id);
         var backup = BackupOrder.NewestFirst(candidates).FirstOrDefault();
         if (backup?.SignatureRefusal(settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
@@ -179,13 +179,6 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
     }
 
     private static string PathOf(StoredBackup? backup, string file) => backup is null ? file : $"{backup.Id}/{file}";
-
-    /// <summary>
-    /// An unreadable backup counts, so that an older backup isn't silently used instead of it. A backup with another
-    /// key doesn't: the Job has checked its own key.
-    /// </summary>
-    private bool MayBeOfDeployment(StoredBackup backup) =>
-        settings.IsOwn(backup) || backup is { Manifest: null, IsUnreadable: true, NeedsOtherKey: false };
 
     private Task WriteSignedAsync<T>(string path, T content)
     {

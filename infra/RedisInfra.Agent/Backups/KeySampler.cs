@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Agent.BackupCommand;
 
 namespace RedisInfra.Agent;
@@ -16,56 +17,87 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
 {
     private const int PicksPerRound = 64;
     private const int MaxRounds = 32;
+    private const int Attempts = 3;
 
     /// <summary>What PTTL says about a key that exists and never expires.</summary>
     private const int NoTtl = -1;
+
+    private static readonly TimeSpan s_retryInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Finds the owner of a key in a Redis Cluster, where no other master answers for it.</summary>
     private readonly KeyRouter? _owner =
         masters[0].Node is null ? null : KeyRouters.Create(masters, declared: null);
 
-    /// <summary>The samples of a backup; empty if it has none, or if they can't be read.</summary>
-    public static async Task<IReadOnlyList<KeySample>> ReadAsync(
+    /// <summary>Reads the samples of a backup, if it has any.</summary>
+    public static async Task<Outcome<KeySample>> ReadAsync(
         BackupSettings settings, BackupStore store, StoredBackup? backup)
     {
         if (backup is null || settings.DropDetection != DropDetection.Names)
-            return [];
+            return new([]);
 
-        List<KeySample> samples = [];
-        await RetentionRun.TryAsync(async () =>
+        return await RetryAsync<KeySample>(settings, async () =>
         {
-            if (await store.SizeAsync(backup, KeySample.FileName) is null or > KeySample.MaxFileBytes)
-                return;
+            if (await store.SizeAsync(backup, KeySample.FileName) is not { } size)
+                return [];
+            RequireReadableSize(size);
             var path = await store.DownloadAsync(backup, KeySample.FileName, KeySample.FileName);
-            samples = BackupJson.Read<List<KeySample>>(await File.ReadAllTextAsync(path)) ?? [];
+            var samples = BackupJson.Read<List<KeySample>>(await File.ReadAllTextAsync(path));
+            var isValid = samples?.TrueForAll(sample => sample?.Names.All(name => name is not null) == true) == true;
+            return isValid ? samples! : throw new IOException($"{KeySample.FileName} is damaged");
         });
-        return samples.FindAll(sample => sample is not null && sample.Names.All(name => name is not null));
     }
 
-    /// <returns>Nothing if a server fails. The counts of keys still show most drops then.</returns>
+    /// <summary>Takes the new samples, and looks up the earlier ones. Either can fail without the other.</summary>
     public static async Task<Result> RunAsync(
-        BackupSettings settings, IReadOnlyList<ServerReading> masters, IReadOnlyList<KeySample> earlier)
+        BackupSettings settings, IReadOnlyList<ServerReading> masters, Outcome<KeySample> earlier)
     {
         if (settings.DropDetection != DropDetection.Names)
-            return new([], []);
+            return new(new([]), new([]));
 
+        var samples = await RetryAsync(settings, () => WithServersAsync(settings, masters, own => own.TakeAllAsync()));
+
+        // The lookup comes last, so that it is as close as possible to the moment of the snapshots.
+        if (earlier.Items is [])
+            return new(samples, new([], earlier.Failure));
+        var lookups = await RetryAsync(
+            settings, () => WithServersAsync(settings, masters, own => own.LookUpAllAsync(earlier.Items)));
+        return new(samples, lookups);
+    }
+
+    private static async Task<Outcome<T>> RetryAsync<T>(BackupSettings settings, Func<Task<List<T>>> step)
+    {
+        var wait = new Wait("the names of keys", settings.Timeout, s_retryInterval, TimeProvider.System);
+        for (var attempt = 1; ; attempt++)
+        {
+            List<T> items = [];
+            if (await RetentionRun.TryAsync(async () => items = await step()) is not { } failure)
+                return new(items);
+            if (attempt == Attempts || !await wait.TryPauseAsync(CancellationToken.None))
+                return new([], Summarize(failure.Diagnostics).TrimEnd('.'));
+        }
+    }
+
+    private static async Task<List<T>> WithServersAsync<T>(
+        BackupSettings settings, IReadOnlyList<ServerReading> masters, Func<KeySampler, Task<List<T>>> step)
+    {
         List<RespConnection> connections = [];
         try
         {
             foreach (var master in masters)
                 connections.Add(await RespConnection.ConnectAsync(BackupConnection.OptionsOf(master.Server, settings)));
-            return await new KeySampler(masters, connections.ConvertAll(KeyServer.From)).RunAsync(earlier);
-        }
-        catch (Exception exception) when (Supervisor.IsExpected(exception) || exception is OperationCanceledException)
-        {
-            JobPod.Log.Write("count", $"only the numbers of keys are compared: {exception.Message}");
-            return new([], []);
+            return await step(new KeySampler(masters, connections.ConvertAll(KeyServer.From)));
         }
         finally
         {
             foreach (var connection in connections)
                 await connection.DisposeAsync();
         }
+    }
+
+    private static void RequireReadableSize(long bytes)
+    {
+        if (bytes > KeySample.MaxFileBytes)
+            throw new IOException($"{KeySample.FileName} is too large");
     }
 
     private static RespCommand Select(int database) => RespCommand.Create("SELECT", $"{database}");
@@ -98,7 +130,7 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
         return new(master.Server.Shard, database, [.. names.Take(KeySample.Size)]);
     }
 
-    private async Task<Result> RunAsync(IReadOnlyList<KeySample> earlier)
+    private async Task<List<KeySample>> TakeAllAsync()
     {
         List<KeySample> samples = [];
         foreach (var (master, server) in masters.Zip(servers))
@@ -107,11 +139,16 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
                 samples.Add(await TakeAsync(master, server, database));
         }
 
-        // The lookup comes last, so that it is as close as possible to the moment of the snapshots.
+        RequireReadableSize(BackupJson.Line(samples).Length);
+        return samples;
+    }
+
+    private async Task<List<SampleLookup>> LookUpAllAsync(IReadOnlyList<KeySample> earlier)
+    {
         List<SampleLookup> lookups = [];
         foreach (var sample in earlier)
             lookups.Add(await LookUpAsync(sample));
-        return new(samples, lookups);
+        return lookups;
     }
 
     /// <summary>Looks for the keys wherever they may have moved, beginning with the shard that had them.</summary>
@@ -131,5 +168,9 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
 
     /// <param name="Samples">The samples of the new backup.</param>
     /// <param name="Lookups">What has become of the samples of its predecessor.</param>
-    internal sealed record Result(IReadOnlyList<KeySample> Samples, IReadOnlyList<SampleLookup> Lookups);
+    internal sealed record Result(Outcome<KeySample> Samples, Outcome<SampleLookup> Lookups);
+
+    /// <param name="Items">What a step has found; empty if it has failed.</param>
+    /// <param name="Failure">Why all its attempts have failed; null if one has succeeded.</param>
+    internal sealed record Outcome<T>(IReadOnlyList<T> Items, string? Failure = null);
 }

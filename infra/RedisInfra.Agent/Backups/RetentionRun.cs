@@ -31,7 +31,8 @@ internal static class RetentionRun
         foreach (var backup in held)
         {
             var hold = backup.Hold ?? new(Sequence: 0, settings.Origin(), "the earlier hold couldn't be read");
-            await store.RecordHoldAsync(backup.Id, hold with { Released = Now });
+            var released = hold with { Released = Now };
+            await WriteWithRoomAsync(settings, store, () => store.RecordHoldAsync(backup.Id, released));
         }
 
         var ids = Amounts.List(held.Select(backup => backup.Id));
@@ -61,15 +62,11 @@ internal static class RetentionRun
     /// <param name="origin">The fingerprint of an earlier key, or the identity of another Kubernetes cluster.</param>
     public static async Task DeleteLeftAsync(BackupSettings settings, BackupStore store, string origin)
     {
-        var (deleted, held) = LeftBackups.ChooseToDelete(await store.ListAsync(), settings, origin);
-        foreach (var id in deleted)
-        {
-            JobPod.Log.Write("delete", $"deleting {id}");
-            await store.DeleteAsync(id);
-        }
-
-        var kept = held is [] ? "" : $"; kept {Amounts.List(held)}, after which keys may have disappeared";
-        JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted.Count, "backup")}{kept}");
+        var ids = LeftBackups.ChooseToDelete(await store.ListAsync(), settings, origin);
+        var (deleted, failure) = await DeleteEachAsync(store, ids, "deleting");
+        if (failure is not null)
+            throw failure;
+        JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted, "backup")}");
     }
 
     /// <summary>Deletes what no rule keeps. A backup that can't be deleted doesn't keep the others.</summary>
@@ -80,31 +77,19 @@ internal static class RetentionRun
     {
         var history = new BackupHistory(settings, stored);
         var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
-        // The evidence for these holds is in backups that may be deleted next.
+        var (deleted, failure) = await DeleteEachAsync(store, expired, "no rule keeps");
+        var undeleted = expired.Count - deleted;
+
+        // These writes may need the room. The backup that proves a hold can't be deleted until the hold is stored.
         foreach (var backup in history.FindLateHolds())
         {
-            if (await TryAsync(() => store.RecordHoldAsync(backup.Id, backup.Hold!)) is { } unrecorded)
-                return (false, RetentionReport.Create(stored, expired.Count, unrecorded.Diagnostics[0].Text));
-        }
-
-        var start = TimeProvider.System.GetTimestamp();
-        var deleted = 0;
-        string? firstFailure = null;
-        foreach (var id in expired)
-        {
-            JobPod.Log.Write("delete", $"no rule keeps {id}");
-            if (await TryAsync(() => store.DeleteAsync(id)) is not { } failure)
-            {
-                deleted++;
+            if (await TryAsync(() => store.RecordHoldAsync(backup.Id, backup.Hold!)) is not { } unrecorded)
                 continue;
-            }
-
-            firstFailure ??= failure.Diagnostics[0].Text;
-            if (TimeProvider.System.GetElapsedTime(start) > s_failureTimeout)
-                break;
+            failure ??= unrecorded;
+            undeleted++;
         }
 
-        return (deleted > 0, RetentionReport.Create(stored, expired.Count - deleted, firstFailure));
+        return (deleted > 0, RetentionReport.Create(stored, undeleted, failure?.Diagnostics[0].Text));
     }
 
     /// <summary>
@@ -139,19 +124,44 @@ internal static class RetentionRun
         throw new UnreachableException([.. failure.Diagnostics, .. cleanupFailure?.Diagnostics ?? []]);
     }
 
-    /// <summary>Runs a step that uses the backup storage.</summary>
+    /// <summary>Runs a step whose failure must not end the Job, whatever the backup storage or a server does.</summary>
     /// <returns>Its failure, which is also logged; null if it has succeeded.</returns>
-    public static async Task<UnreachableException?> TryAsync(Func<Task> step)
+    public static async Task<DiagnosticException?> TryAsync(Func<Task> step)
     {
         try
         {
             await step();
             return null;
         }
-        catch (UnreachableException failure)
+        catch (Exception exception)
+            when (exception is DiagnosticException or OperationCanceledException || Supervisor.IsExpected(exception))
         {
-            JobPod.Log.Write("warn", failure.Message);
-            return failure;
+            JobPod.Log.Write("warn", exception.Message);
+            return exception as DiagnosticException
+                ?? new(BackupErrors.TargetUnusable.At("backup", $"{exception.Message.TrimEnd('.')}."));
         }
+    }
+
+    private static async Task<(int Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
+        BackupStore store, List<string> ids, string logPrefix)
+    {
+        var start = TimeProvider.System.GetTimestamp();
+        var deleted = 0;
+        DiagnosticException? firstFailure = null;
+        foreach (var id in ids)
+        {
+            JobPod.Log.Write("delete", $"{logPrefix} {id}");
+            if (await TryAsync(() => store.DeleteAsync(id)) is not { } failure)
+            {
+                deleted++;
+                continue;
+            }
+
+            firstFailure ??= failure;
+            if (TimeProvider.System.GetElapsedTime(start) > s_failureTimeout)
+                break;
+        }
+
+        return (deleted, firstFailure);
     }
 }

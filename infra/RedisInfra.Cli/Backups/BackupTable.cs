@@ -71,7 +71,7 @@ internal static class BackupTable
             .. Excerpt.Lines(failed.Select(row => $"{row.Id}: {row.Test!.Summary}")),
             .. Excerpt.Lines(newestFirst.Select(ExplainUnreadable).OfType<string>()),
             .. OriginNotes.For(rows),
-            .. held.Select(row => $"{row.Id} is held, because keys have disappeared after it: {row.Held}."),
+            .. held.Select(row => $"{row.Id} is held. {row.Held}"),
         ];
     }
 

@@ -14,15 +14,17 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// <summary>The backup with which a new backup is compared; null if there is none, or no drop is sought.</summary>
     public StoredBackup? Predecessor => SeeksDrops && Own is [var newest, ..] ? newest : null;
 
-    /// <summary>The held backups of this deployment, newest first.</summary>
-    public IReadOnlyList<StoredBackup> Held => Holds.Held.FindAll(
-        backup => settings.IsOwn(backup) || (backup.Manifest is null && Holds.OriginOf(backup) == settings.Origin()));
+    /// <summary>The held backups that this deployment reports, with any key, newest first.</summary>
+    public IReadOnlyList<StoredBackup> Held => Holds.Held.FindAll(backup => backup.IsHeldBySuccessor()
+        ? IsNamesake(backup) && Holds.OriginOf(backup) != settings.Origin()
+        : Holds.OriginOf(backup) == settings.Origin());
+
+    /// <summary>The newest backup of this deployment that has passed a test; null if none has.</summary>
+    public StoredBackup? NewestTested => Own.FirstOrDefault(backup => backup.Test?.HasPassed == true);
 
     private BackupHolds Holds { get; } = new(stored);
 
     private bool SeeksDrops => settings.DropDetection != DropDetection.None;
-
-    private StoredBackup? NewestTested => Own.FirstOrDefault(backup => backup.Test?.HasPassed == true);
 
     /// <summary>The backups of this deployment whose <see cref="LateHolds"/> must be stored.</summary>
     public IEnumerable<StoredBackup> FindLateHolds() => LateHolds.Find(Own);
@@ -30,24 +32,37 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// <summary>Gives a new backup its place in the history, and compares it with its predecessor.</summary>
     /// <param name="taken">The description of the new snapshots.</param>
     /// <param name="lookups">What has become of the samples of the <see cref="Predecessor"/>.</param>
-    public BackupPlan Append(BackupManifest taken, IReadOnlyList<SampleLookup> lookups)
+    /// <param name="lookupFailure">Why that isn't known; null if it is, or if there are no samples.</param>
+    public BackupPlan Append(BackupManifest taken, IReadOnlyList<SampleLookup> lookups, string? lookupFailure = null)
     {
         var manifest = taken with
         {
             Sequence = BackupOrder.NextSequence(stored, taken.Time),
             Unread = SeeksDrops ? LateHolds.FindUnread(stored, Predecessor) : [],
         };
-        StoredBackup? held = null;
-        // A hold that is already there comes from a Job that found the drop, and then failed to store its backup.
-        if (Predecessor is { Hold: null or { Released: not null } } predecessor
-            && KeyDrops.Find(predecessor.Manifest!, manifest, lookups) is { } hold)
+        List<StoredBackup> held = [];
+        if (Predecessor is { } predecessor)
         {
-            held = predecessor with { Hold = hold };
+            var doubt = $"the names of its keys couldn't be looked up: {lookupFailure}";
+            var uncertain = new BackupHold(manifest.Sequence, manifest.Origin(), doubt) { IsUncertain = true };
+            var drop = KeyDrops.Find(predecessor.Manifest!, manifest, lookups);
+            Hold(predecessor, drop ?? (lookupFailure is null ? null : uncertain));
         }
 
-        var next = held is null ? this : new(settings, [held, .. stored.Where(backup => backup.Id != held.Id)]);
+        if (SeeksDrops && FindLeftPredecessor(manifest) is { } left)
+            Hold(left, KeyDrops.Find(left.Manifest!, manifest, []));
+
+        var next = new BackupHistory(settings, [.. held.UnionBy(stored, backup => backup.Id)]);
         var heldIds = next.Held.Select(backup => backup.Id).ToList();
         return new(manifest with { Held = heldIds }, held, next.Report(manifest.Time));
+
+        void Hold(StoredBackup backup, BackupHold? hold)
+        {
+            // Such a hold comes from a Job that found the drop, and then failed to store its backup.
+            var isHeld = backup.Hold is { Released: null } && !backup.IsHeldBySuccessor();
+            if (hold is not null && !isHeld)
+                held.Add(backup with { Hold = hold });
+        }
     }
 
     /// <param name="time">When the folders were listed.</param>
@@ -99,8 +114,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         if (id is null)
             return Held;
 
-        // Without the key, the release wouldn't be signed, and the owner of the backup couldn't read it.
-        var held = Holds.Held.FindAll(backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true);
+        // Without the key, the release wouldn't be signed, and another deployment couldn't read it.
+        var held = Holds.Held.FindAll(
+            backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true || IsNamesake(backup));
         if (held.Find(backup => backup.Id == id) is { } named)
             return [named];
 
@@ -144,4 +160,26 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
 
     private static bool MayBeWritten(StoredBackup backup, DateTimeOffset now) =>
         now - StoredBackup.TimeOf(backup.Id) <= Retention.LongestRun;
+
+    private bool IsNamesake(StoredBackup backup) => backup.Manifest?.Deployment == settings.Deployment;
+
+    /// <summary>
+    /// The last backup before the key or the Kubernetes cluster changed, if the new backup is the first one after that
+    /// change; else null. It never replaces the <see cref="Predecessor"/>, because it may be forged.
+    /// </summary>
+    private StoredBackup? FindLeftPredecessor(BackupManifest next)
+    {
+        var namesakes = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()).Where(IsNamesake));
+        var ofOrigin = namesakes.FindAll(backup => backup.Manifest!.Origin() == next.Origin());
+        if (ofOrigin is [])
+        {
+            // A twin with another key couldn't read the hold, and would report it.
+            var newest = namesakes.FirstOrDefault();
+            var hasSameKey = newest?.Manifest!.KeyFingerprint == settings.KeyFingerprint;
+            return hasSameKey && newest?.MayBeHeld() == false ? newest : null;
+        }
+
+        var previous = Own is [] ? ofOrigin[0] : ofOrigin.Find(backup => backup.Manifest!.Sequence < next.Sequence);
+        return previous is null || settings.IsOwn(previous) ? null : previous;
+    }
 }

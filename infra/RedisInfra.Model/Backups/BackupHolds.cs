@@ -3,7 +3,10 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>What follows from the <see cref="BackupHold"/> files in a folder of backups.</summary>
+/// <summary>
+/// What follows from the <see cref="BackupHold"/> files in a folder of backups. The backups of other keys count as they
+/// are <see cref="StoredBackup.Unverified"/>, so that a rotation of the key doesn't end a hold.
+/// </summary>
 /// <param name="stored">All folders.</param>
 public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
 {
@@ -12,7 +15,8 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
 
     private const int MaxDropLength = 900;
 
-    private readonly List<StoredBackup> _newestFirst = BackupOrder.NewestFirst(LateHolds.Apply(stored));
+    private readonly List<StoredBackup> _newestFirst =
+        SettleTwins(BackupOrder.NewestFirst(LateHolds.Apply([.. stored.Select(backup => backup.AsClaimed())])));
 
     /// <summary>
     /// The held backups, newest first. A hold that can't be read counts, unless nothing says whose backup it is: that
@@ -32,7 +36,8 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
 
     /// <summary>
     /// The ids of the backups that must stay because of a drop. A held backup may be damaged, so the newest backup up
-    /// to it that isn't known to be bad stays, too, and so does the newest one that has passed a test.
+    /// to it that isn't known to be bad stays, too, and so does the newest one that has passed a test. Each key
+    /// has its own, so that a forged manifest can't displace a signed one.
     /// </summary>
     public HashSet<string> FindProtected()
     {
@@ -41,8 +46,9 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
         {
             var earlier = UpTo(held).ToList();
             kept.Add(held);
-            kept.AddRange(earlier.Where(backup => backup.IsTrusted()).Take(1));
-            kept.AddRange(earlier.Where(backup => backup.Test?.HasPassed == true).Take(1));
+            kept.AddRange(earlier.Where(backup => backup.IsTrusted()).DistinctBy(backup => backup.NamedKey));
+            var tested = earlier.Where(backup => backup.Test?.HasPassed == true);
+            kept.AddRange(tested.DistinctBy(backup => backup.NamedKey));
             kept.AddRange(Overlooked(held));
         }
 
@@ -78,7 +84,8 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
             remedy: $"Set the id of a backup. {before}{after}");
     }
 
-    private string Describe(StoredBackup held)
+    /// <summary>The sentences about the drop after one of the <see cref="Held"/> backups.</summary>
+    public string Describe(StoredBackup held)
     {
         if (held.Hold is not { } hold)
             return $"Keys may have disappeared after backup {held.Id}: its {BackupHold.FileName} can't be read.";
@@ -91,8 +98,24 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
             var good when good.Id != held.Id => $" That backup is damaged or unreadable, so {good.Id} is kept, too.",
             _ => "",
         };
-        return $"Keys have disappeared after backup {held.Id}: {drop}.{fallback}";
+        return $"Keys {(hold.IsUncertain ? "may have" : "have")} disappeared after backup {held.Id}: {drop}.{fallback}";
     }
+
+    /// <summary>
+    /// Ends the hold of a supposed successor once the owner has taken another backup: the two are twins, and the owner
+    /// has made its own comparison. If the owner has held the backup too, the twin may have overwritten that hold.
+    /// </summary>
+    private static List<StoredBackup> SettleTwins(List<StoredBackup> newestFirst) => newestFirst.ConvertAll(backup =>
+    {
+        if (!backup.IsHeldBySuccessor())
+            return backup;
+        var owner = backup.Manifest!.Origin();
+        var newest = newestFirst.First(other => other.Manifest?.Origin() == owner);
+        if (newest.Id == backup.Id)
+            return backup;
+        var isHeldByOwner = newest.Manifest!.Held.Contains(backup.Id);
+        return backup with { Hold = isHeldByOwner ? backup.Hold! with { Origin = owner } : null };
+    });
 
     private StoredBackup? LastGoodUpTo(StoredBackup held) => UpTo(held).FirstOrDefault(backup => backup.IsTrusted());
 

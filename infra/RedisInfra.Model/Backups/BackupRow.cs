@@ -35,20 +35,27 @@ public sealed record BackupRow(
     /// <summary>See <see cref="LeftBackups.ReasonFor"/>.</summary>
     public string? LeftBecause { get; init; }
 
-    /// <summary>The drop of keys after which the backup is held; null if there was none, or after a release.</summary>
+    /// <summary>Sentences about the drop of keys after which the backup is held; null if it isn't held.</summary>
     public string? Held { get; init; }
 
-    /// <summary>Null for a folder without a manifest, which is no backup.</summary>
-    public static BackupRow? From(StoredBackup backup, BackupSettings settings)
+    /// <summary>The rows, oldest first. A folder without a manifest is no backup, and only has one if it is held.
+    /// </summary>
+    public static List<BackupRow> From(IReadOnlyList<StoredBackup> stored, BackupSettings settings)
     {
-        if (backup is { Manifest: null, IsUnreadable: false })
-            return null;
+        var holds = new BackupHolds(stored);
+        var drops = holds.Held.ToDictionary(backup => backup.Id, holds.Describe);
+        var shown = BackupOrder.NewestFirst(stored)
+            .Where(backup => backup.Manifest is not null || backup.IsUnreadable || drops.ContainsKey(backup.Id));
+        return [.. shown.Reverse().Select(backup => From(backup, settings, drops.GetValueOrDefault(backup.Id)))];
+    }
 
+    private static BackupRow From(StoredBackup backup, BackupSettings settings, string? drop)
+    {
         var row = backup.Manifest is { } manifest ? Describe(backup, manifest) : Unknown(backup.Id);
         return row with
         {
             SignatureFault = backup.SignatureFault == Backups.SignatureFault.None ? null : backup.SignatureFault,
-            Held = backup.MayBeHeld() ? backup.Hold?.Drop : null,
+            Held = drop,
             Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
             KeyFingerprint = backup.NamedKey == BackupKey.None ? null : backup.NamedKey,
             ClusterIdentity = backup.Manifest?.ClusterIdentity,

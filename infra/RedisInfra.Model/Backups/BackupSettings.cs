@@ -68,6 +68,18 @@ public sealed record BackupSettings(
         && manifest.ClusterIdentity == ClusterIdentity
         && manifest.KeyFingerprint == KeyFingerprint;
 
+    /// <summary>
+    /// Whether the backup may be this deployment's. An unreadable backup counts, so that an older backup isn't silently
+    /// used instead of it, unless it names another deployment, another Kubernetes cluster or another key.
+    /// </summary>
+    public bool MayBeOwn(StoredBackup backup)
+    {
+        var namesOtherDeployment = backup.NamedDeployment is { } named && named != Deployment;
+        var namesOtherCluster = backup.Unverified?.Manifest is { } claim && claim.ClusterIdentity != ClusterIdentity;
+        var isUnknown = backup is { Manifest: null, IsUnreadable: true, NeedsOtherKey: false };
+        return IsOwn(backup) || (isUnknown && !namesOtherDeployment && !namesOtherCluster);
+    }
+
     /// <summary>The <see cref="KeyFingerprint"/>, or <see cref="BackupKey.None"/>.</summary>
     public string FingerprintOrNone() => KeyFingerprint ?? BackupKey.None;
 

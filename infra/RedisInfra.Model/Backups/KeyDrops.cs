@@ -41,7 +41,7 @@ public static class KeyDrops
             }
         }
 
-        return drops is [] ? null : new(after.Sequence, before.Origin(), Amounts.Clauses(drops));
+        return drops is [] ? null : new(after.Sequence, after.Origin(), Amounts.Clauses(drops));
     }
 
     /// <summary>Whether over half of the keys are gone.</summary>

@@ -15,13 +15,18 @@ internal static class LateHolds
         return [.. Unreadable(stored).Where(id => StoredBackup.TimeOf(id) >= since)];
     }
 
-    /// <summary>The ids of the backups that wait for the comparison with an unreadable backup.</summary>
+    /// <summary>The ids of the backups that wait for a comparison, or prove a hold that isn't stored yet.</summary>
     /// <param name="stored">All folders.</param>
     /// <param name="newestFirst">The backups of one deployment.</param>
     public static IEnumerable<string> FindWitnesses(
-        IReadOnlyList<StoredBackup> stored, IReadOnlyList<StoredBackup> newestFirst) => Unreadable(stored)
-        .Select(id => newestFirst.LastOrDefault(backup => backup.Manifest!.Unread.Contains(id))?.Id)
-        .OfType<string>();
+        IReadOnlyList<StoredBackup> stored, IReadOnlyList<StoredBackup> newestFirst)
+    {
+        var waiting = Unreadable(stored)
+            .Select(id => newestFirst.LastOrDefault(backup => backup.Manifest!.Unread.Contains(id)));
+        var proving = Find(newestFirst)
+            .Select(held => newestFirst.TakeWhile(backup => backup.Id != held.Id).Last());
+        return waiting.Concat(proving).OfType<StoredBackup>().Select(backup => backup.Id);
+    }
 
     /// <summary>The backups that turn out to precede a drop, each with a hold that isn't stored yet.</summary>
     /// <param name="newestFirst">The backups of one deployment.</param>
@@ -30,7 +35,7 @@ internal static class LateHolds
         foreach (var (successor, backup) in newestFirst.Zip(newestFirst.Skip(1)))
         {
             var wasSkipped = successor.Manifest!.Unread.Contains(backup.Id);
-            var hasNoHold = backup is { Hold: null, IsHoldUnreadable: false };
+            var hasNoHold = backup is { Hold: null, IsHoldUnreadable: false } || backup.IsHeldBySuccessor();
             if (wasSkipped && hasNoHold && KeyDrops.Find(backup.Manifest!, successor.Manifest!, []) is { } hold)
                 yield return backup with { Hold = hold };
         }
@@ -39,7 +44,7 @@ internal static class LateHolds
     /// <summary>All folders, with the late holds of all deployments.</summary>
     public static IEnumerable<StoredBackup> Apply(IReadOnlyList<StoredBackup> stored) => stored
         .Where(backup => backup.Manifest is not null)
-        .GroupBy(backup => backup.Manifest!.Origin())
+        .GroupBy(backup => (backup.Manifest!.Origin(), backup.NamedKey))
         .SelectMany(ofOrigin => Find(BackupOrder.NewestFirst(ofOrigin)))
         .UnionBy(stored, backup => backup.Id);
 

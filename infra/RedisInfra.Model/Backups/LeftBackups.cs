@@ -34,32 +34,56 @@ public static class LeftBackups
     /// <param name="stored">All folders.</param>
     /// <param name="settings">The deployment.</param>
     /// <param name="origin">A fingerprint, <see cref="BackupKey.None"/>, or the identity of a cluster.</param>
-    /// <returns>The ids to delete, and the ids that stay because keys may have disappeared after them.</returns>
+    /// <returns>The ids to delete.</returns>
     /// <exception cref="DiagnosticException">There are none, or they may be the only usable backups.</exception>
-    public static (List<string> Deleted, List<string> Held) ChooseToDelete(
+    public static List<string> ChooseToDelete(
         IReadOnlyList<StoredBackup> stored, BackupSettings settings, string origin)
     {
-        var ids = stored.Where(backup => ReasonFor(backup, settings) is not null)
+        var chosen = BackupOrder.NewestFirst(stored
+            .Where(backup => ReasonFor(backup, settings) is not null)
             .Where(backup => backup.NamedKey == origin || backup.Manifest?.ClusterIdentity == origin)
-            .Select(backup => backup.Id).ToList();
+            .Select(backup => backup.AsClaimed()));
         var isCurrent = origin == settings.FingerprintOrNone() || origin == settings.ClusterIdentity;
         if (isCurrent)
             throw Refusal("that is this deployment's own key or Kubernetes cluster", "See redisinfra backup list.");
-        if (ids is [])
+        if (chosen is [])
             throw Refusal("no backup is left of that key or Kubernetes cluster", "See redisinfra backup list.");
 
-        var hasTestedBackup = stored.Any(backup => settings.IsOwn(backup) && backup.Test?.HasPassed == true);
-        if (!hasTestedBackup)
-        {
-            throw Refusal(
-                "no backup with this deployment's key and from its Kubernetes cluster has passed a test",
-                "Check that the servers have your data, and run redisinfra backup run and redisinfra backup verify.");
-        }
-
-        var held = new BackupHolds(stored).FindProtected();
-        return (ids.FindAll(id => !held.Contains(id)), ids.FindAll(held.Contains));
+        const string TestFirst =
+            "Check that the servers have your data, and run redisinfra backup run and redisinfra backup verify.";
+        var tested = new BackupHistory(settings, stored).NewestTested ?? throw Refusal(
+            "no backup with this deployment's key and from its Kubernetes cluster has passed a test", TestFirst);
+        var doubt = FindPossibleHold(stored, settings, chosen) ?? FindMissingKeys(chosen, tested);
+        if (doubt is not null)
+            throw Refusal(doubt, $"{TestFirst} See docs/how-to/backups.md#backups-that-are-left.");
+        return chosen.ConvertAll(backup => backup.Id);
 
         DiagnosticException Refusal(string why, string remedy) => new(
             BackupKeyErrors.LeftBackupsNotDeleted.At(settings.Place, $"Nothing was deleted: {why}.", remedy: remedy));
+    }
+
+    /// <summary>Any of the chosen backups may turn out to be the last good one before a drop.</summary>
+    private static string? FindPossibleHold(
+        IReadOnlyList<StoredBackup> stored, BackupSettings settings, List<StoredBackup> chosen)
+    {
+        var holds = new BackupHolds(stored);
+        var origins = chosen.Select(backup => backup.Manifest?.Origin()).ToHashSet();
+        if (holds.Held.Find(backup => origins.Contains(holds.OriginOf(backup))) is { } held)
+            return $"backup {held.Id} is held after a drop of keys, and hasn't been released";
+
+        var kept = holds.FindProtected();
+        var unknown = stored.FirstOrDefault(backup => backup.MayBecomeReadable() && settings.MayBeOwn(backup));
+        var unclear = unknown ?? chosen.Find(backup => backup.Manifest is null || kept.Contains(backup.Id));
+        return unclear is null ? null : $"keys may have disappeared after backup {unclear.Id}, which can't be checked";
+    }
+
+    private static string? FindMissingKeys(List<StoredBackup> chosen, StoredBackup tested)
+    {
+        var newest = chosen.Find(backup => backup.IsTrusted()) ?? chosen[0];
+        if (KeyDrops.Find(newest.Manifest!, tested.Manifest!, []) is { } hold)
+            return $"the tested backup {tested.Id} lacks keys of backup {newest.Id}, in which {hold.Drop}";
+        return !HasKeys(tested) && chosen.Exists(HasKeys) ? $"the tested backup {tested.Id} has no keys" : null;
+
+        static bool HasKeys(StoredBackup backup) => backup.Manifest!.Files.Any(file => file.Keys > 0);
     }
 }

@@ -52,6 +52,12 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>Whether the backup has a file with a hold, or may have one, that can't be read.</summary>
     public bool IsHoldUnreadable { get; init; }
 
+    /// <summary>
+    /// What the files say if they name another key, or none, so that their signatures can't be checked; else null. It
+    /// may be a reason to keep or to report a backup, but never to use one, or to let one expire.
+    /// </summary>
+    public StoredBackup? Unverified { get; init; }
+
     /// <summary>Reads the files of a folder.</summary>
     /// <param name="id">The folder's name.</param>
     /// <param name="files">The folder's files. A file is only left out if it is certain that it doesn't exist.</param>
@@ -78,8 +84,10 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         var hold = ReadTrusted<BackupHold>(BackupHold.FileName);
         var unverified = BackupJson.Read<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
         var namedKey = KeyNamedIn(unverified);
+        var isUnverifiable = signer is not null && namedKey is not null && namedKey != signer.Fingerprint;
         return new(id, manifest, test)
         {
+            Unverified = isUnverifiable ? Parse(id, files, signer: null) : null,
             NamedKey = namedKey,
             NamedDeployment = unverified?.Deployment,
             NeedsOtherKey = namedKey is not (null or BackupKey.None) && namedKey != signer?.Fingerprint,
@@ -121,6 +129,13 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
     /// <summary>Whether the backup is held and hasn't been released, or that can't be ruled out.</summary>
     public bool MayBeHeld() => IsHoldUnreadable || Hold is { Released: null };
+
+    /// <summary>Whether a namesake in another Kubernetes cluster has held the backup, and not its owner.</summary>
+    public bool IsHeldBySuccessor() =>
+        Manifest is not null && Hold is { Released: null } && Hold.Origin != Manifest.Origin();
+
+    /// <summary>The backup as its files describe it, even if they are <see cref="Unverified"/>.</summary>
+    public StoredBackup AsClaimed() => Unverified ?? this;
 
     /// <summary>
     /// The refusal of a backup that needs another key, or that the declared key hasn't signed; null for any other.

@@ -21,7 +21,8 @@ public static class BackupKeyErrors
     public static readonly DiagnosticDescriptor LeftBackupsNotDeleted = new(
         "RI7052",
         Text: "There are no backups of that earlier key or other Kubernetes cluster, or they can't be deleted yet, "
-            + "because no backup of the deployment's own has passed a test.",
+            + "because a backup is held, or because no backup of the deployment's own has their keys and has passed a "
+            + "test.",
         Cause: "",
         Remedy: "See redisinfra backup list, and docs/how-to/backups.md#backups-that-are-left.");
 }

@@ -141,6 +141,58 @@ public sealed class HoldTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Backup_SampleIsDamaged_OrCannotBeLookedUp_GoesOnAndHoldsItsPredecessor(bool isDamaged)
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Encrypt("the key");
+        await servers.SendAsync(0, "SET a 1");
+        var first = await pod.BackUpAsync();
+        var sample = pod.PathOf(first, $"{KeySample.FileName}.bin");
+        var bytes = await File.ReadAllBytesAsync(sample, Token);
+        bytes[^1] ^= 1;
+        if (isDamaged)
+            await File.WriteAllBytesAsync(sample, bytes, Token);
+        else
+            await servers.SendAsync(0, $"ACL SETUSER {User} -pttl");
+
+        var result = await pod.SucceedsAsync(RunCommand);
+
+        Assert.Matches($"RI7040 .*may have disappeared after backup {first}: .*couldn't be looked up", result);
+        Assert.Equal(!isDamaged, result.Contains("no names of keys were sampled", StringComparison.Ordinal));
+        await pod.BackUpAsync();
+        Assert.Equal(1, pod.Report.Held);
+    }
+
+    [MountFact]
+    public async Task Release_TargetIsFull_FirstDeletesWhatNoRuleKeeps()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        Directory.CreateDirectory(pod.Folder);
+        await RunAsync("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", pod.Folder);
+        try
+        {
+            await servers.SendAsync(0, "SET a 1");
+            await pod.BackUpAsync();
+            var held = await pod.BackUpAsync();
+            await servers.SendAsync(0, "FLUSHALL");
+            await pod.BackUpAsync();
+            await using (var other = new FileStream($"{pod.Folder}/other", FileMode.Create, FileAccess.Write))
+                other.Write(new byte[new DriveInfo(pod.Folder).AvailableFreeSpace]);
+            pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+
+            Assert.Equal($"released {held}", await pod.SucceedsAsync(ReleaseCommand));
+        }
+        finally
+        {
+            await RunAsync("umount", "--lazy", pod.Folder);
+        }
+    }
+
     [MountFact]
     public async Task Backup_TargetIsFull_LeavesNoFolder_AndFirstDeletesWhatNoRuleKeeps()
     {

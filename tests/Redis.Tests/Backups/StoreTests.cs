@@ -187,6 +187,8 @@ public sealed class StoreTests : IDisposable
         pod.Encrypt("the key");
         pod.Settings = pod.Settings with { Keep = new(Last: 2), RequiredKey = new BackupSigner("the key").Fingerprint };
         var signed = await pod.BackUpAsync();
+        await pod.FailsAsync(HoldCommand, $"RI7040 .*{plain}");
+        await pod.SucceedsAsync(ReleaseCommand);
         var folder = Directory.CreateDirectory($"{pod.Folder}/{Forged}").FullName;
         var manifest = pod.ManifestOf(plain) with { Time = StoredBackup.TimeOf(Forged)!.Value };
         await File.WriteAllTextAsync($"{folder}/manifest.json", BackupJson.Write(manifest), Token);

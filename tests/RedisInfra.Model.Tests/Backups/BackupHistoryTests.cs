@@ -115,6 +115,90 @@ public sealed class BackupHistoryTests
         Assert.Empty(_target.Read(_settings).ChooseToRelease(held));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Drop_BeforeARotationOfTheKey_IsHeldUntilItIsReleased(bool isFoundWithOldKey)
+    {
+        _settings = _settings with { KeyFingerprint = "old" };
+        var held = BackUp(1000);
+        if (isFoundWithOldKey)
+            BackUp(0);
+        _settings = _settings with { KeyFingerprint = "new" };
+        BackUp(0);
+
+        Assert.Equal(held, _target.Read(_settings).Report(_now).Newest);
+        Assert.Matches($"^RI7042 .* before a drop, use {held}", RefusalOfLatest());
+        _target.Release(_target.Read(_settings).ChooseToRelease(id: null).Single(), "new");
+        BackUp(0);
+        Assert.Empty(_target.Read(_settings).Held);
+    }
+
+    [Theory]
+    [InlineData(1000, 0)]
+    [InlineData(0, 1)]
+    public void Drop_InANewKubernetesCluster_IsHeldUntilTheOwnerTurnsOutToBeAlive(long keysOfOwner, int heldByOwner)
+    {
+        var owner = _settings;
+        var held = BackUp(1000);
+        var successor = _settings = owner with { ClusterIdentity = "new" };
+        BackUp(0);
+        BackUp(0);
+        Assert.Equal(held, _target.Read(successor).Report(_now).Newest);
+        Assert.Empty(_target.Read(owner).Held);
+
+        _settings = owner;
+        BackUp(keysOfOwner);
+
+        Assert.Empty(_target.Read(successor).Held);
+        Assert.Equal((heldByOwner, heldByOwner > 0), (_target.Read(owner).Held.Count, Ids.Contains(held)));
+    }
+
+    [Fact]
+    public void DeleteLeft_HeldBackupHasFailedItsTest_OrTheTestedOneLacksKeys_IsRefused()
+    {
+        _settings = _settings with { KeyFingerprint = "old", Keep = new(Last: 9) };
+        BackUp(1000);
+        var held = BackUp(1000);
+        Test(held, hasPassed: false);
+        _settings = _settings with { KeyFingerprint = "new" };
+        Test(BackUp(1), hasPassed: true);
+
+        Assert.Contains($"{held} is held", Refusal());
+        _target.Release(_target.Find(held).Backup, "new");
+        Assert.Contains("lacks keys", Refusal());
+        Test(BackUp(1000), hasPassed: true);
+        _target.DeleteLeft(_settings, "old");
+        Assert.Equal(2, Ids.Count());
+
+        string Refusal() => Assert.Throws<DiagnosticException>(() => _target.DeleteLeft(_settings, "old")).Message;
+    }
+
+    [Fact]
+    public void LateHold_IsNotStoredYet_KeepsItsWitness_AndIsListed()
+    {
+        var held = BackUp(1000);
+        _target.Find(held).IsManifestUnreadable = true;
+        var witness = BackUp(0);
+        BackUp(0);
+        _target.Find(held).IsManifestUnreadable = false;
+
+        Assert.DoesNotContain(witness, _target.Read(_settings).FindExpired(_now));
+        Assert.Contains("1,000 keys", BackupRow.From(_target.List(key: null), _settings)[0].Held);
+    }
+
+    [Fact]
+    public void List_HoldIsUnreadable_OrHasNoManifest_ShowsIt()
+    {
+        string[] held = [BackUp(1000), BackUp(400)];
+        BackUp(0);
+        _target.Find(held[0]).IsFolderUnreadable = true;
+        var stored = _target.List(key: null);
+        stored[1] = stored[1] with { Manifest = null };
+
+        Assert.Equal(held, BackupRow.From(stored, _settings).Where(row => row.Held is not null).Select(row => row.Id));
+    }
+
     private string BackUp(long keys)
     {
         _now = _now.AddHours(1);
@@ -131,6 +215,7 @@ public sealed class BackupHistoryTests
     private string RefusalOfLatest()
     {
         var planner = new RestorePlanner(_settings with { Restore = new() { Backup = RestoreRequest.Latest } });
-        return Assert.Throws<DiagnosticException>(() => planner.Choose(_target.List(key: null))).Message;
+        var stored = _target.List(_settings.KeyFingerprint);
+        return Assert.Throws<DiagnosticException>(() => planner.Choose(stored)).Message;
     }
 }

@@ -89,24 +89,32 @@ public sealed class BackupKeyTests
         var own = Stored(9, s_new, s_new);
         StoredBackup[] left =
         [
-            Stored(1, s_old, s_new), Stored(2, s_old, s_new) with { IsHoldUnreadable = true },
+            Stored(1, s_old, s_new), Stored(2, s_old, s_new),
             Stored(3, s_old, s_new, deployment: "shop/other"), Stored(4, null, s_new), Stored(5, s_new, s_new, "b"),
         ];
         StoredBackup[] tested = [.. left, own with { Test = new(default, HasPassed: true, "") }];
 
-        Assert.Equal($"{Id(1)}, held {Id(2)}", Choose(tested, s_old.Fingerprint));
-        Assert.Equal($"{Id(4)}, held ", Choose(tested, BackupKey.None));
-        Assert.Equal($"{Id(5)}, held ", Choose(tested, "b"));
+        Assert.Equal($"{Id(2)} {Id(1)}", Choose(tested, s_old.Fingerprint));
+        Assert.Equal(Id(4), Choose(tested, BackupKey.None));
+        Assert.Equal(Id(5), Choose(tested, "b"));
         Assert.Throws<DiagnosticException>(() => Choose(tested, s_new.Fingerprint));
         Assert.Throws<DiagnosticException>(() => Choose(tested, "a"));
         Assert.Throws<DiagnosticException>(() => Choose([.. left, own], s_old.Fingerprint));
         Assert.NotNull(new BackupHistory(settings, tested).FindProtection(left[0], default));
 
-        string Choose(StoredBackup[] stored, string origin)
-        {
-            var (deleted, held) = LeftBackups.ChooseToDelete(stored, settings, origin);
-            return $"{string.Join(' ', deleted)}, held {string.Join(' ', held)}";
-        }
+        string Choose(StoredBackup[] stored, string origin) =>
+            string.Join(' ', LeftBackups.ChooseToDelete(stored, settings, origin));
+    }
+
+    [Theory]
+    [InlineData("a", "shop/orders", true)]
+    [InlineData("b", "shop/orders", false)]
+    [InlineData("a", "shop/other", false)]
+    public void MayBeOwn_UnsignedBackup_OnlyIfItNamesThisDeployment(string cluster, string deployment, bool expected)
+    {
+        var settings = s_settings with { KeyFingerprint = s_new.Fingerprint };
+
+        Assert.Equal(expected, settings.MayBeOwn(Stored(1, writer: null, s_new, cluster, deployment)));
     }
 
     private static string Id(int day) => $"202701{day:00}T120000Z-abcdef";

@@ -52,7 +52,7 @@ public sealed class ManifestRulesTests
 
         Assert.Null(backup.Manifest);
         var settings = new BackupSettings("shop/orders", BackupTopology.Standalone, [], "", "", new(Last: 1));
-        Assert.Contains(reason, BackupRow.From(backup, settings)!.Unreadable);
+        Assert.Contains(reason, BackupRow.From([backup], settings).Single().Unreadable);
     }
 
     [Theory]

@@ -26,6 +26,8 @@ public sealed class RetentionPropertyTests
         TargetFills,
         RulesChange,
         Release,
+        DeletionFails,
+        DeleteLeft,
     }
 
     [Fact]
@@ -46,6 +48,8 @@ public sealed class RetentionPropertyTests
 
     private sealed class World
     {
+        private static readonly string[] s_keys = ["first", "second"];
+
         private readonly SimulatedTarget _target = new();
         private readonly long[] _keys = [1000, 1000, 1000];
 
@@ -95,6 +99,12 @@ public sealed class RetentionPropertyTests
                 case Event.TestPasses or Event.TestFails:
                     picked?.Backup = picked.Backup with { Test = new(_now, kind == Event.TestPasses, "") };
                     break;
+                case Event.DeletionFails:
+                    picked?.IsUndeletable = true;
+                    break;
+                case Event.DeleteLeft:
+                    DeleteLeft(number % 3 == 0 ? "drill" : s_keys.Single(key => key != _settings.KeyFingerprint));
+                    break;
                 case Event.ManifestUnreadable:
                     picked?.IsManifestUnreadable = true;
                     break;
@@ -123,6 +133,8 @@ public sealed class RetentionPropertyTests
         private static bool Lacks(Entry earlier, long[] keys) =>
             earlier.Backup.Manifest!.Files.Zip(keys).Any(pair => pair.Second < pair.First.Keys / 2.0);
 
+        private static bool CanReadHold(Entry entry, string key) => entry.ReadWith(key).Hold is not null;
+
         private void Change(Event kind, int number)
         {
             if (kind == Event.KeyChanges)
@@ -136,9 +148,20 @@ public sealed class RetentionPropertyTests
             if (kind == Event.Release && _target.Read(_settings).Held is [_, ..] held)
             {
                 var released = held[number % held.Count];
-                _target.Release(released);
+                _target.Release(released, _settings.KeyFingerprint);
                 _beforeDrops.Remove(_target.Find(released.Id));
             }
+        }
+
+        private void DeleteLeft(string origin)
+        {
+            var needed = _beforeDrops.SelectMany(Needed).ToList();
+            var refusal = Record.Exception(() => _target.DeleteLeft(_settings, origin));
+
+            Assert.True(refusal is null or DiagnosticException, $"{refusal}");
+            Assert.Empty(needed.Except(_target.Entries));
+            if (refusal is null)
+                Assert.Contains(EntriesOf(_settings), entry => entry.IsGood && entry.Backup.Test is not null);
         }
 
         private List<Entry> EntriesOf(BackupSettings owner) =>
@@ -152,7 +175,8 @@ public sealed class RetentionPropertyTests
             var own = EntriesOf(settings);
             var others = _target.Entries.Except(own).ToList();
             var needed = _beforeDrops.SelectMany(Needed).ToList();
-            _mayBeHeld.UnionWith(own.Where(entry => Lacks(entry, keys)));
+            var namesakes = _target.Entries.Where(entry => entry.Owner.Deployment == settings.Deployment).ToList();
+            _mayBeHeld.UnionWith(namesakes.Where(entry => Lacks(entry, keys)));
 
             _target.BackUp(settings, _now + _clockError, keys, steps);
 
@@ -165,6 +189,12 @@ public sealed class RetentionPropertyTests
                 Assert.NotNull(added);
             if (added is not null && own is [.., var previous] && Lacks(previous, keys))
                 RecordDrop(previous, added, own);
+
+            // Only the clocks order the backups of different keys.
+            var last = namesakes.FindLast(entry => entry.Owner.Origin() == settings.Origin());
+            var hasRotated = last is { IsReadable: true } && !own.Contains(last) && !_hasClockJumped;
+            if (added is not null && hasRotated && Lacks(last!, keys))
+                RecordDrop(last!, added, EntriesOf(last!.Owner));
         }
 
         private void RecordDrop(Entry previous, Entry added, List<Entry> earlier)
@@ -182,7 +212,8 @@ public sealed class RetentionPropertyTests
             }
 
             _witnesses[previous] = added;
-            _beforeDrops.Add(previous);
+            if (!_beforeDrops.Contains(previous))
+                _beforeDrops.Add(previous);
         }
 
         /// <summary>The backups that must stay for a drop.</summary>
@@ -201,10 +232,12 @@ public sealed class RetentionPropertyTests
             {
                 if (LastGoodUpTo(last, entry => entry.IsGood) is { } good)
                     Assert.Equal(good.Backup.Id, Choose(good.Backup.Id, good.Owner));
-                if (!last.IsGood)
-                    continue;
-                Assert.Contains(last.Backup.Id, _target.Read(last.Owner).Held.Select(backup => backup.Id));
-                Assert.Contains(Choose(RestoreRequest.Latest, last.Owner), new[] { null, last.Backup.Id });
+                foreach (var key in s_keys.Where(key => last.IsReadable || CanReadHold(last, key)))
+                {
+                    var reader = last.Owner with { KeyFingerprint = key };
+                    Assert.Contains(last.Backup.Id, _target.Read(reader).Held.Select(backup => backup.Id));
+                    Assert.Contains(Choose(RestoreRequest.Latest, reader), new[] { null, last.Backup.Id });
+                }
             }
 
             // Without a doubt about any backup, latest is the backup that was really taken last.

@@ -11,7 +11,7 @@ internal sealed class SimulatedTarget
     private readonly List<Entry> _entries = [];
     private int _taken;
 
-    /// <summary>How many backups fit.</summary>
+    /// <summary>How many backups fit. In a full folder, no hold can be written either.</summary>
     public int Capacity { get; set; } = int.MaxValue;
 
     /// <summary>The backups that exist, in the order in which they were really taken.</summary>
@@ -48,17 +48,19 @@ internal sealed class SimulatedTarget
 
     public Entry Find(string id) => _entries.Single(entry => entry.Backup.Id == id);
 
-    public void Release(StoredBackup held)
+    public void Release(StoredBackup held, string? key = null)
     {
         var hold = held.Hold ?? new(Sequence: 0, "", "");
-        Record(held with { Hold = hold with { Released = DateTimeOffset.UnixEpoch } });
+        Record(held with { Hold = hold with { Released = DateTimeOffset.UnixEpoch } }, key);
     }
+
+    /// <summary>Deletes the backups of an earlier key or another Kubernetes cluster, unless that is refused.</summary>
+    public void DeleteLeft(BackupSettings settings, string origin) =>
+        LeftBackups.ChooseToDelete(List(settings.KeyFingerprint), settings, origin).ForEach(id => Delete(id));
 
     /// <summary>Does one step for each element, in the order of BackupRun and RetentionRun.</summary>
     private IEnumerable<bool> Steps(BackupSettings settings, BackupPlan plan)
     {
-        if (plan.Held is { } held)
-            yield return Record(held);
         if (_entries.Count >= Capacity)
         {
             foreach (var step in DeleteExpired(settings, plan.Manifest.Time))
@@ -67,8 +69,10 @@ internal sealed class SimulatedTarget
 
         if (_entries.Count >= Capacity)
             yield break;
+        foreach (var held in plan.Held)
+            yield return Record(held, settings.KeyFingerprint);
         var id = StoredBackup.NewId(plan.Manifest.Time, new Guid(++_taken << 8, 0, 0, new byte[8]));
-        _entries.Add(new(settings, new(id, plan.Manifest)));
+        _entries.Add(new(settings, new(id, plan.Manifest) { NamedKey = settings.KeyFingerprint }));
         yield return true;
         foreach (var step in DeleteExpired(settings, plan.Manifest.Time))
             yield return step;
@@ -77,16 +81,18 @@ internal sealed class SimulatedTarget
     private IEnumerable<bool> DeleteExpired(BackupSettings settings, DateTimeOffset now)
     {
         var history = Read(settings);
-        foreach (var late in history.FindLateHolds())
-            yield return Record(late);
         foreach (var id in history.FindExpired(now))
-            yield return _entries.Remove(Find(id));
+            yield return Delete(id);
+        foreach (var late in history.FindLateHolds())
+            yield return _entries.Count < Capacity && Record(late, settings.KeyFingerprint);
     }
 
-    private bool Record(StoredBackup held)
+    private bool Delete(string id) => !Find(id).IsUndeletable && _entries.Remove(Find(id));
+
+    private bool Record(StoredBackup held, string? key)
     {
         var entry = Find(held.Id);
-        entry.Backup = entry.Backup with { Hold = held.Hold };
+        (entry.Backup, entry.HoldKey) = (entry.Backup with { Hold = held.Hold }, key);
         return true;
     }
 
@@ -95,6 +101,11 @@ internal sealed class SimulatedTarget
         public BackupSettings Owner => owner;
 
         public StoredBackup Backup { get; set; } = backup;
+
+        /// <summary>The key that has signed the hold.</summary>
+        public string? HoldKey { get; set; }
+
+        public bool IsUndeletable { get; set; }
 
         public bool IsManifestUnreadable { get; set; }
 
@@ -109,16 +120,21 @@ internal sealed class SimulatedTarget
             var unreadable = new StoredBackup(Backup.Id, Manifest: null) { IsUnreadable = true };
             if (IsFolderUnreadable)
                 return unreadable with { IsHoldUnreadable = true };
-            if (key != owner.KeyFingerprint)
-            {
-                return unreadable with
-                {
-                    SignatureFault = SignatureFault.Wrong,
-                    IsHoldUnreadable = Backup.Hold is not null,
-                };
-            }
 
-            return IsManifestUnreadable ? unreadable with { Hold = Backup.Hold, Test = Backup.Test } : Backup;
+            var verified = Backup.Hold is null || HoldKey == key
+                ? Backup
+                : Backup with { Hold = null, IsHoldUnreadable = true, IsUnreadable = true };
+            unreadable = unreadable with { Hold = verified.Hold, IsHoldUnreadable = verified.IsHoldUnreadable };
+            if (key == owner.KeyFingerprint)
+                return IsManifestUnreadable ? unreadable with { Test = Backup.Test } : verified;
+            return IsManifestUnreadable ? unreadable : unreadable with
+            {
+                SignatureFault = SignatureFault.Wrong,
+                NamedKey = owner.KeyFingerprint,
+                NamedDeployment = owner.Deployment,
+                NeedsOtherKey = true,
+                Unverified = Backup,
+            };
         }
     }
 }
