@@ -22,9 +22,6 @@ internal sealed class RestoreJournal
     /// <summary>The indexes of the files whose keys some master may lack.</summary>
     public IReadOnlyList<int> FilesLeft => [.. _files.Except(_records[0].Files.Keys)];
 
-    /// <summary>The counts of each finished file at each master.</summary>
-    public IReadOnlyList<KeyCounts> Counts => [.. _records.SelectMany(record => record.Files.Values)];
-
     private bool HasFinishedFiles => _records[0].Files.Count > 0;
 
     /// <summary>Finds out which files are finished. It writes nothing.</summary>
@@ -45,6 +42,9 @@ internal sealed class RestoreJournal
         var agreed = RestoreProgress.Agree(restore, found);
         return new(target, files, [.. agreed.Select((record, i) => record.For(target.Masters[i].Reading.Info))]);
     }
+
+    /// <summary>A master's counts for each finished file.</summary>
+    public IReadOnlyList<KeyCounts> CountsOf(int master) => [.. _records[master].Files.Values];
 
     /// <summary>Deletes the records that aren't trusted. A new marker would make them look valid.</summary>
     /// <param name="databases">The databases that get keys from the files that are left.</param>
@@ -77,13 +77,13 @@ internal sealed class RestoreJournal
         return WriteAsync(onlyIfPresent: true);
     }
 
-    /// <returns>Whether all records still existed, which means that no database was emptied.</returns>
-    public async Task<bool> DeleteAsync()
+    /// <returns>For each master, whether a copy of its record had disappeared.</returns>
+    public async Task<bool[]> DeleteAsync()
     {
         var replies = await SendToAllAsync((_, key) => Create("UNLINK", key));
-        if (replies.Find(reply => reply.IsError) is { IsError: true } error)
+        if (replies.SelectMany(ofMaster => ofMaster).FirstOrDefault(reply => reply.IsError) is { IsError: true } error)
             throw new RedisErrorException("UNLINK of the restore's progress", error.Text);
-        return replies.TrueForAll(reply => reply.Integer == 1);
+        return [.. replies.Select(ofMaster => ofMaster.Exists(reply => reply.Integer != 1))];
     }
 
     /// <summary>Sends a command about the record's key to each of these databases of a master.</summary>
@@ -101,17 +101,15 @@ internal sealed class RestoreJournal
         return replies;
     }
 
-    private Task<List<RespValue>> WriteAsync(bool onlyIfPresent)
+    private async Task<List<RespValue>> WriteAsync(bool onlyIfPresent)
     {
         var seconds = $"{(long)RestoreProgress.Lifetime.TotalSeconds}";
         string[] options = onlyIfPresent ? ["EX", seconds, "XX"] : ["EX", seconds];
-        return SendToAllAsync((record, key) => Create(["SET", key, BackupJson.Line(record), .. options]));
-    }
-
-    private async Task<List<RespValue>> SendToAllAsync(Func<RestoreProgress, string, RespCommand> command)
-    {
-        var replies = await Task.WhenAll(_records.Select(
-            (record, master) => SendAsync(_target, master, record.Databases, key => command(record, key))));
+        var replies = await SendToAllAsync((record, key) => Create(["SET", key, BackupJson.Line(record), .. options]));
         return [.. replies.SelectMany(ofMaster => ofMaster)];
     }
+
+    private Task<List<RespValue>[]> SendToAllAsync(Func<RestoreProgress, string, RespCommand> command) =>
+        Task.WhenAll(_records.Select(
+            (record, master) => SendAsync(_target, master, record.Databases, key => command(record, key))));
 }

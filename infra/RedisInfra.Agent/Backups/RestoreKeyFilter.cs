@@ -1,4 +1,6 @@
+using System.Text;
 using RedisInfra.Model.Backups;
+using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Slots;
 
@@ -7,6 +9,9 @@ namespace RedisInfra.Agent;
 /// <summary>Says which master gets a key of one file, and counts the keys in the scope that no master gets.</summary>
 internal sealed class RestoreKeyFilter(RestoreScope scope, RestoreFiles files, int index, RestoreTarget target)
 {
+    private static readonly byte[] s_unfinished = Encoding.ASCII.GetBytes(KeyRebuilder.Unfinished);
+    private static readonly byte[] s_progress = Encoding.ASCII.GetBytes(RestoreProgress.KeyPrefix);
+
     private readonly KeyRouter _routeInBackup = KeyRouters.Create(files.All[index], files.Backup?.Manifest!.Ring);
     private readonly long _now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -16,6 +21,10 @@ internal sealed class RestoreKeyFilter(RestoreScope scope, RestoreFiles files, i
     /// <returns>The index of the master; null if the key is left out.</returns>
     public int? MasterOf(SnapshotKey key)
     {
+        // A backup may have the keys that an abandoned restore has left behind.
+        if (key.Name.Span.StartsWith(s_unfinished) || key.Name.Span.StartsWith(s_progress))
+            return null;
+
         var master = target.Route(key.Name.Span);
         if (master == Counts.Count || !scope.HasDatabase(key.Database))
             return null;

@@ -1,7 +1,6 @@
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -14,7 +13,8 @@ namespace RedisInfra.Agent;
 /// masters says that this restore has begun there, so that it may continue beside keys.
 /// See docs/adr/0029-restores.md.
 /// </summary>
-internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
+/// <param name="getHeadroom">Runs between the marker and the first key, to let the masters raise maxmemory.</param>
+internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, Func<RestoreTarget, Task> getHeadroom)
 {
     private const int MaxAttempts = 5;
 
@@ -76,7 +76,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             var files = await RestoreFiles.FindAsync(settings, store);
             await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
             using var source = new RestoreSource(files, server, store);
-            run = new RestoreRun(settings, source);
+            run = new RestoreRun(settings, source, target => target.UntilHeadroomAsync());
             JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
         }
         catch (DiagnosticException failure) when (run is not { _hasWritten: true })
@@ -86,18 +86,9 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
         }
     }
 
-    /// <summary>
-    /// Restores downloaded files into the servers of the settings. A test restore calls this for one file after
-    /// another, each time with the same temporary server and an emptied test server as the only master.
-    /// </summary>
+    /// <summary>Restores the files, in several attempts if necessary.</summary>
     /// <returns>A summary.</returns>
-    public static async Task<string> RestoreAsync(BackupSettings settings, RestoreFiles files, TemporaryServer server)
-    {
-        using var source = new RestoreSource(files, server, store: null);
-        return await new RestoreRun(settings, source).RepeatAsync();
-    }
-
-    private async Task<string> RepeatAsync()
+    public async Task<string> RepeatAsync()
     {
         var reportedReason = "";
         while (true)
@@ -118,7 +109,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
 
                 var isFinal = exception is RedisErrorException { Code: "OOM" } || _attempts >= MaxAttempts;
                 if (isFinal || !await _nextAttempt.TryPauseAsync(CancellationToken.None))
-                    throw Unfinished(exception.Message, "Check the servers and their memory with status");
+                {
+                    throw new DiagnosticException(RestoreVerdict.Stopped(
+                        settings.Deployment, exception.Message, "Check the servers and their memory with status",
+                        _hasWritten));
+                }
             }
         }
     }
@@ -127,18 +122,17 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     {
         try
         {
+            var flushes = await target.CountFlushesAsync();
             var journal = await ReadJournalAsync(target);
             var survey = await BeginAsync(target, journal);
-            await target.UntilHeadroomAsync();
+            await getHeadroom(target);
             await new RestoreCopy(Scope, source, target, survey, journal).RunAsync();
             JobPod.Log.Write("keep", "waiting for disks and replicas");
-            var masters = await target.SettleAsync();
-            // If keys are missing, the next run must copy all files.
-            var wasEmptied = !await journal.DeleteAsync();
-            var summary = Verify(target, journal.Counts, masters, wasEmptied);
-            // An application may have deleted the marker.
-            await target.SendAsync(ServerMarker.Restore.Delete);
-            return summary;
+            var verdict = new RestoreVerdict(settings, survey.Room, await ObserveAsync(target, journal, flushes));
+            if (verdict.Failure() is { } failure)
+                throw new DiagnosticException(failure);
+            await target.DeleteMarkerAsync();
+            return string.Join("; ", verdict.Summarize(_origin).Concat(_libraries.Summarize()));
         }
         finally
         {
@@ -164,8 +158,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
     /// <summary>Runs all checks, and only then writes the libraries of functions and the marker.</summary>
     private async Task<RestoreSurvey> BeginAsync(RestoreTarget target, RestoreJournal journal)
     {
-        if (_survey is null)
-            RefuseKeysOfOthers([.. target.Masters.Select(master => master.Reading)]);
+        var masters = target.Masters.ConvertAll(master => master.Reading);
+        if (_survey is null && OccupiedServers.Check(settings, masters, Marker, source.Files.All) is [_, ..] refusal)
+            throw new DiagnosticException(refusal);
+
+        // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.
+        await target.DeleteUnfinishedAsync();
 
         // A file that seemed finished is left again if a master has lost its keys.
         if (_survey is null || !journal.FilesLeft.All(_survey.Files.ContainsKey))
@@ -175,80 +173,32 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source)
             _survey = survey;
         }
 
-        // Partly rebuilt keys of an earlier attempt are deleted first, because they may fill the memory.
-        await target.DeleteUnfinishedAsync();
+        _hasWritten = true;
         await _libraries.LoadAsync(target.Masters.Select(master => master.Server), _survey.Libraries);
         await journal.PrepareAsync([.. _survey.Files.Values.SelectMany(file => file.Databases).Distinct()]);
         // The marker only lets a later Job continue, so it may fail if an application has a function with its name.
         await target.SendAsync(ServerMarker.Restore.Write(Marker));
-        _hasWritten = true;
         await journal.BeginAsync();
         return _survey;
     }
 
-    /// <summary>Refuses masters with keys, unless the restore is partial, or has found them empty before.</summary>
-    private void RefuseKeysOfOthers(List<ServerReading> masters)
+    /// <summary>Waits for disks and replicas, deletes the records, and says what has become of each master.</summary>
+    /// <param name="flushesBefore">The result of <see cref="RestoreTarget.CountFlushesAsync"/> at the start.</param>
+    private async Task<List<FilledMaster>> ObserveAsync(
+        RestoreTarget target, RestoreJournal journal, long[] flushesBefore)
     {
-        var keys = masters.Sum(master => master.Info.KeyCount);
-        if (keys == 0 || Scope.IsPartial() || masters.Any(master => master.Restore == Marker))
-            return;
-
-        var found = masters.ConvertAll(master => ShardKeys.From(master.Server.Shard, master.Info));
-        throw new DiagnosticException(
+        var masters = await target.SettleAsync();
+        // If keys are missing, the next run must copy all files.
+        var lostRecords = await journal.DeleteAsync();
+        var flushes = await target.CountFlushesAsync();
+        return
         [
-            OccupiedServers.Refusal(settings.Deployment, $"they have {Amounts.Count(keys, "key")}"),
-            .. OccupiedServers.Compare(settings, found, source.Files.All),
-        ]);
-    }
-
-    /// <summary>
-    /// Checks that no key is missing, and returns a summary. Keys that expire can't be counted, and neither can hashes
-    /// with fields that expire.
-    /// </summary>
-    private string Verify(
-        RestoreTarget target, IReadOnlyList<KeyCounts> counts, List<ServerReading> masters, bool wasEmptied)
-    {
-        var evicted = masters.Sum(Evicted) - target.Masters.Sum(master => Evicted(master.Reading));
-        if (_survey!.Room.CheckResult(masters, evicted) is { } eviction)
-            throw new DiagnosticException(eviction);
-        // A server may also have evicted the record of the progress.
-        if (wasEmptied && evicted == 0)
-            throw Unfinished("a database was emptied meanwhile", "Stop clients that delete keys");
-        var expectedKeys = counts.Sum(count => count.Persistent);
-        var persistentKeys = masters.Sum(master => master.Info.PersistentKeyCount);
-        var missing = expectedKeys - persistentKeys - evicted;
-        // Clients keep working during a partial restore, and a key that they delete must not come back once more.
-        if (missing > 0 && !Scope.IsPartial())
-        {
-            throw Unfinished(
-                $"the servers lack {Amounts.Count(missing, "key")}",
-                "Stop clients that delete keys, and check that no two files have the same key");
-        }
-
-        var added = counts.Sum(count => count.Added);
-        var existing = counts.Sum(count => count.Existing);
-        var expired = counts.Sum(count => count.Expired);
-        var misplaced = counts.Sum(count => count.Misplaced);
-        List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {_origin}"];
-        if (existing > 0)
-            summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
-        if (missing > 0)
-            summary.Add($"clients have deleted at least {Amounts.Count(missing)} of them since, or have set a TTL");
-        if (expired > 0)
-            summary.Add($"{Amounts.Count(expired)} more had expired");
-        if (misplaced > 0)
-            summary.Add($"{Amounts.Count(misplaced)} more were left out: their shard didn't serve them");
-        summary.AddRange(_survey.Room.Summarize(masters, evicted));
-        return string.Join("; ", summary.Concat(_libraries.Summary));
-
-        static long Evicted(ServerReading master) => master.Info.Number("evicted_keys");
-    }
-
-    private DiagnosticException Unfinished(string why, string remedy)
-    {
-        var state = _hasWritten ? " The keys that were written so far stay." : "";
-        return new(BackupErrors.RestoreStopped.At(
-            settings.Deployment, $"The restore has stopped: {why.TrimEnd('.')}.{state}",
-            remedy: $"{remedy}. Running up again continues."));
+            .. masters.Select((after, i) => new FilledMaster(target.Masters[i].Reading, after, journal.CountsOf(i))
+            {
+                IsRefill = _survey!.Refills.ElementAtOrDefault(i),
+                HasLostRecord = lostRecords[i],
+                HasFlushed = flushes[i] != flushesBefore[i],
+            }),
+        ];
     }
 }

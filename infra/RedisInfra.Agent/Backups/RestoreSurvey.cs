@@ -1,5 +1,4 @@
 using RedisInfra.Model.Backups;
-using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
@@ -23,10 +22,12 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     private readonly List<RestoreTrials> _trials =
         [.. target.Masters.Select((_, i) => new RestoreTrials(settings, target, i))];
     private readonly Dictionary<(int File, long Offset), SnapshotKey> _largeKeys = [];
-    private readonly List<Diagnostic> _faults = [];
 
-    /// <summary>The code of each library of functions, by its name.</summary>
-    public Dictionary<string, RespValue> Libraries { get; } = [];
+    /// <summary>The libraries of functions of all files.</summary>
+    public List<FunctionLibrary> Libraries { get; } = [];
+
+    /// <summary>For each master, <see cref="RestoreRoom.IsRefill"/>.</summary>
+    public List<bool> Refills { get; } = [];
 
     /// <summary>The files by their index, as the temporary server has found them.</summary>
     public Dictionary<int, BackupFile> Files { get; } = [];
@@ -37,8 +38,6 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>The keys that are <see cref="KeyTransfer.Large"/>, with the largest first.</summary>
     public IEnumerable<(int File, SnapshotKey Key)> LargeKeys => _largeKeys
         .OrderByDescending(entry => entry.Value.Value.Bytes).Select(entry => (entry.Key.File, entry.Value));
-
-    private bool IsPartial => settings.Restore!.Scope.IsPartial();
 
     public bool IsAmongLargeKeys(int file, SnapshotKey key) => _largeKeys.ContainsKey((file, key.Value.Offset));
 
@@ -64,14 +63,22 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         }
 
         var supportsFieldExpiry = await RestoreTarget.SupportsFieldExpiryAsync(target.Masters[0].Server);
-        var lacksOfRoom = target.Masters
-            .Select((master, i) => Room.Check(master.Reading, (long)_memory[i], _keys[i])).ToList();
-        foreach (var (trials, lackOfRoom) in _trials.Zip(lacksOfRoom))
-            _faults.AddRange(await trials.RunAsync(hasRoom: lackOfRoom is null));
-        _faults.AddRange(new RestorePlanner(settings).Check([.. Files.Values], supportsFieldExpiry));
-        _faults.AddRange(lacksOfRoom.OfType<Diagnostic>());
-        if (_faults is not [])
-            throw new DiagnosticException([.. _faults.Distinct()]);
+        var faults = await CompareLibrariesAsync();
+        List<Diagnostic?> lacksOfRoom = [];
+        var room = Room;
+        // Clients may have written a lot while the files were read.
+        foreach (var (i, master) in (await target.RereadAsync()).Index())
+        {
+            var bytes = (long)_memory[i];
+            Refills.Add(room.IsRefill(master, bytes));
+            lacksOfRoom.Add(room.Check(master, bytes, _keys[i]) ?? _trials[i].CheckSurge(room, master, bytes));
+            faults.AddRange(await _trials[i].RunAsync(room, master, hasRoom: lacksOfRoom[i] is null));
+        }
+
+        faults.AddRange(new RestorePlanner(settings).Check([.. Files.Values], supportsFieldExpiry));
+        faults.AddRange(lacksOfRoom.OfType<Diagnostic>());
+        if (faults is not [])
+            throw new DiagnosticException([.. faults.Distinct()]);
     }
 
     /// <summary>Divides the file's memory among the masters, in proportion to the sizes of their keys.</summary>
@@ -81,7 +88,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         var bytes = new long[_memory.Length + 1];
         var filter = new RestoreKeyFilter(settings.Restore!.Scope, source.Files, index, target);
         var existing = target.Masters.ConvertAll(master => new ExistingKeyMeter(
-            master.Server, master.Writer, IsPartial ? [.. master.Reading.Info.Databases] : []));
+            master.Server, master.Reading.Info.Number("maxmemory") > 0 ? [.. master.Reading.Info.Databases] : []));
         await source.EachKeyAsync(index, async key =>
         {
             if (key.Value.Memory > MeasuredBytes)
@@ -97,8 +104,9 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
 
         for (var i = 0; i < _memory.Length; i++)
         {
-            var lacking = bytes[i] - await existing[i].SumAsync();
-            _memory[i] += (double)info.DataMemory * lacking / Math.Max(1, bytes.Sum());
+            var present = await existing[i].SumAsync();
+            _memory[i] += (double)info.DataMemory * (bytes[i] - present.Bytes) / Math.Max(1, bytes.Sum());
+            _keys[i] -= present.Keys;
         }
     }
 
@@ -128,24 +136,15 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     private async Task ReadLibrariesAsync()
     {
         var reply = await source.Server.ExecuteAsync(FunctionLibrary.ListCommand, default);
-        foreach (var library in FunctionLibrary.Read(reply))
-        {
-            var name = library.Name.Text;
-            var code = library.Code;
-            if (ServerMarker.IsMarker(name))
-                continue;
-            Libraries.TryAdd(name, code);
-            if (Libraries[name].Text == code.Text)
-                continue;
+        Libraries.AddRange(FunctionLibrary.Read(reply).Where(library => !ServerMarker.IsMarker(library.Name.Text)));
+    }
 
-            // Different versions in the files don't matter if every master has the library, because the restore keeps
-            // it.
-            var loaded = await target.ExecuteAsync(new ServerMarker(name).Read);
-            if (loaded.Any(libraries => libraries.Items is []))
-            {
-                _faults.Add(BackupErrors.LibraryConflict.At(
-                    settings.Place, $"The files have different versions of the library {name}."));
-            }
-        }
+    private async Task<List<Diagnostic>> CompareLibrariesAsync()
+    {
+        var loaded = await target.ExecuteAsync(FunctionLibrary.ListCommand);
+        var kept = loaded.SelectMany(FunctionLibrary.Read).CountBy(library => library.Name.Text)
+            .Where(masters => masters.Value == loaded.Length).Select(masters => masters.Key);
+        var versions = Libraries.Select(library => (library.Name.Text, library.Code.Text));
+        return [.. LibraryVersions.Check(settings.Place, versions, kept)];
     }
 }

@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;
+using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
@@ -19,6 +20,8 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     private static readonly TimeSpan s_headroomTimeout = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
+
+    private static readonly string[] s_flushCommands = ["flushall", "flushdb", "swapdb"];
 
     private readonly List<RespConnection> _connections = [];
     private List<ServerReading> _allMasters = [];
@@ -54,7 +57,8 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
             // A large key may exceed maxmemory-clients. This exemption ends with the connection.
             await server.SendAsync([RespCommand.Create("CLIENT", "NO-EVICT", "ON")], default);
             var functions = await server.ExecuteAsync(RespCommand.Create("FUNCTION", "DUMP"), default);
-            Masters.Add((master, server, new(server, DumpFormat.Parse(functions.Bytes.Span), MaxKeyBytes)));
+            var writer = new KeyWriter(server, DumpFormat.Parse(functions.Bytes.Span), MaxKeyBytes);
+            Masters.Add((master, writer.Shared, writer));
         }
     }
 
@@ -75,15 +79,39 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
     public Task<RespValue[]> ExecuteAsync(RespCommand command) =>
         Task.WhenAll(Masters.Select(master => master.Server.ExecuteAsync(command, default)));
 
-    /// <summary>Deletes the keys that an earlier attempt has left unfinished.</summary>
+    /// <summary>How often each master has emptied a database since its start.</summary>
+    public async Task<long[]> CountFlushesAsync()
+    {
+        var statistics = await Task.WhenAll(Masters.Select(master => master.Server.InfoAsync("commandstats", default)));
+        return [.. statistics.Select(info => s_flushCommands.Sum(info.SuccessfulCalls))];
+    }
+
+    /// <summary>The readings of the masters with a new INFO.</summary>
+    public async Task<List<ServerReading>> RereadAsync() =>
+    [
+        .. Masters.Zip(
+            await ExecuteAsync(RespCommand.Create("INFO")),
+            (master, info) => new ServerReading(master.Reading.Server, info.Text)
+            {
+                Node = master.Reading.Node,
+                Restore = master.Reading.Restore,
+            }),
+    ];
+
+    /// <summary>Deletes the keys in the scope that an earlier attempt has left unfinished.</summary>
     public async Task DeleteUnfinishedAsync()
     {
         foreach (var (reading, server, _) in Masters)
         {
-            foreach (var database in reading.Info.Databases)
+            foreach (var database in reading.Info.Databases.Where(settings.Restore!.Scope.HasDatabase))
             {
-                List<RespCommand> unlinks = [];
                 await server.ExecuteAsync(RespCommand.FromWords("SELECT", database), default);
+                // An attempt writes the marker and its record before any key. Without both, a scan would find nothing.
+                var hasRecord = RespCommand.Create("EXISTS", RestoreProgress.KeyOf(reading, database));
+                if (reading.Restore == "" && (await server.ExecuteAsync(hasRecord, default)).Integer == 0)
+                    continue;
+
+                List<RespCommand> unlinks = [];
                 await new KeyScan(server, $"{KeyRebuilder.Unfinished}*").EachAsync(
                     keys => unlinks.AddRange(keys.Select(key => RespCommand.FromWords("UNLINK", key))), default);
                 await server.ExecuteAsync(unlinks, default);
@@ -123,6 +151,19 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         static object Identity(ServerReading master) =>
             (master.Info.Text("run_id"), master.Node?.Slots, master.Fence?.Generation);
     }
+
+    /// <summary>
+    /// Deletes the marker, and waits for disks and replicas once more. A marker that came back after a crash would let
+    /// the agent raise maxmemory again.
+    /// </summary>
+    public Task DeleteMarkerAsync() => Task.WhenAll(Masters.Select(async master =>
+    {
+        var reply = (await master.Server.SendAsync([ServerMarker.Restore.Delete], default))[0];
+        // An application may have deleted the marker.
+        if (reply.IsError && reply.Text != "ERR Library not found")
+            throw new RedisErrorException($"FUNCTION DELETE at {master.Server.Name}", reply.Text);
+        await UntilDurableAsync(master.Server, master.Reading.Server.Shard);
+    }));
 
     public async ValueTask DisposeAsync()
     {

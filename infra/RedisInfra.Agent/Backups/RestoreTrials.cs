@@ -18,10 +18,9 @@ internal sealed class RestoreTrials(BackupSettings settings, RestoreTarget targe
     private readonly List<LargeKey> _large = [];
     private (SnapshotKey? Key, long Bytes) _longestString = (null, LargeKeyRules.LowestLimit);
     private (SnapshotKey? Key, long Bytes) _longestPayload = (null, LargeKeyRules.LowestLimit);
+    private (SnapshotKey? Key, long Bytes) _largestSurge;
 
     private KeyWriter Writer => target.Masters[master].Writer;
-
-    private ServerReading Reading => target.Masters[master].Reading;
 
     /// <summary>Notes a key that the master will get.</summary>
     public void Add(SnapshotKey key)
@@ -39,6 +38,8 @@ internal sealed class RestoreTrials(BackupSettings settings, RestoreTarget targe
             _longestString = (key, bytes);
         if (transfer != KeyTransfer.Rebuilt && bytes > _longestPayload.Bytes)
             _longestPayload = (key, bytes);
+        if (transfer != KeyTransfer.Rebuilt && RestoreRoom.SurgeOf(bytes, value.Memory) > _largestSurge.Bytes)
+            _largestSurge = (key, RestoreRoom.SurgeOf(bytes, value.Memory));
         if (transfer == KeyTransfer.Large)
             _large.Add(Describe(key, bytes));
 
@@ -48,23 +49,28 @@ internal sealed class RestoreTrials(BackupSettings settings, RestoreTarget targe
             _smallestByType[value.Type] = key;
     }
 
+    /// <summary>Why the master could evict its keys while it gets a payload; null if it couldn't.</summary>
+    /// <param name="bytes">The memory of all keys that the master lacks.</param>
+    public Diagnostic? CheckSurge(RestoreRoom room, ServerReading reading, long bytes) =>
+        _largestSurge.Key is { } key ? room.CheckSurge(reading, bytes, Describe(key, key.Value.PayloadBytes)) : null;
+
     /// <param name="hasRoom">Whether maxmemory has room for the keys. If not, a large key could evict others.</param>
     /// <returns>Why the master can't get its keys.</returns>
-    public async Task<List<Diagnostic>> RunAsync(bool hasRoom)
+    public async Task<List<Diagnostic>> RunAsync(RestoreRoom room, ServerReading reading, bool hasRoom)
     {
         List<Diagnostic> faults = [.. _impossibleTypes.Select(Unreadable)];
         var largestFirst = _large.OrderByDescending(key => key.Bytes);
-        if (LargeKeyRules.CheckPeak(Reading, settings.Restore!, largestFirst) is { } peak)
+        if (LargeKeyRules.CheckPeak(reading, settings.Restore!, largestFirst) is { } peak)
             faults.Add(peak);
         if (_longestString is ({ } longest, var bytes) && !await Writer.AllowsStringAsync(longest, bytes, default))
-            faults.Add(LargeKeyRules.Exceeds(Reading, Describe(longest, bytes), LargeKeyRules.StringLimit));
+            faults.Add(LargeKeyRules.Exceeds(reading, Describe(longest, bytes), LargeKeyRules.StringLimit));
 
         var maySendLargeKeys = hasRoom && faults is [];
         var keys = _smallestByType.Values.Append(_longestPayload.Key).OfType<SnapshotKey>().Distinct();
         foreach (var key in keys.OrderBy(key => key.Value.Bytes))
         {
             var isLarge = Math.Max(key.Value.PayloadBytes, key.Value.Memory) > LargeKeyRules.LowestLimit;
-            if (isLarge && !maySendLargeKeys)
+            if ((isLarge && !maySendLargeKeys) || !room.MayTry(reading, key.Value.PayloadBytes))
                 continue;
             try
             {
@@ -72,13 +78,13 @@ internal sealed class RestoreTrials(BackupSettings settings, RestoreTarget targe
                 if (reply.ErrorCode == "ERR")
                     faults.Add(Unreadable(key.Value.Type));
                 else if (reply.ErrorCode == "OOM" && isLarge)
-                    faults.Add(LargeKeyRules.ExceedsMaxMemory(Reading, Describe(key, key.Value.PayloadBytes)));
+                    faults.Add(LargeKeyRules.ExceedsMaxMemory(reading, Describe(key, key.Value.PayloadBytes)));
             }
             catch (RedisConnectionException closed)
                 when (closed.Failure == ConnectionFailure.Closed && key.Value.PayloadBytes > LargeKeyRules.LowestLimit)
             {
                 var large = Describe(_longestPayload.Key!, _longestPayload.Bytes);
-                return [.. faults, LargeKeyRules.Exceeds(Reading, large, LargeKeyRules.CommandLimit)];
+                return [.. faults, LargeKeyRules.Exceeds(reading, large, LargeKeyRules.CommandLimit)];
             }
         }
 

@@ -50,7 +50,9 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
             _findings.AddRange(await RestoreRun.CheckAsync(deployment, new(backup, [backup], Files), server));
             foreach (var file in Files)
                 await TestAsync(file, server);
-            CompareLibraries();
+            // The test server only gets the functions of one file at a time.
+            var versions = _libraries.Select(library => (library.Name.Text, library.Code.Text));
+            _findings.AddRange(LibraryVersions.Check(settings.Place, versions, kept: []));
         }
         catch (DiagnosticException failure)
         {
@@ -75,12 +77,12 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
             Timeout = s_reconnectTimeout,
             Restore = Request with { Ring = null },
         };
-        var files = new RestoreFiles(backup, [backup], [file]);
-        await files.DownloadAsync(store, index: 0);
         await TestServer.ResetAsync(restore);
         try
         {
-            JobPod.Log.Write("test", await RestoreRun.RestoreAsync(restore, files, server));
+            using var source = new RestoreSource(new(backup, [backup], [file]), server, store);
+            var run = new RestoreRun(restore, source, _ => TestServer.RaiseMaxMemoryAsync(Request));
+            JobPod.Log.Write("test", await run.RepeatAsync());
             _libraries.AddRange(await TestServer.ReadLibrariesAsync());
         }
         catch (DiagnosticException failure) when (failure.Diagnostics.All(TestFailure.IsMisfit))
@@ -90,15 +92,5 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
         }
 
         File.Delete(RestoreFiles.PathOf(0));
-    }
-
-    /// <summary>A restore gives all masters the same functions, but the test server only gets those of one file.
-    /// </summary>
-    private void CompareLibraries()
-    {
-        var conflicts = _libraries.GroupBy(library => library.Name.Text)
-            .Where(versions => versions.DistinctBy(library => library.Code.Text).Count() > 1);
-        _findings.AddRange(conflicts.Select(versions => BackupErrors.LibraryConflict.At(
-            settings.Place, $"The files have different versions of the library {versions.Key}.")));
     }
 }

@@ -51,6 +51,14 @@ internal static class TestServer
             await TakeAllSlotsAsync(server);
     }
 
+    /// <summary>Does what a master's agent does after the checks of a restore, when it sees the marker.</summary>
+    public static async Task RaiseMaxMemoryAsync(RestoreRequest request)
+    {
+        await using var connection = await ConnectAsync();
+        var raise = RespCommand.Create("CONFIG", "SET", "maxmemory", $"{RestoreHeadroom.Raise(request.MaxMemory)}");
+        await KeyServer.From(connection).ExecuteAsync(raise, default);
+    }
+
     /// <summary>The libraries of functions that a restore has loaded.</summary>
     public static async Task<List<FunctionLibrary>> ReadLibrariesAsync()
     {
@@ -66,11 +74,9 @@ internal static class TestServer
     {
         // The server refuses the directives that only apply at its start. Those that matter are among its arguments.
         await Sidecar.TrySetAsync(server, ConfigText.Settings(request.Config));
-        // This server has no agent that would raise its maxmemory when the restore begins.
-        var maxMemory = RestoreHeadroom.Raise(request.MaxMemory);
         await server.ExecuteAsync(
             RespCommand.Create(
-                "CONFIG", "SET", "maxmemory", $"{maxMemory}", "maxmemory-policy", request.Policy,
+                "CONFIG", "SET", "maxmemory", $"{request.MaxMemory}", "maxmemory-policy", request.Policy,
                 "repl-backlog-ttl", "0", "repl-diskless-sync", "yes", "repl-diskless-sync-delay", "0"),
             default);
     }

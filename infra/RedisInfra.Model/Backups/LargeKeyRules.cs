@@ -63,6 +63,6 @@ public static class LargeKeyRules
             remedy: $"Set resources.memory to at least {(worst.Peak >> 20) + 8}Mi until the restore has finished.");
     }
 
-    private static string Describe(LargeKey key) =>
+    internal static string Describe(LargeKey key) =>
         $"The key {key.Name} of type {key.Type} needs {Amounts.Bytes(key.Bytes)} in one piece.";
 }

@@ -15,6 +15,23 @@ public static class OccupiedServers
     public static Diagnostic Refusal(string where, string keys) =>
         BackupErrors.ServersHaveKeys.At(where, $"The servers aren't empty: {keys}.");
 
+    /// <summary>Refuses masters with keys, unless the restore is partial, or has found them empty before.</summary>
+    /// <param name="settings">The deployment and its request.</param>
+    /// <param name="masters">The masters to fill.</param>
+    /// <param name="marker">The text of this restore's marker.</param>
+    /// <param name="files">The files of the restore.</param>
+    public static IReadOnlyList<Diagnostic> Check(
+        BackupSettings settings, IReadOnlyList<ServerReading> masters, string marker, IReadOnlyList<BackupFile> files)
+    {
+        var keys = masters.Sum(master => master.Info.KeyCount);
+        if (keys == 0 || settings.Restore!.Scope.IsPartial() || masters.Any(master => master.Restore == marker))
+            return [];
+
+        var found = masters.Select(master => ShardKeys.From(master.Server.Shard, master.Info)).ToList();
+        var refusal = Refusal(settings.Deployment, $"they have {Amounts.Count(keys, "key")}");
+        return [refusal, .. Compare(settings, found, files)];
+    }
+
     /// <summary>Names the shards and databases that look emptied, and the lines that fill them.</summary>
     /// <param name="settings">The deployment.</param>
     /// <param name="found">The shards whose masters have answered.</param>

@@ -30,6 +30,9 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
     /// <summary>A test has no arguments of a restore, and up doesn't continue it.</summary>
     private static Diagnostic WithoutAdviceForRestores(Diagnostic finding)
     {
+        if (finding.Is(BackupErrors.LibraryConflict))
+            return finding with { Remedy = "Load the same version on all masters, and take a new backup." };
+
         var advisesRestore = IsDamage(finding) || IsMisfit(finding) || finding.Is(BackupErrors.RestoreStopped)
             || finding.Is(BackupErrors.FileDoesNotLoad);
         return advisesRestore ? finding with { Remedy = "" } : finding;

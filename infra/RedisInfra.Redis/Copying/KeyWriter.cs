@@ -29,6 +29,20 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
     private Task _sending = Task.CompletedTask;
     private int _database = UnknownDatabase;
 
+    /// <summary>
+    /// The server for all other users of the connection. Their commands wait for the keys so far, and may select any
+    /// database, because the writer selects its own database again afterwards.
+    /// </summary>
+    public KeyServer Shared => target with
+    {
+        SendAsync = async (commands, cancellationToken) =>
+        {
+            await FlushAsync(cancellationToken);
+            _database = UnknownDatabase;
+            return await target.SendAsync(commands, cancellationToken);
+        },
+    };
+
     public KeyTransfer TransferOf(SnapshotValue value)
     {
         var isReadable = format.VersionFor(value.Version, value.Encoding) is not null;
@@ -76,12 +90,11 @@ internal sealed class KeyWriter(KeyServer target, DumpFormat format, long maxKey
             counts.Expired++;
     }
 
-    /// <summary>Waits until the server has all keys. Afterwards, others may use the connection.</summary>
+    /// <summary>Waits until the server has all keys.</summary>
     public async Task FlushAsync(CancellationToken cancellationToken)
     {
         await StartBatchAsync(cancellationToken);
         await _sending;
-        _database = UnknownDatabase;
     }
 
     /// <summary>Whether the server has a key of this name.</summary>

@@ -89,6 +89,60 @@ public sealed class LargeKeyRestoreTests : IDisposable
     }
 
     [Fact]
+    public async Task PayloadThatWouldEvictLiveKeys_IsNotEvenTried()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(13 * Mebibyte)));
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL SYNC");
+        await servers.SendAsync(0, "DEBUG POPULATE 2000 live 10000");
+        await servers.UntilAsync(0, info => info.Number("used_memory") < 25 * Mebibyte);
+        await servers.SendAsync(0, "CONFIG SET maxmemory 40mb maxmemory-policy allkeys-lru");
+        var scope = new RestoreScope { Shards = [0] };
+        pod.RestoreInto(servers, s_request with { MaxMemory = 40 * Mebibyte, Policy = "allkeys-lru", Scope = scope });
+
+        await pod.FailsAsync(RestoreCommand, "RI7018 .* key album .* would evict .*allowDataLoss.*RI7061");
+
+        Assert.Equal(2000, (await servers.InfoAsync(0)).KeyCount);
+    }
+
+    [Fact]
+    public async Task KeyThatOnlyFitsIntoTheHeadroom_FailsTheTestLikeTheRestore()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], Random(8 * Mebibyte)));
+        // The allocator rounds the value up to 10 MiB, so this server is full, and the keys may use the headroom.
+        await servers.SendAsync(0, "CONFIG SET maxmemory 10mb");
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL SYNC");
+        pod.Declared = new() { Backup = RestoreRequest.Latest, MaxMemory = 10 * Mebibyte };
+
+        await pod.FailsAsync(TestCommand, "RI7070 .* album .*maxmemory has no room");
+        pod.RestoreInto(servers, pod.Declared);
+        await pod.FailsAsync(RestoreCommand, "RI7070 .* album .*maxmemory has no room");
+    }
+
+    [Fact]
+    public async Task CompressibleKey_GoesIntoItsOwnDatabase()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, RespCommand.OfBinary(["HSET", "album", "photo"], new byte[3 * Mebibyte]));
+        foreach (var line in new[] { "SET stays 1", "SET other 1", "MOVE other 3" })
+            await servers.SendAsync(0, line);
+        var digest = (await servers.SendAsync(0, "DEBUG DIGEST")).Text;
+        await pod.BackUpAsync();
+        await servers.SendAsync(0, "DEL album");
+        pod.RestoreInto(servers, s_request with { Scope = new() { Shards = [0] } });
+
+        await pod.SucceedsAsync(RestoreCommand);
+
+        Assert.Equal(digest, (await servers.SendAsync(0, "DEBUG DIGEST")).Text);
+    }
+
+    [Fact]
     public async Task ValueLargerThanTheAgentsHeap_IsRestored()
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);

@@ -110,6 +110,7 @@ public sealed class PartialRestoreTests : IDisposable
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(
             0, [Library("same", "one"), Library("renamed", "two"), Library("lost", "three"), MarkerOf("forged")]);
+        await servers.SendAsync(0, Library("changed", "four"));
         await servers.SendAsync(0, "SET key old");
         var id = await pod.BackUpAsync();
         await servers.SendAsync(0, MarkerOf($"{pod.Folder}: {id}"));
@@ -118,9 +119,11 @@ public sealed class PartialRestoreTests : IDisposable
         await SendAsync(servers, "FLUSHALL", "FUNCTION FLUSH");
         await servers.SendAsync(
             0, [Library("same", "one"), Library("newer", "two"), Library("squatter", ServerMarker.Restore.Library)]);
+        await servers.SendAsync(0, Library("changed", "five"));
 
         var summary = await pod.SucceedsAsync(RestoreCommand);
 
+        Assert.Contains("differ from the backup, and were kept: changed;", summary);
         Assert.EndsWith("because other libraries have their functions: renamed", summary);
         Assert.Equal("newer", (await servers.SendAsync(0, "FCALL two 0")).Text);
         Assert.Equal("lost", (await servers.SendAsync(0, "FCALL three 0")).Text);
@@ -136,6 +139,7 @@ public sealed class PartialRestoreTests : IDisposable
         await servers.SendAsync(0, "DEBUG POPULATE 100");
         await pod.BackUpAsync();
         await SendAsync(servers, "FLUSHALL", "DEBUG POPULATE 70", $"SET {KeyRebuilder.Unfinished}1 half");
+        await servers.SendAsync(0, $"SET {RestoreProgress.KeyPrefix}0:0 record");
 
         pod.RecordUnfinishedRestore("backup one");
         await pod.FailsAsync(RunCommand, "RI7033 .* backup one hasn");
@@ -166,6 +170,42 @@ public sealed class PartialRestoreTests : IDisposable
         await SendAsync(servers, "FLUSHALL", "DEBUG POPULATE 5900 old 1000");
         await pod.SucceedsAsync(RestoreCommand);
         Assert.Equal(6000, (await servers.InfoAsync(0)).KeyCount);
+    }
+
+    [Fact]
+    public async Task OtherDatabaseHasGrown_SinceTheBackupOfAFullServer_NothingIsEvicted()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await SendAsync(
+            servers, "CONFIG SET maxmemory 20mb maxmemory-policy allkeys-lru", "DEBUG POPULATE 9000 old 1000",
+            "SELECT 1", "DEBUG POPULATE 6000 old 1000");
+        await pod.BackUpAsync();
+        await SendAsync(servers, "FLUSHDB", "SELECT 0", "DEBUG POPULATE 4000 new 1000");
+        pod.RestoreInto(
+            servers, Filling(new() { Databases = [1] }) with { MaxMemory = 20 << 20, Policy = "allkeys-lru" });
+
+        await pod.FailsAsync(RestoreCommand, "RI7018 .*allowDataLoss.*RI7061");
+
+        Assert.Equal(13000, (await servers.InfoAsync(0)).KeyCount);
+    }
+
+    [Fact]
+    public async Task FirstRun_ScansNothing_SkipsLeftoversInTheBackup_AndSavesTheEndOfTheMarker()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await SendAsync(
+            servers, "SET old 1", $"SET {KeyRebuilder.Unfinished}1 half", $"SET {RestoreProgress.KeyPrefix}0:7 record");
+        await pod.BackUpAsync();
+        await SendAsync(servers, "FLUSHALL", "SET new 1", "CONFIG RESETSTAT");
+        pod.RestoreInto(servers, Filling(new() { Shards = [0] }) with { HasSaveRules = true });
+
+        Assert.StartsWith("restored 1 key ", await pod.SucceedsAsync(RestoreCommand));
+
+        Assert.Equal(["new", "old"], await KeysAsync(servers, 0));
+        Assert.DoesNotContain("cmdstat_scan", (await servers.SendAsync(0, "INFO commandstats")).Text);
+        Assert.Equal(0, (await ChangesAsync(servers, 0))[0]);
     }
 
     [Theory]

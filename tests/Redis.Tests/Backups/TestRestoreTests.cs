@@ -89,7 +89,7 @@ public sealed class TestRestoreTests : IDisposable
 
         await pod.BackUpAsync();
 
-        await pod.FailsAsync(TestCommand, "RI7022 .* library mine.*RI7076 ");
+        await pod.FailsAsync(TestCommand, "RI7022 .* library mine.* into new servers.* on all masters.*RI7076 ");
     }
 
     [Fact]

@@ -65,15 +65,56 @@ public sealed class RestoreRoomTests
     [InlineData(60, "", "", true)]
     [InlineData(61, "", "", false)]
     [InlineData(61, "db0:keys=1", "", false)]
-    [InlineData(99, "db0:keys=1", "a marker", true)]
-    [InlineData(100, "db0:keys=1", "a marker", false)]
-    public void Check_CountsWhatAServerHolds_UnlessTheRestoreHasWrittenIt(int size, string keys, string mark, bool fits)
+    [InlineData(60, "db0:keys=1", "a marker", true)]
+    [InlineData(61, "db0:keys=1", "a marker", false)]
+    public void Check_CountsWhatAServerHolds(int size, string keys, string mark, bool fits)
     {
         var master = Master(RestoreHeadroom.Raise(100 * MiB), "noeviction", 40, keys) with { Restore = mark };
 
         var room = Room(new() { MaxMemory = 100 * MiB }, s_full with { MaxMemory = 0 });
 
         Assert.Equal(fits, room.Check(master, size * MiB, 1000) is null);
+    }
+
+    [Theory]
+    [InlineData(51, "", "allkeys-lru", "fits")]
+    [InlineData(73, "", "allkeys-lru", "fits")]
+    [InlineData(75, "a marker", "noeviction", "fits")]
+    [InlineData(75, "", "allkeys-lru", "needs consent")]
+    [InlineData(81, "a marker", "allkeys-lru", "needs consent")]
+    [InlineData(81, "", "noeviction", "refused")]
+    public void MasterWithKeys_MayOnlyBecomeAsFullAsTheOldOne(int used, string mark, string policy, string outcome)
+    {
+        var room = Room(new() { MaxMemory = 100 * MiB, Policy = policy, Scope = new() { Databases = [1] } });
+        var master = Master(100 * MiB, policy, used, "db0:keys=1") with { Restore = mark };
+
+        var refusal = room.Check(master, 30 * MiB, 300);
+
+        Assert.Equal(outcome == "fits", refusal is null);
+        Assert.Equal(outcome == "fits", room.IsRefill(master, 30 * MiB));
+        Assert.Equal(outcome == "needs consent", $"{refusal}".Contains("change-"));
+    }
+
+    [Theory]
+    [InlineData("allkeys-lru", "db0:keys=9,expires=0", 14, true)]
+    [InlineData("volatile-lru", "db0:keys=9,expires=1", 14, true)]
+    [InlineData("allkeys-lru", "db0:keys=9,expires=0", 7, false)]
+    [InlineData("volatile-lru", "db0:keys=9,expires=0", 14, false)]
+    [InlineData("noeviction", "db0:keys=9,expires=0", 14, false)]
+    [InlineData("allkeys-lru", "", 14, false)]
+    public void Payload_ThatCouldEvictKeys_NeedsConsent(string policy, string keys, int size, bool isRefused)
+    {
+        var request = new RestoreRequest { MaxMemory = 40 * MiB, Policy = policy };
+        var master = Master(40 * MiB, policy, 21, keys);
+        var key = new LargeKey("album", "hash", size * MiB, size * MiB);
+
+        var refusal = Room(request).CheckSurge(master, key.Memory, key);
+
+        Assert.Equal(isRefused, refusal is not null);
+        Assert.Equal(!isRefused, Room(request).MayTry(master, key.Bytes));
+        var allowed = Room(request with { AllowDataLoss = Regex.Match($"{refusal}", @"change-\w+").Value });
+        Assert.Null(allowed.CheckSurge(master, key.Memory, key));
+        Assert.True(allowed.MayTry(master, key.Bytes));
     }
 
     [Theory]
@@ -90,7 +131,6 @@ public sealed class RestoreRoomTests
     }
 
     [Theory]
-    [InlineData(100, "allkeys-lru", 101, 5, false)]
     [InlineData(200, "allkeys-lru", 199, 0, false)]
     [InlineData(200, "allkeys-lru", 199, 5, true)]
     [InlineData(200, "allkeys-lru", 201, 0, true)]
