@@ -9,6 +9,7 @@ public sealed class RestoreRunbookTests : BackupLab
     private const string Page = "docs/how-to/restore.md";
     private const string Sized = $"storage: {{ claims: {{ size: 100Mi }} }}, {Small}";
     private const string Key = "encryptionSecret: backup-key";
+    private const string Clients = "clients: [ { cidr: 10.250.0.0/24 } ]";
     private const int Keys = 60;
     private const int PoolPort = 22121;
 
@@ -138,7 +139,7 @@ public sealed class RestoreRunbookTests : BackupLab
             _ => $"replicasPerShard: 1, proxy: {{ resources: {{ cpu: 20m, memory: 64Mi }} }}, {servers}",
         };
         Project.WriteDeployments(
-            $"orders: {{ topology: {_topology}, {shape}, backups: {{ to: {Bucket}, {Key}, {Never} }} }}");
+            $"orders: {{ topology: {_topology}, {shape}, {Clients}, backups: {{ to: {Bucket}, {Key}, {Never} }} }}");
     }
 
     private async Task WriteAsync(string prefix, int count, string value)
