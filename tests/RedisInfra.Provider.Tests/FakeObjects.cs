@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
@@ -149,14 +150,18 @@ internal sealed class FakeObjects : IKubernetesObjects
     /// <summary>How every Job fails; null when they succeed.</summary>
     public DiagnosticException? JobFailure { get; set; }
 
-    /// <summary>The last words of every Job that succeeds.</summary>
+    /// <summary>The result of every Job that succeeds.</summary>
     public string JobResult { get; set; } = "done";
 
-    public Task<string> RunAsync(
+    /// <summary>The warnings of every Job that succeeds.</summary>
+    public IReadOnlyList<Diagnostic> JobWarnings { get; set; } = [];
+
+    public Task<LogLine> RunAsync(
         BackupJob job, string command, Action<string> report, CancellationToken cancellationToken)
     {
         Jobs.Add((job, command));
-        return JobFailure is null ? Task.FromResult(JobResult) : throw JobFailure;
+        var lastLine = new LogLine(LogLine.Done, JobResult) { Diagnostics = JobWarnings };
+        return JobFailure is null ? Task.FromResult(lastLine) : throw JobFailure;
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;

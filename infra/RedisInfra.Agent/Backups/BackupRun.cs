@@ -57,8 +57,9 @@ internal static class BackupRun
             ? $"; no names of keys were sampled, so the next backup only compares the numbers of keys: {why}"
             : "";
         Diagnostic?[] findings = [report.Retention?.ToDiagnostic(settings.Place), report.ToDiagnostic(settings.Place)];
-        var notes = string.Concat(findings.OfType<Diagnostic>().Select(finding => $"\n{finding}"));
-        JobPod.Log.Write(LogLine.Done, $"backup {id} has {manifest.Contents()}{unsampled}{left}{notes}");
+        JobPod.Log.Write(
+            LogLine.Done, $"backup {id} has {manifest.Contents()}{unsampled}{left}",
+            [.. findings.OfType<Diagnostic>()]);
     }
 
     private static async Task<(BackupManifest Manifest, string Folder, KeySampler.Result Sampled)> TakeSnapshotsAsync(

@@ -14,7 +14,8 @@ internal static class BackupStorageCheck
             throw new DiagnosticException(refusal);
         await RetentionRun.WriteWithRoomAsync(settings, store, store.TryWritingAsync);
         var left = LeftBackups.Note(stored, settings);
-        var earlier = new BackupHistory(settings, stored).DescribeEarlierBackups() is { } found ? $"\n{found}" : "";
-        JobPod.Log.Write(LogLine.Done, $"backups can be stored in {settings.Place}{left}{earlier}");
+        var earlier = new BackupHistory(settings, stored).DescribeEarlierBackups();
+        JobPod.Log.Write(
+            LogLine.Done, $"backups can be stored in {settings.Place}{left}", earlier is null ? null : [earlier]);
     }
 }

@@ -49,8 +49,8 @@ internal sealed class BackupCommands(IAnsiConsole console)
         Command download = new("download", "Copy a backup to this machine, as RDB files.") { _name, _backup, _to };
         list.SetAction(async (parsed, cancellationToken) =>
         {
-            var json = await RunAsync(parsed, [BackupLayout.ListCommand], cancellationToken);
-            var rows = BackupJson.Read<List<BackupRow>>(json)!;
+            var result = await RunAsync(parsed, [BackupLayout.ListCommand], cancellationToken);
+            var rows = BackupJson.Read<List<BackupRow>>(result.Reason)!;
             return await WriteAsync(parsed, new { Backups = rows }, () => BackupTable.Show(console, rows));
         });
         run.SetAction((parsed, cancellationToken) => ReportAsync(parsed, [BackupLayout.RunCommand], cancellationToken));
@@ -80,10 +80,10 @@ internal sealed class BackupCommands(IAnsiConsole console)
     }
 
     /// <summary>Whether a command may have changed which backups are held.</summary>
-    private static bool AffectsHolds(string[] command, string result) => command switch
+    private static bool AffectsHolds(string[] command, LogLine result) => command switch
     {
         [BackupLayout.ReleaseCommand, ..] or [BackupLayout.DeleteCommand, _, BackupLayout.Force] => true,
-        [BackupLayout.RunCommand] => result.Contains(HoldErrors.KeysDropped.Code, StringComparison.Ordinal),
+        [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(HoldErrors.KeysDropped)),
         _ => false,
     };
 
@@ -176,17 +176,19 @@ internal sealed class BackupCommands(IAnsiConsole console)
         var result = await RunAsync(
             parsed, [BackupLayout.SendCommand, download.Digest, .. IdOf(parsed)], cancellationToken, download);
         return await WriteAsync(
-            parsed, new { Result = result, download.Folder },
-            () => console.WriteLine($"{result}, and is in {download.Folder}"));
+            parsed, new { Result = result.Reason, Findings = result.Diagnostics, download.Folder },
+            () => Show($"{result.Reason}, and is in {download.Folder}", result.Diagnostics));
     }
 
     private async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken cancellationToken)
     {
         var result = await RunAsync(parsed, command, cancellationToken);
-        return await WriteAsync(parsed, new { Result = result }, () => console.WriteLine(result));
+        return await WriteAsync(
+            parsed, new { Result = result.Reason, Findings = result.Diagnostics },
+            () => Show(result.Reason, result.Diagnostics));
     }
 
-    private async Task<string> RunAsync(
+    private async Task<LogLine> RunAsync(
         ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
     {
         var records = await StateReader.ReadAsync(
@@ -200,10 +202,12 @@ internal sealed class BackupCommands(IAnsiConsole console)
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
         var result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
-        return AffectsHolds(command, result) ? await record.CheckHoldsAsync(client, result, cancellationToken) : result;
+        if (!AffectsHolds(command, result))
+            return result;
+        return result with { Reason = await record.CheckHoldsAsync(client, result.Reason, cancellationToken) };
     }
 
-    private async Task<string> RunWithProgressAsync(
+    private async Task<LogLine> RunWithProgressAsync(
         ParseResult parsed, KubeClient client, BackupJob job, string[] command, BackupDownload? download,
         CancellationToken cancellationToken)
     {
@@ -218,6 +222,13 @@ internal sealed class BackupCommands(IAnsiConsole console)
                 return job.RunAsync(
                     client, command, text => bar.Description(Markup.Escape(text)), cancellationToken);
             });
+    }
+
+    private void Show(string result, IReadOnlyList<Diagnostic> findings)
+    {
+        console.WriteLine(result);
+        foreach (var finding in findings)
+            console.WriteLine($"{finding}");
     }
 
     private async Task<int> WriteAsync(ParseResult parsed, object document, Action show)

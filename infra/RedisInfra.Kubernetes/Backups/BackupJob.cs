@@ -110,10 +110,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <summary>Runs a command of the agent, and waits for its end.</summary>
     /// <param name="report">Gets what the pod waits for, and then what the agent does.</param>
     /// <param name="cancellationToken">Ends the Job, unless it is kept.</param>
-    /// <returns>The agent's last message.</returns>
+    /// <returns>The agent's last line, with its result and its warnings.</returns>
     /// <exception cref="DiagnosticException">The agent has refused, or its command has failed.</exception>
     /// <exception cref="UnreachableException">The Job couldn't run, or couldn't use the storage.</exception>
-    public async Task<string> RunAsync(
+    public async Task<LogLine> RunAsync(
         KubeClient client, IReadOnlyList<string> command, Action<string> report,
         CancellationToken cancellationToken)
     {
@@ -147,9 +147,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
 
             await waiting;
             if (lastLine is { IsLast: true } && tunnelFailure is null)
-                return lastLine.Reason;
+                return lastLine;
             if (IsKept)
-                return $"Job {Name} has succeeded, but its log is gone";
+                return new(LogLine.Done, $"Job {Name} has succeeded, but its log is gone");
             throw Failure(job, [tunnelFailure ?? "its log can't be read"], lastLine);
         }
         catch (ReadinessException exception)

@@ -17,7 +17,10 @@ public sealed record LogLine(string Decision, string Reason)
     /// <summary>The decision of a Job that waits for a tunnel: see <see cref="BackupTransfer"/>.</summary>
     public const string Listen = "listen";
 
-    /// <summary>The findings with which the agent has failed. <see cref="Reason"/> has them as text.</summary>
+    /// <summary>
+    /// The findings with which the agent has failed; <see cref="Reason"/> then has them as text. After a success, they
+    /// are warnings beside the result.
+    /// </summary>
     public IReadOnlyList<Diagnostic> Diagnostics { get; init; } = [];
 
     /// <summary>In a termination message, the held backups; null if the Job hasn't looked for them.</summary>

@@ -124,7 +124,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         // The IdentityGuard sets the identity afterwards.
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
 
-        async Task<string> RunAsync(BackupJob job, string command, string remedy)
+        async Task<LogLine> RunAsync(BackupJob job, string command, string remedy)
         {
             try
             {
@@ -137,13 +137,11 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         }
     }
 
-    /// <summary>The lines after the first line of a result are findings.</summary>
-    private async Task ReportAsync(Urn urn, string result, bool withFindings)
+    private async Task ReportAsync(Urn urn, LogLine result, bool withFindings)
     {
-        var lines = result.Split('\n');
-        await log.InfoAsync(urn, lines[0]);
-        foreach (var finding in withFindings ? lines[1..] : [])
-            await log.WarnAsync(urn, finding);
+        await log.InfoAsync(urn, result.Reason);
+        foreach (var finding in withFindings ? result.Diagnostics : [])
+            await log.WarnAsync(urn, finding.ToString());
     }
 
     private async Task DeleteStuckJobsAsync(

@@ -144,7 +144,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         try
         {
             Action<string> report = text => log.Progress(change.Urn, text);
-            var output = await objects.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken);
+            var output = (await objects.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken)).Reason;
             return BackupJson.Read<RestorePlan>(output) ?? throw new IOException($"its Job printed no plan: {output}");
         }
         catch (DiagnosticException failure)

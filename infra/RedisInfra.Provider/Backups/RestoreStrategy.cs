@@ -51,9 +51,10 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         var job = inputs.RestoreJobFor(record.Plan);
         try
         {
-            return await objects.RunAsync(
+            var result = await objects.RunAsync(
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
                 text => log.Progress(change.Urn, text), cancellationToken);
+            return result.Reason;
         }
         catch (DiagnosticException failure)
         {

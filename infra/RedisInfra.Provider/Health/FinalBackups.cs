@@ -105,7 +105,9 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
 
         var result = await objects.RunAsync(
             job, BackupLayout.RunCommand, text => log.Progress(urn, text), cancellationToken);
-        return $"{backup.Name} was backed up to {settings.Place} before its deletion: {result}";
+        foreach (var finding in result.Diagnostics)
+            await log.WarnAsync(urn, $"{finding}");
+        return $"{backup.Name} was backed up to {settings.Place} before its deletion: {result.Reason}";
     }
 
     /// <summary>A server that doesn't answer may have data.</summary>

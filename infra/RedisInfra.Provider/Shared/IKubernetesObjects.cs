@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -38,7 +39,7 @@ internal interface IKubernetesObjects : IAsyncDisposable
         JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken);
 
     /// <inheritdoc cref="BackupJob.RunAsync"/>
-    Task<string> RunAsync(
+    Task<LogLine> RunAsync(
         BackupJob job, string command, Action<string> report, CancellationToken cancellationToken);
 
     /// <inheritdoc cref="RedisInfra.Kubernetes.KubeClient.TryEvictAsync"/>

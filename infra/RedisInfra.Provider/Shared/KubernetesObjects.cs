@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -55,7 +56,7 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken) =>
         new ReadinessWaiter(_client, options).WaitAsync(value, report, cancellationToken);
 
-    public Task<string> RunAsync(
+    public Task<LogLine> RunAsync(
         BackupJob job, string command, Action<string> report, CancellationToken cancellationToken) =>
         job.RunAsync(_client, [command], report, cancellationToken);
 

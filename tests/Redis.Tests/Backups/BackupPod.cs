@@ -118,11 +118,13 @@ internal sealed class BackupPod : IAsyncDisposable
         };
     }
 
-    /// <returns>The last words of a Job that must succeed.</returns>
+    /// <returns>The result of a Job that must succeed, and a line for each of its warnings.</returns>
     public async Task<string> SucceedsAsync(string command)
     {
         Assert.True(await RunAsync(command) == 0, Log);
-        return Log.Split('\n').Select(BackupJson.Read<LogLine>).Last(line => line is not null)!.Reason;
+        var lastLine = Log.Split('\n').Select(BackupJson.Read<LogLine>).Last(line => line is not null)!;
+        Assert.DoesNotContain("\nRI", lastLine.Reason);
+        return lastLine.Reason + string.Concat(lastLine.Diagnostics.Select(finding => $"\n{finding}"));
     }
 
     /// <returns>The id of the new backup.</returns>

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Backups;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Provider.Shared;
 
@@ -122,7 +123,7 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
         JsonObject value, ReadinessOptions options, Action<string> report, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
-    public Task<string> RunAsync(
+    public Task<LogLine> RunAsync(
         BackupJob job, string command, Action<string> report, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 

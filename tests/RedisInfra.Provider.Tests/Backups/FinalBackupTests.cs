@@ -51,6 +51,17 @@ public sealed class FinalBackupTests
         Assert.Equal("cache/alpha was backed up to target:b before its deletion: backup one has 3 keys", Output);
     }
 
+    [Fact]
+    public async Task Delete_TheBackupFindsADrop_WarnsOfIt()
+    {
+        var drop = HoldErrors.KeysDropped.At("target:b");
+        _cluster.JobWarnings = [drop];
+
+        await DeleteAsync(s_alpha);
+
+        Assert.Contains($"{drop}", _engine.Lines.Select(line => line.Message));
+    }
+
     [Theory]
     [InlineData("Job", "see RI7002")]
     [InlineData("CronJob", "CronJob cache-alpha-backup is missing")]
