@@ -54,25 +54,9 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
         return named.Manifest is null ? await ListAsync() : [named];
     }
 
-    /// <summary>A backup whose manifest can be trusted, and whose snapshots can be decrypted.</summary>
     /// <param name="id">Null for the newest backup of the deployment.</param>
-    public async Task<StoredBackup> FindAsync(string? id)
-    {
-        var stored = await ListCandidatesAsync(id);
-        var candidates = id is null ? stored.Where(settings.MayBeOwn) : stored.Where(backup => backup.Id == id);
-        var backup = BackupOrder.NewestFirst(candidates).FirstOrDefault();
-        if (backup?.SignatureRefusal(settings.Place) is { } refusal)
-            throw new DiagnosticException(refusal);
-        if (backup is { Manifest: not null })
-            return backup;
-
-        var wanted = id is null ? $"The newest backup of {settings.Deployment}" : $"Backup {id}";
-        var reason = backup?.IsUnreadable == true
-            ? $"{backup.Id} is unreadable, because {backup.UnreadableReason}"
-            : $"there is no such backup{LeftBackups.Note(stored, settings)}";
-        throw new DiagnosticException(
-            BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));
-    }
+    public async Task<BackupChoice> ChooseAsync(string? id) =>
+        BackupChoice.Make(settings, await ListCandidatesAsync(id), id);
 
     /// <summary>
     /// Stores the files of a folder, and then the manifest. rclone compares sizes and checksums. After a failure, the

@@ -19,7 +19,7 @@ internal static class SendRun
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupStore store, string digest, string? id)
     {
-        var backup = await store.FindAsync(id);
+        var (backup, drop) = await store.ChooseAsync(id);
         store.RequireRoom(backup.Manifest!.Files.Max(file => file.Bytes));
         try
         {
@@ -35,7 +35,8 @@ internal static class SendRun
             throw BackupTransfer.Failure(backup.Id, exception.Message.TrimEnd('.'));
         }
 
-        JobPod.Log.Write(LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}");
+        JobPod.Log.Write(
+            LogLine.Done, $"backup {backup.Id} has {backup.Manifest.Contents()}", drop is null ? null : [drop]);
     }
 
     private static async Task<Stream> AcceptAsync(string digest)

@@ -24,7 +24,7 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
     /// <param name="id">Null for the newest backup of the deployment.</param>
     public static async Task RunAsync(BackupSettings settings, BackupStore store, string? id)
     {
-        var backup = await store.FindAsync(id);
+        var backup = (await store.ChooseAsync(id)).Backup;
         var findings = await new TestRun(settings, store, backup).FindFaultsAsync();
         var now = TimeProvider.System.GetUtcNow();
         if (findings is [])

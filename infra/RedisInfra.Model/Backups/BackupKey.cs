@@ -52,9 +52,8 @@ public static partial class BackupKey
             return null;
 
         var found = settings.FingerprintOrNone();
-        var newest = stored
-            .Where(backup => backup.NamedKey is not null && backup.NamedDeployment == settings.Deployment)
-            .MaxBy(backup => backup.Id, StringComparer.Ordinal);
+        var newest = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()))
+            .Find(backup => backup.NamedKey is not null && backup.NamedDeployment == settings.Deployment);
         if (newest is null || newest.NamedKey == found)
             return null;
         return Changed(

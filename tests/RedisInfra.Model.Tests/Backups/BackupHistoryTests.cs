@@ -199,6 +199,20 @@ public sealed class BackupHistoryTests
         Assert.Equal(held, BackupRow.From(stored, _settings).Where(row => row.Held is not null).Select(row => row.Id));
     }
 
+    [Fact]
+    public void Choice_NoBackupIsNamedAfterADrop_TakesTheNewestAndNamesTheHeldOne()
+    {
+        var held = BackUp(1000);
+        Assert.Null(Choose(null).Drop);
+        var empty = BackUp(0);
+
+        Assert.Equal(empty, Choose(null).Backup.Id);
+        Assert.Matches($"^RI7040 .*{held}", $"{Choose(null).Drop}");
+        Assert.Equal((held, null), (Choose(held).Backup.Id, Choose(held).Drop));
+
+        BackupChoice Choose(string? id) => BackupChoice.Make(_settings, _target.List(key: null), id);
+    }
+
     private string BackUp(long keys)
     {
         _now = _now.AddHours(1);
