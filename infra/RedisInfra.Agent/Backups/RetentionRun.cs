@@ -66,19 +66,19 @@ internal static class RetentionRun
         var (deleted, failure) = await DeleteEachAsync(store, ids, "deleting");
         if (failure is not null)
             throw failure;
-        JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted, "backup")}");
+        JobPod.Log.Write(LogLine.Done, $"deleted {Amounts.Count(deleted.Count, "backup")}");
     }
 
     /// <summary>Deletes what no rule keeps. A backup that can't be deleted doesn't keep the others.</summary>
     /// <param name="taken">The backup that this Job has just stored. It stays, even if others seem newer.</param>
-    /// <returns>Whether anything was deleted, and what is left.</returns>
-    public static async Task<(bool HasDeleted, RetentionReport? Left)> DeleteExpiredAsync(
+    /// <returns>The ids of the deleted backups, and what is left.</returns>
+    public static async Task<(List<string> Deleted, RetentionReport? Left)> DeleteExpiredAsync(
         BackupSettings settings, IReadOnlyList<StoredBackup> stored, BackupStore store, string? taken = null)
     {
         var history = new BackupHistory(settings, stored);
         var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
         var (deleted, failure) = await DeleteEachAsync(store, expired, "no rule keeps");
-        var undeleted = expired.Count - deleted;
+        var undeleted = expired.Count - deleted.Count;
 
         // These writes may need the room. The backup that proves a hold can't be deleted until the hold is stored.
         foreach (var backup in history.FindLateHolds())
@@ -89,7 +89,7 @@ internal static class RetentionRun
             undeleted++;
         }
 
-        return (deleted > 0, RetentionReport.Create(stored, undeleted, failure?.Diagnostics[0].Text));
+        return (deleted, RetentionReport.Create(stored, undeleted, failure?.Diagnostics[0].Text));
     }
 
     /// <summary>
@@ -104,13 +104,15 @@ internal static class RetentionRun
 
         BackupHistory? history = null;
         RetentionReport? left = null;
-        var hasDeleted = false;
+        List<string> deleted = [];
         var cleanupFailure = await TryAsync(async () =>
         {
-            (hasDeleted, left) = await DeleteExpiredAsync(settings, await store.ListAsync(), store);
-            history = new(settings, await store.ListAsync());
+            // Only a new listing may decide a deletion, because other Jobs may have held or deleted backups meanwhile.
+            var stored = await store.ListAsync();
+            (deleted, left) = await DeleteExpiredAsync(settings, stored, store);
+            history = new(settings, [.. stored.ExceptBy(deleted, backup => backup.Id)]);
         });
-        if (hasDeleted)
+        if (deleted is not [])
         {
             if (await TryAsync(write) is not { } secondFailure)
                 return;
@@ -142,18 +144,18 @@ internal static class RetentionRun
         }
     }
 
-    private static async Task<(int Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
+    private static async Task<(List<string> Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
         BackupStore store, List<string> ids, string logPrefix)
     {
         var start = TimeProvider.System.GetTimestamp();
-        var deleted = 0;
+        List<string> deleted = [];
         DiagnosticException? firstFailure = null;
         foreach (var id in ids)
         {
             JobPod.Log.Write("delete", $"{logPrefix} {id}");
             if (await TryAsync(() => store.DeleteAsync(id)) is not { } failure)
             {
-                deleted++;
+                deleted.Add(id);
                 continue;
             }
 
