@@ -36,8 +36,9 @@ switch (args)
     case [BackupLayout.DeleteCommand, var id, .. ([] or [BackupLayout.Force]) and var flags]:
         return await BackupCommand.RunAsync(
             (settings, store) => RetentionRun.DeleteAsync(settings, store, id, isForced: flags is not []));
-    case [BackupLayout.DeleteLeftCommand, var origin]:
-        return await BackupCommand.RunAsync((settings, store) => RetentionRun.DeleteLeftAsync(settings, store, origin));
+    case [BackupLayout.DeleteForeignCommand, var origin]:
+        return await BackupCommand.RunAsync(
+            (settings, store) => RetentionRun.DeleteForeignAsync(settings, store, origin));
     case [BackupLayout.PlanCommand]:
         return await BackupCommand.RunAsync(RestoreRun.PlanAsync);
     case [BackupLayout.RestoreCommand]:

@@ -11,9 +11,9 @@ namespace RedisInfra.Components;
 internal sealed class BackupCheck(string name, BackupCheck.Args args, CustomResourceOptions options)
     : RedisInfraResource<BackupCheck, BackupCheck.Args>(name, args, options)
 {
-    /// <inheritdoc cref="BackupSettings.RequiredKey"/>
-    [Output("requiredKey")]
-    public Output<string?> RequiredKey { get; private set; } = null!;
+    /// <inheritdoc cref="BackupSettings.RequiredFingerprint"/>
+    [Output("requiredFingerprint")]
+    public Output<string?> RequiredFingerprint { get; private set; } = null!;
 
     /// <summary>The identity of the Kubernetes cluster. Mocks of users' tests return none.</summary>
     [Output("clusterIdentity")]

@@ -60,8 +60,8 @@ internal sealed class BackupJobs
         {
             var name = NameOf(source);
             var testName = BackupLayout.TestOf(name);
-            var settings = Output.Tuple(SettingsOf(source), check.RequiredKey, check.ClusterIdentity).Apply(
-                values => values.Item1 with { RequiredKey = values.Item2, ClusterIdentity = values.Item3 ?? "" });
+            var settings = Output.Tuple(SettingsOf(source), check.RequiredFingerprint, check.ClusterIdentity).Apply(
+                known => known.Item1 with { RequiredFingerprint = known.Item2, ClusterIdentity = known.Item3 ?? "" });
             DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers);
             var test = Output.Tuple(settings, RestoreSettings.RequestOf(_scope, source))
                 .Apply(pair => pair.Item1 with { Test = new(pair.Item2, SystemUser.Restore.Rules!) });

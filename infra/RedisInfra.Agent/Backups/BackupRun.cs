@@ -40,12 +40,12 @@ internal static class BackupRun
 
         // The new backup is good, so the Job must not fail any more: it would be repeated, and fill the backup storage
         // even faster.
-        var left = "";
+        var foreign = "";
         await RetentionRun.TryAsync(async () =>
         {
             var time = TimeProvider.System.GetUtcNow();
             var stored = await ListAndLogUnreadableAsync(store);
-            left = LeftBackups.Note(stored, settings);
+            foreign = ForeignBackups.Note(stored, settings);
             history = new(settings, stored);
             report = history.Report(time);
             LeaveReport(report);
@@ -58,7 +58,7 @@ internal static class BackupRun
             : "";
         Diagnostic?[] findings = [report.Retention?.ToDiagnostic(settings.Place), report.ToDiagnostic(settings.Place)];
         JobPod.Log.Write(
-            LogLine.Done, $"backup {id} has {manifest.Contents()}{unsampled}{left}",
+            LogLine.Done, $"backup {id} has {manifest.Contents()}{unsampled}{foreign}",
             [.. findings.OfType<Diagnostic>()]);
     }
 

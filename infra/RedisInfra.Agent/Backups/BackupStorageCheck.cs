@@ -13,9 +13,9 @@ internal static class BackupStorageCheck
         if (BackupKey.CheckFirstUse(settings, stored) is { } refusal)
             throw new DiagnosticException(refusal);
         await RetentionRun.WriteWithRoomAsync(settings, store, store.TryWritingAsync);
-        var left = LeftBackups.Note(stored, settings);
+        var foreign = ForeignBackups.Note(stored, settings);
         var earlier = new BackupHistory(settings, stored).DescribeEarlierBackups();
         JobPod.Log.Write(
-            LogLine.Done, $"backups can be stored in {settings.Place}{left}", earlier is null ? null : [earlier]);
+            LogLine.Done, $"backups can be stored in {settings.Place}{foreign}", earlier is null ? null : [earlier]);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class JobKey(string text)
     {
         var key = settings.IsEncrypted ? new JobKey(ReadText() ?? throw Missing(settings)) : null;
         var found = key?.Signer.Fingerprint ?? BackupKey.None;
-        if (BackupKey.Check(settings.Place, found, settings.RequiredKey) is { } refusal)
+        if (BackupKey.Check(settings.Place, found, settings.RequiredFingerprint) is { } refusal)
             throw new DiagnosticException(refusal);
         return key;
     }

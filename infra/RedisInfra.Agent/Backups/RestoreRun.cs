@@ -195,7 +195,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
         [
             .. masters.Select((after, i) => new FilledMaster(target.Masters[i].Reading, after, journal.CountsOf(i))
             {
-                IsRefill = _survey!.Refills.ElementAtOrDefault(i),
+                WasAsFull = _survey!.WereAsFull.ElementAtOrDefault(i),
                 HasLostRecord = lostRecords[i],
                 HasFlushed = flushes[i] != flushesBefore[i],
             }),

@@ -26,8 +26,8 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
     /// <summary>The libraries of functions of all files.</summary>
     public List<FunctionLibrary> Libraries { get; } = [];
 
-    /// <summary>For each master, <see cref="RestoreRoom.IsRefill"/>.</summary>
-    public List<bool> Refills { get; } = [];
+    /// <summary>For each master, <see cref="RestoreRoom.WasAsFull"/>.</summary>
+    public List<bool> WereAsFull { get; } = [];
 
     /// <summary>The files by their index, as the temporary server has found them.</summary>
     public Dictionary<int, BackupFile> Files { get; } = [];
@@ -70,7 +70,7 @@ internal sealed class RestoreSurvey(BackupSettings settings, RestoreSource sourc
         foreach (var (i, master) in (await target.RereadAsync()).Index())
         {
             var bytes = (long)_memory[i];
-            Refills.Add(room.IsRefill(master, bytes));
+            WereAsFull.Add(room.WasAsFull(master, bytes));
             lacksOfRoom.Add(room.Check(master, bytes, _keys[i]) ?? _trials[i].CheckSurge(room, master, bytes));
             faults.AddRange(await _trials[i].RunAsync(room, master, hasRoom: lacksOfRoom[i] is null));
         }

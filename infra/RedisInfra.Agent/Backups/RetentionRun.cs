@@ -60,9 +60,9 @@ internal static class RetentionRun
     }
 
     /// <param name="origin">The fingerprint of an earlier key, or the identity of another Kubernetes cluster.</param>
-    public static async Task DeleteLeftAsync(BackupSettings settings, BackupStore store, string origin)
+    public static async Task DeleteForeignAsync(BackupSettings settings, BackupStore store, string origin)
     {
-        var ids = LeftBackups.ChooseToDelete(await store.ListAsync(), settings, origin);
+        var ids = ForeignBackups.ChooseToDelete(await store.ListAsync(), settings, origin);
         var (deleted, failure) = await DeleteEachAsync(store, ids, "deleting");
         if (failure is not null)
             throw failure;

@@ -85,7 +85,7 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
             JobPod.Log.Write("test", await run.RepeatAsync());
             _libraries.AddRange(await TestServer.ReadLibrariesAsync());
         }
-        catch (DiagnosticException failure) when (failure.Diagnostics.All(TestFailure.IsMisfit))
+        catch (DiagnosticException failure) when (failure.Diagnostics.All(TestFailure.ExceedsDeployment))
         {
             // Another file may still be damaged.
             _findings.AddRange(failure.Diagnostics);

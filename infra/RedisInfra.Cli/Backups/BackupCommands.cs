@@ -143,7 +143,7 @@ internal sealed class BackupCommands(IAnsiConsole console)
                 var origin = parsed.GetValue(key) ?? parsed.GetValue(cluster)!;
                 if (!await ConfirmAsync(parsed, $"Delete all backups of {origin} for good?", cancellationToken))
                     return ExitCodes.Failed;
-                return await ReportAsync(parsed, [BackupLayout.DeleteLeftCommand, origin], cancellationToken);
+                return await ReportAsync(parsed, [BackupLayout.DeleteForeignCommand, origin], cancellationToken);
             }
 
             if (!await ConfirmAsync(parsed, $"Delete backup {named} for good?", cancellationToken))

@@ -79,7 +79,7 @@ internal static class BackupTable
     {
         { Unreadable: not null, SignatureFault: null } =>
             $"{row.Id} is unreadable, so it is never deleted: {row.Unreadable}.",
-        { LeftBecause: not null } => null,
+        { ForeignBecause: not null } => null,
         { SignatureFault: SignatureFault.Missing } =>
             $"{row.Id} isn't signed, so it is neither used nor deleted ({BackupErrors.NotSigned.Code}).",
         { SignatureFault: SignatureFault.Wrong } =>

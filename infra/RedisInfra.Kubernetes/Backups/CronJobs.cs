@@ -33,15 +33,15 @@ public static class CronJobs
             LastScheduled = lastScheduled,
             FailureReason = failed is null ? "" : ReasonOf(failed, pods),
             LastFinishedSchedule = cronJob.Status?.Active is { Count: > 0 } ? null : cronJob.Status?.LastScheduleTime,
-            Holds = ownPods.Select(pod => LastWordsOf(pod)?.Holds).MaxBy(report => report?.Time),
+            Holds = ownPods.Select(pod => TerminationMessageOf(pod)?.Holds).MaxBy(report => report?.Time),
         };
     }
 
-    /// <summary>The agent's last words, or else what Kubernetes says about the Job.</summary>
+    /// <summary>The agent's termination message, or else what Kubernetes says about the Job.</summary>
     private static string ReasonOf(V1Job job, IEnumerable<V1Pod> pods)
     {
         var lastPod = pods.Where(pod => pod.HasOwner(job.Uid())).MaxBy(pod => pod.CreationTimestamp());
-        if (LastWordsOf(lastPod) is { IsLast: true } lastLine)
+        if (TerminationMessageOf(lastPod) is { IsLast: true } lastLine)
             return lastLine.Reason;
         if (EndOfAgent(lastPod)?.Reason == "OOMKilled")
             return "Its agent ran out of memory.";
@@ -53,7 +53,8 @@ public static class CronJobs
     private static V1ContainerStateTerminated? EndOfAgent(V1Pod? pod) =>
         pod?.Status?.ContainerStatuses?.FirstOrDefault(status => status.Name == PodLayout.Agent)?.State?.Terminated;
 
-    private static LogLine? LastWordsOf(V1Pod? pod) => BackupJson.Read<LogLine>(EndOfAgent(pod)?.Message ?? "");
+    private static LogLine? TerminationMessageOf(V1Pod? pod) =>
+        BackupJson.Read<LogLine>(EndOfAgent(pod)?.Message ?? "");
 
     private static bool HasFailed(V1Job job) =>
         job.Condition("Failed") is not null || job.Condition("FailureTarget") is not null;

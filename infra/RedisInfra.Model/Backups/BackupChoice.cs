@@ -30,7 +30,7 @@ public sealed record BackupChoice(StoredBackup Backup, Diagnostic? Drop)
         var wanted = id is null ? $"The newest backup of {settings.Deployment}" : $"Backup {id}";
         var reason = chosen?.IsUnreadable == true
             ? $"{chosen.Id} is unreadable, because {chosen.UnreadableReason}"
-            : $"there is no such backup{LeftBackups.Note(stored, settings)}";
+            : $"there is no such backup{ForeignBackups.Note(stored, settings)}";
         throw new DiagnosticException(
             BackupErrors.NoUsableBackup.At(settings.Place, $"{wanted} can't be used: {reason}."));
     }

@@ -16,7 +16,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
 
     /// <summary>The held backups that this deployment reports, with any key, newest first.</summary>
     public IReadOnlyList<StoredBackup> Held => Holds.Held.FindAll(backup => backup.IsHeldBySuccessor()
-        ? IsNamesake(backup) && Holds.OriginOf(backup) != settings.Origin()
+        ? HasSameName(backup) && Holds.OriginOf(backup) != settings.Origin()
         : Holds.OriginOf(backup) == settings.Origin());
 
     /// <summary>The newest backup of this deployment that has passed a test; null if none has.</summary>
@@ -49,8 +49,8 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
             Hold(predecessor, drop ?? (lookupFailure is null ? null : uncertain));
         }
 
-        if (SeeksDrops && FindLeftPredecessor(manifest) is { } left)
-            Hold(left, KeyDrops.Find(left.Manifest!, manifest, []));
+        if (SeeksDrops && FindForeignPredecessor(manifest) is { } foreign)
+            Hold(foreign, KeyDrops.Find(foreign.Manifest!, manifest, []));
 
         var next = new BackupHistory(settings, [.. held.UnionBy(stored, backup => backup.Id)]);
         var heldIds = next.Held.Select(backup => backup.Id).ToList();
@@ -78,7 +78,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         var trusted = Own.Where(backup => backup.IsTrusted()).ToList();
         var kept = Holds.FindProtected();
         kept.UnionWith(settings.Keep.Choose(Own).Concat(settings.Keep.Choose(trusted)).Select(backup => backup.Id));
-        kept.UnionWith(LateHolds.FindWitnesses(stored, Own));
+        kept.UnionWith(LateHolds.FindStillNeeded(stored, Own));
         if (NewestTested is { } tested)
             kept.Add(tested.Id);
 
@@ -96,7 +96,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         if (Holds.FindProtected().Contains(backup.Id))
             return "it is kept because keys have disappeared since it was taken";
         if (backup.NeedsOtherKey)
-            return $"it was taken with {BackupKey.Describe(backup.NamedKey!)}, and may be intact";
+            return $"it was taken with {BackupKey.Describe(backup.NamedFingerprint!)}, and may be intact";
         if (backup.Manifest is not { } manifest)
             return !backup.IsUnreadable && MayBeWritten(backup, now) ? "a Job may still be storing it" : null;
         if (!settings.IsOwn(backup))
@@ -116,7 +116,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
 
         // Without the key, the release wouldn't be signed, and another deployment couldn't read it.
         var held = Holds.Held.FindAll(
-            backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true || IsNamesake(backup));
+            backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true || HasSameName(backup));
         if (held.Find(backup => backup.Id == id) is { } named)
             return [named];
 
@@ -133,14 +133,14 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// <summary>What a new deployment should know about the backups that it finds; null if none has keys.</summary>
     public Diagnostic? DescribeEarlierBackups()
     {
-        var namesakes = BackupOrder.NewestFirst(
+        var withSameName = BackupOrder.NewestFirst(
             stored.Where(backup => backup.Manifest?.Deployment == settings.Deployment));
-        var withKeys = namesakes.Find(backup => backup.Manifest!.Files.Any(file => file.Keys > 0));
+        var withKeys = withSameName.Find(backup => backup.Manifest!.Files.Any(file => file.Keys > 0));
         return withKeys is null
             ? null
             : HoldErrors.EarlierBackups.At(
                 settings.Place,
-                $"The folder already has {Amounts.Count(namesakes.Count, "backup")} of {settings.Deployment}. The "
+                $"The folder already has {Amounts.Count(withSameName.Count, "backup")} of {settings.Deployment}. The "
                 + $"newest backup with keys is {withKeys.Id}, with {withKeys.Manifest!.Contents()}.");
     }
 
@@ -161,20 +161,20 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     private static bool MayBeWritten(StoredBackup backup, DateTimeOffset now) =>
         now - StoredBackup.TimeOf(backup.Id) <= Retention.LongestRun;
 
-    private bool IsNamesake(StoredBackup backup) => backup.Manifest?.Deployment == settings.Deployment;
+    private bool HasSameName(StoredBackup backup) => backup.Manifest?.Deployment == settings.Deployment;
 
     /// <summary>
     /// The last backup before the key or the Kubernetes cluster changed, if the new backup is the first one after that
     /// change; else null. It never replaces the <see cref="Predecessor"/>, because it may be forged.
     /// </summary>
-    private StoredBackup? FindLeftPredecessor(BackupManifest next)
+    private StoredBackup? FindForeignPredecessor(BackupManifest next)
     {
-        var namesakes = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()).Where(IsNamesake));
-        var ofOrigin = namesakes.FindAll(backup => backup.Manifest!.Origin() == next.Origin());
+        var withSameName = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()).Where(HasSameName));
+        var ofOrigin = withSameName.FindAll(backup => backup.Manifest!.Origin() == next.Origin());
         if (ofOrigin is [])
         {
             // A twin with another key couldn't read the hold, and would report it.
-            var newest = namesakes.FirstOrDefault();
+            var newest = withSameName.FirstOrDefault();
             var hasSameKey = newest?.Manifest!.KeyFingerprint == settings.KeyFingerprint;
             return hasSameKey && newest?.MayBeHeld() == false ? newest : null;
         }

@@ -46,10 +46,10 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
         {
             var earlier = UpTo(held).ToList();
             kept.Add(held);
-            kept.AddRange(earlier.Where(backup => backup.IsTrusted()).DistinctBy(backup => backup.NamedKey));
+            kept.AddRange(earlier.Where(backup => backup.IsTrusted()).DistinctBy(backup => backup.NamedFingerprint));
             var tested = earlier.Where(backup => backup.Test?.HasPassed == true);
-            kept.AddRange(tested.DistinctBy(backup => backup.NamedKey));
-            kept.AddRange(Overlooked(held));
+            kept.AddRange(tested.DistinctBy(backup => backup.NamedFingerprint));
+            kept.AddRange(BetweenHoldAndDrop(held));
         }
 
         return [.. kept.Select(backup => backup.Id)];
@@ -133,7 +133,7 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
     /// The backups between a held backup and the drop. The Job that found the drop didn't see them, because they were
     /// unreadable at that moment, or were still being stored.
     /// </summary>
-    private IEnumerable<StoredBackup> Overlooked(StoredBackup held) => Siblings(held).Where(
+    private IEnumerable<StoredBackup> BetweenHoldAndDrop(StoredBackup held) => Siblings(held).Where(
         backup => backup.Manifest!.Sequence >= held.Manifest?.Sequence
             && backup.Manifest.Sequence < held.Hold?.Sequence);
 

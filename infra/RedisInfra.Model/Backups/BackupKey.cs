@@ -35,7 +35,7 @@ public static partial class BackupKey
     /// <summary>The refusal of a key that isn't the required one; null if it is, or if none is required yet.</summary>
     /// <param name="where">The backups, in messages.</param>
     /// <param name="found">The fingerprint of the key that Jobs get now, or <see cref="None"/>.</param>
-    /// <param name="required">See <see cref="BackupSettings.RequiredKey"/>.</param>
+    /// <param name="required">See <see cref="BackupSettings.RequiredFingerprint"/>.</param>
     public static Diagnostic? Check(string where, string found, string? required) =>
         required is null || required == found
             ? null
@@ -48,16 +48,17 @@ public static partial class BackupKey
     /// </summary>
     public static Diagnostic? CheckFirstUse(BackupSettings settings, IReadOnlyList<StoredBackup> stored)
     {
-        if (settings.RequiredKey is not null)
+        if (settings.RequiredFingerprint is not null)
             return null;
 
         var found = settings.FingerprintOrNone();
         var newest = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()))
-            .Find(backup => backup.NamedKey is not null && backup.NamedDeployment == settings.Deployment);
-        if (newest is null || newest.NamedKey == found)
+            .Find(backup => backup.NamedFingerprint is not null && backup.NamedDeployment == settings.Deployment);
+        if (newest is null || newest.NamedFingerprint == found)
             return null;
         return Changed(
-            settings.Place, $"The newest backup, {newest.Id}, was taken with {Describe(newest.NamedKey!)}", found);
+            settings.Place, $"The newest backup, {newest.Id}, was taken with {Describe(newest.NamedFingerprint!)}",
+            found);
     }
 
     private static Diagnostic Changed(string where, string expectation, string found)

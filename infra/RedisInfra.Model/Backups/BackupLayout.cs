@@ -42,9 +42,9 @@ public static class BackupLayout
     public const string DeleteCommand = "delete-backup";
 
     /// <summary>
-    /// The agent's command that deletes the <see cref="LeftBackups"/> of the fingerprint or the cluster that follows.
+    /// The agent's command that deletes the <see cref="ForeignBackups"/> of the fingerprint or cluster that follows.
     /// </summary>
-    public const string DeleteLeftCommand = "delete-left-backups";
+    public const string DeleteForeignCommand = "delete-foreign-backups";
 
     /// <summary>The argument with which a protected backup is deleted.</summary>
     public const string Force = "force";

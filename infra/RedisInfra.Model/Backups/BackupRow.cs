@@ -32,8 +32,8 @@ public sealed record BackupRow(
     /// <summary>The identity of the Kubernetes cluster that it is from; null if that isn't known.</summary>
     public string? ClusterIdentity { get; init; }
 
-    /// <summary>See <see cref="LeftBackups.ReasonFor"/>.</summary>
-    public string? LeftBecause { get; init; }
+    /// <summary>See <see cref="ForeignBackups.ReasonFor"/>.</summary>
+    public string? ForeignBecause { get; init; }
 
     /// <summary>Sentences about the drop of keys after which the backup is held; null if it isn't held.</summary>
     public string? Held { get; init; }
@@ -57,9 +57,9 @@ public sealed record BackupRow(
             SignatureFault = backup.SignatureFault == Backups.SignatureFault.None ? null : backup.SignatureFault,
             Held = drop,
             Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
-            KeyFingerprint = backup.NamedKey == BackupKey.None ? null : backup.NamedKey,
+            KeyFingerprint = backup.NamedFingerprint == BackupKey.None ? null : backup.NamedFingerprint,
             ClusterIdentity = backup.Manifest?.ClusterIdentity,
-            LeftBecause = LeftBackups.ReasonFor(backup, settings),
+            ForeignBecause = ForeignBackups.ReasonFor(backup, settings),
         };
     }
 

@@ -32,7 +32,7 @@ public sealed record BackupSettings(
     /// The fingerprint that the key must have, or <see cref="BackupKey.None"/>. It is the declared fingerprint, or else
     /// the one that the deployment has used so far. Null for a restore, and until a new deployment's key is checked.
     /// </summary>
-    public string? RequiredKey { get; init; }
+    public string? RequiredFingerprint { get; init; }
 
     /// <summary>The fingerprint of the key that the Job has read; null without a key. The agent sets it.</summary>
     public string? KeyFingerprint { get; init; }
@@ -98,7 +98,7 @@ public sealed record BackupSettings(
             risks.Add("the ring changes");
         if (Consent != "" && Consent != running.Consent)
             risks.Add("data may be lost");
-        if (running.RequiredKey is not null && RequiredKey != running.RequiredKey)
+        if (running.RequiredFingerprint is not null && RequiredFingerprint != running.RequiredFingerprint)
             risks.Add("the key changes");
         return risks;
     }

@@ -8,8 +8,8 @@ namespace RedisInfra.Model.Backups;
 /// <param name="Counts">Its counts for each file.</param>
 public sealed record FilledMaster(ServerReading Before, ServerReading After, IReadOnlyList<KeyCounts> Counts)
 {
-    /// <summary>As <see cref="RestoreRoom.IsRefill"/>.</summary>
-    public bool IsRefill { get; init; }
+    /// <summary>As <see cref="RestoreRoom.WasAsFull"/>.</summary>
+    public bool WasAsFull { get; init; }
 
     /// <summary>Whether a copy of its <see cref="RestoreProgress"/> has disappeared.</summary>
     public bool HasLostRecord { get; init; }

@@ -27,12 +27,12 @@ public static class KeyDrops
         List<string> drops = [];
         foreach (var file in before.Files)
         {
-            var heirs = FindHeirs(file, before, after);
+            var destinations = FindDestinations(file, before, after);
             foreach (var (database, count) in file.PersistentKeys)
             {
                 var place = database == 0 ? file.Shard : $"database {database} of {file.Shard}";
                 var had = $"{place} had {Amounts.Count(count, "key")} without a TTL";
-                var mostLeft = heirs.Sum(heir => heir.PersistentKeys.GetValueOrDefault(database));
+                var mostLeft = destinations.Sum(later => later.PersistentKeys.GetValueOrDefault(database));
                 var lookup = lookups.FirstOrDefault(found => found.Shard == file.Shard && found.Database == database);
                 if (AreMostGone(count, mostLeft))
                     drops.Add($"{had}, of which {DescribeRest(mostLeft)} left");
@@ -55,17 +55,17 @@ public static class KeyDrops
     };
 
     /// <summary>The files of the new backup that may have keys of an earlier file.</summary>
-    private static List<BackupFile> FindHeirs(BackupFile file, BackupManifest before, BackupManifest after)
+    private static List<BackupFile> FindDestinations(BackupFile file, BackupManifest before, BackupManifest after)
     {
-        if (file.Slots is { } text && after.Files.All(heir => heir.Slots is not null))
+        if (file.Slots is { } text && after.Files.All(later => later.Slots is not null))
         {
             var slots = SlotSet.Parse(text);
-            return [.. after.Files.Where(heir => SlotSet.Parse(heir.Slots!).Overlaps(slots))];
+            return [.. after.Files.Where(later => SlotSet.Parse(later.Slots!).Overlaps(slots))];
         }
 
         var hasSameShards = BackupFile.AreOfShards(after.Files, before.Files.Select(old => old.Shard));
         var haveKeysStayed = before.Topology == after.Topology && before.Ring == after.Ring && hasSameShards;
-        return [.. after.Files.Where(heir => !haveKeysStayed || heir.Shard == file.Shard)];
+        return [.. after.Files.Where(later => !haveKeysStayed || later.Shard == file.Shard)];
     }
 
     private static bool ShowsDrop(SampleLookup lookup, long count)

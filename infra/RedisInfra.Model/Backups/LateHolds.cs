@@ -2,7 +2,7 @@ namespace RedisInfra.Model.Backups;
 
 /// <summary>
 /// If the newest manifest can't be read, a new backup can't be compared with it. The new backup names it as
-/// <see cref="BackupManifest.Unread"/>, and stays as a witness until the counts of both can be compared.
+/// <see cref="BackupManifest.Unread"/>, and is kept until the counts of both can be compared.
 /// </summary>
 internal static class LateHolds
 {
@@ -18,7 +18,7 @@ internal static class LateHolds
     /// <summary>The ids of the backups that wait for a comparison, or prove a hold that isn't stored yet.</summary>
     /// <param name="stored">All folders.</param>
     /// <param name="newestFirst">The backups of one deployment.</param>
-    public static IEnumerable<string> FindWitnesses(
+    public static IEnumerable<string> FindStillNeeded(
         IReadOnlyList<StoredBackup> stored, IReadOnlyList<StoredBackup> newestFirst)
     {
         var waiting = Unreadable(stored)
@@ -44,7 +44,7 @@ internal static class LateHolds
     /// <summary>All folders, with the late holds of all deployments.</summary>
     public static IEnumerable<StoredBackup> Apply(IReadOnlyList<StoredBackup> stored) => stored
         .Where(backup => backup.Manifest is not null)
-        .GroupBy(backup => (backup.Manifest!.Origin(), backup.NamedKey))
+        .GroupBy(backup => (backup.Manifest!.Origin(), backup.NamedFingerprint))
         .SelectMany(ofOrigin => Find(BackupOrder.NewestFirst(ofOrigin)))
         .UnionBy(stored, backup => backup.Id);
 

@@ -68,7 +68,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
     /// </summary>
     /// <param name="master">The master before the restore writes.</param>
     /// <param name="bytes">The memory that the keys which it lacks take in the temporary server.</param>
-    public bool IsRefill(ServerReading master, long bytes)
+    public bool WasAsFull(ServerReading master, long bytes)
     {
         if (!HasSameRoom)
             return false;
@@ -90,13 +90,13 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
         if (maxMemory == 0)
             return null;
 
-        var isRefill = IsRefill(master, bytes);
+        var wasAsFull = WasAsFull(master, bytes);
         // The old servers had the same overhead, so an estimate could only refuse keys that are known to fit.
-        if (!isRefill)
+        if (!wasAsFull)
             bytes += OverheadOf(master, info.KeyCount + keys) - OverheadOf(master, info.KeyCount);
         var backlog = info.Number("repl_backlog_active") * info.Number("repl_backlog_size");
         var room = maxMemory - info.Number("used_memory_startup") - backlog;
-        var headroom = isRefill ? HeadroomOf(maxMemory) : 0;
+        var headroom = wasAsFull ? HeadroomOf(maxMemory) : 0;
 
         // The keys of an earlier attempt are among the keys to restore. Even an empty server holds some memory.
         var isContinued = info.KeyCount > 0 && master.Restore != "" && !Request.Scope.IsPartial();
@@ -112,7 +112,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
     public Diagnostic? CheckSurge(ServerReading master, long bytes, LargeKey key)
     {
         var maxMemory = MaxMemoryOf(master);
-        var limit = maxMemory + (IsRefill(master, bytes) ? HeadroomOf(maxMemory) : 0);
+        var limit = maxMemory + (WasAsFull(master, bytes) ? HeadroomOf(maxMemory) : 0);
         // The key may be the last one to arrive.
         var peak = FullMemory.UsedBy(master.Info) + Math.Max(bytes, key.Memory) + SurgeOf(key.Bytes, key.Memory);
         if (!HasKeysAtRisk(master) || peak <= limit)

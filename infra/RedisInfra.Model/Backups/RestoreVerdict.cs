@@ -26,7 +26,7 @@ public sealed class RestoreVerdict(BackupSettings settings, RestoreRoom room, IR
     /// <summary>Why the restore has failed; null if it has succeeded.</summary>
     public Diagnostic? Failure()
     {
-        var guarded = masters.Where(master => !master.IsRefill).ToList();
+        var guarded = masters.Where(master => !master.WasAsFull).ToList();
         var evicted = guarded.Sum(master => master.Evicted);
         if (room.CheckResult(guarded.ConvertAll(master => master.After), evicted) is { } eviction)
             return eviction;

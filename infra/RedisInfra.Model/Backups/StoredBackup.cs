@@ -37,7 +37,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// The fingerprint that its manifest names, or <see cref="BackupKey.None"/>; null if that isn't known. It is also
     /// read without a valid signature, so it must never be a reason to use a backup, or to let it expire.
     /// </summary>
-    public string? NamedKey { get; init; }
+    public string? NamedFingerprint { get; init; }
 
     /// <summary>The deployment that its manifest names; null if that isn't known. It is as untrusted as the key.
     /// </summary>
@@ -83,14 +83,15 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
         var hold = ReadTrusted<BackupHold>(BackupHold.FileName);
         var unverified = BackupJson.Read<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
-        var namedKey = KeyNamedIn(unverified);
-        var isUnverifiable = signer is not null && namedKey is not null && namedKey != signer.Fingerprint;
+        var namedFingerprint = FingerprintIn(unverified);
+        var isUnverifiable =
+            signer is not null && namedFingerprint is not null && namedFingerprint != signer.Fingerprint;
         return new(id, manifest, test)
         {
             Unverified = isUnverifiable ? Parse(id, files, signer: null) : null,
-            NamedKey = namedKey,
+            NamedFingerprint = namedFingerprint,
             NamedDeployment = unverified?.Deployment,
-            NeedsOtherKey = namedKey is not (null or BackupKey.None) && namedKey != signer?.Fingerprint,
+            NeedsOtherKey = namedFingerprint is not (null or BackupKey.None) && namedFingerprint != signer?.Fingerprint,
             Hold = hold,
             IsHoldUnreadable = hold is null && Find(BackupHold.FileName) is not null,
             IsUnreadable = reasons.Count > 0,
@@ -130,7 +131,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>Whether the backup is held and hasn't been released, or that can't be ruled out.</summary>
     public bool MayBeHeld() => IsHoldUnreadable || Hold is { Released: null };
 
-    /// <summary>Whether a namesake in another Kubernetes cluster has held the backup, and not its owner.</summary>
+    /// <summary>Whether the backup was held from another Kubernetes cluster, and not by its owner.</summary>
     public bool IsHeldBySuccessor() =>
         Manifest is not null && Hold is { Released: null } && Hold.Origin != Manifest.Origin();
 
@@ -144,7 +145,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     public Diagnostic? SignatureRefusal(string location) => SignatureFault switch
     {
         _ when NeedsOtherKey => BackupErrors.WrongKey.At(
-            location, $"Backup {Id} needs {BackupKey.Describe(NamedKey!)}.",
+            location, $"Backup {Id} needs {BackupKey.Describe(NamedFingerprint!)}.",
             cause: SignatureFault == SignatureFault.None ? "No key is declared." : "The declared key is another one.",
             remedy: "To restore it, set restore.encryptionSecret to a Secret with that key. The command redisinfra "
                 + "backup fingerprint prints the fingerprint of a key."),
@@ -171,7 +172,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         return isTime ? time : null;
     }
 
-    private static string? KeyNamedIn(UnverifiedFields? manifest) => manifest switch
+    private static string? FingerprintIn(UnverifiedFields? manifest) => manifest switch
     {
         { IsEncrypted: false } => BackupKey.None,
         { KeyFingerprint: { } fingerprint } when BackupKey.IsFingerprint(fingerprint) => fingerprint,

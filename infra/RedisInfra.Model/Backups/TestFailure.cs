@@ -17,7 +17,7 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
 
     /// <summary>Whether a finding is about the deployment's settings, so that other files can still be tested.
     /// </summary>
-    public static bool IsMisfit(Diagnostic finding) =>
+    public static bool ExceedsDeployment(Diagnostic finding) =>
         finding.Is(BackupErrors.KeysDoNotFit) || finding.Is(BackupErrors.KeyTooLarge)
         || finding.Is(BackupErrors.LibraryConflict);
 
@@ -33,7 +33,7 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
         if (finding.Is(BackupErrors.LibraryConflict))
             return finding with { Remedy = "Load the same version on all masters, and take a new backup." };
 
-        var advisesRestore = IsDamage(finding) || IsMisfit(finding) || finding.Is(BackupErrors.RestoreStopped)
+        var advisesRestore = IsDamage(finding) || ExceedsDeployment(finding) || finding.Is(BackupErrors.RestoreStopped)
             || finding.Is(BackupErrors.FileDoesNotLoad);
         return advisesRestore ? finding with { Remedy = "" } : finding;
     }
@@ -42,7 +42,7 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
     {
         if (Damage is not null)
             return BackupErrors.TestRestoreFailed.At(Place, $"Backup {BackupId} is damaged, and has failed its test.");
-        if (Findings.Any(IsMisfit))
+        if (Findings.Any(ExceedsDeployment))
         {
             return BackupErrors.BackupDoesNotFit.At(
                 Place, $"Backup {BackupId} can't be restored into the deployment as it is declared now.");

@@ -18,11 +18,11 @@ public static class BackupKeyErrors
         Cause: "",
         Remedy: "Name a file that has only the key, or pipe the key into the command.");
 
-    public static readonly DiagnosticDescriptor LeftBackupsNotDeleted = new(
+    public static readonly DiagnosticDescriptor ForeignBackupsNotDeleted = new(
         "RI7052",
         Text: "There are no backups of that earlier key or other Kubernetes cluster, or they can't be deleted yet, "
             + "because a backup is held, or because no backup of the deployment's own has their keys and has passed a "
             + "test.",
         Cause: "",
-        Remedy: "See redisinfra backup list, and docs/how-to/backups.md#backups-that-are-left.");
+        Remedy: "See redisinfra backup list, and docs/how-to/backups.md#foreign-backups.");
 }

@@ -28,7 +28,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// </summary>
     private const string Untouched = "No pod was restarted, and no key was moved";
 
-    private const string RequiredKeyOutput = "requiredKey";
+    private const string FingerprintOutput = "requiredFingerprint";
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -56,7 +56,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
                 var settings = change.Inputs.Settings with
                 {
-                    RequiredKey = await PreviewKeyAsync(objects, change, cancellationToken),
+                    RequiredFingerprint = await PreviewKeyAsync(objects, change, cancellationToken),
                 };
                 if (await PlanAsync(objects, change, settings, cancellationToken) is { } needed)
                 {
@@ -88,12 +88,12 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         if (key.Refusal(inputs.Settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
         var owner = await environment.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
-        var settings = inputs.Settings with { RequiredKey = key.Next, ClusterIdentity = owner.Cluster };
+        var settings = inputs.Settings with { RequiredFingerprint = key.Next, ClusterIdentity = owner.Cluster };
         if (change.OldInputs is null || !inputs.HasSameStorageAs(change.OldInputs))
         {
             if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
                 throw new DiagnosticException(missing);
-            var check = inputs.Job.With(settings with { RequiredKey = key.Required });
+            var check = inputs.Job.With(settings with { RequiredFingerprint = key.Required });
             var remedy = $"{Untouched}. Correct the cause, and run up again.";
             var result = await RunAsync(check, BackupLayout.CheckCommand, remedy);
             // A deployment that already had backups knows that its folder has some.
@@ -120,7 +120,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             }
         }
 
-        change.Outputs[RequiredKeyOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
+        change.Outputs[FingerprintOutput] = key.Next is { } required ? new(required) : PropertyValue.Null;
         // The IdentityGuard sets the identity afterwards.
         change.Outputs[IdentityGuard.Output] = PropertyValue.Null;
 
@@ -159,7 +159,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     private static Task<BackupKeyCheck> ReadKeyAsync(
         IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
-        BackupKeyCheck.ReadAsync(objects, change.Inputs, change.OldOutputs.Text(RequiredKeyOutput), cancellationToken);
+        BackupKeyCheck.ReadAsync(objects, change.Inputs, change.OldOutputs.Text(FingerprintOutput), cancellationToken);
 
     /// <summary>Refuses a changed key.</summary>
     /// <returns>The key that the Jobs will require; null if that isn't known yet.</returns>
@@ -176,7 +176,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         }
 
         if (key.Required is { } required)
-            change.Outputs[RequiredKeyOutput] = new(required);
+            change.Outputs[FingerprintOutput] = new(required);
         return key.Next;
     }
 

@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Backups;
 /// <param name="Used">The key that the deployment has used so far; null if its backups are new.</param>
 internal sealed record BackupKeyCheck(string? Found, string? Declared, string? Used)
 {
-    /// <summary>See <see cref="BackupSettings.RequiredKey"/>.</summary>
+    /// <summary>See <see cref="BackupSettings.RequiredFingerprint"/>.</summary>
     public string? Required => Declared ?? Used;
 
     /// <summary>The key that the Jobs require after this update; null if that isn't known yet.</summary>
@@ -43,7 +43,7 @@ internal sealed record BackupKeyCheck(string? Found, string? Declared, string? U
         var cronJob = await objects.GetAsync(
             new(BackupJob.ApiVersion, "CronJob", job.Namespace, job.Name, ""), cancellationToken);
         var deployed = cronJob is null ? null : BackupJob.From(cronJob).ReadSettings();
-        return new(found, backups.Spec.KeyFingerprint, deployed?.RequiredKey ?? recorded);
+        return new(found, backups.Spec.KeyFingerprint, deployed?.RequiredFingerprint ?? recorded);
     }
 
     /// <summary>The refusal of a changed key; otherwise null. A missing key is reported with the Job's needs.</summary>

@@ -197,7 +197,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         var job = BackupJob.From(cronJob);
         if (KeySecrets.NameIn(job) is not { } name || !_found.TryGetValue((Kinds.Secret, name), out var secret))
             return null;
-        return job.ReadSettings()?.RequiredKey is { } required
+        return job.ReadSettings()?.RequiredFingerprint is { } required
             ? new(name, KeySecrets.FingerprintOf(secret), required)
             : null;
     }

@@ -107,7 +107,7 @@ internal sealed class BackupPod : IAsyncDisposable
         {
             Deployment = "new/orders",
             ClusterIdentity = "",
-            RequiredKey = null,
+            RequiredFingerprint = null,
             Topology = servers.Topology,
             Servers = servers.Declared,
             Restore = (request ?? new() { Backup = RestoreRequest.Latest }) with

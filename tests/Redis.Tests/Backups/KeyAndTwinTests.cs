@@ -23,7 +23,7 @@ public sealed class KeyAndTwinTests : IDisposable
         await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET a 1");
         pod.Encrypt("old");
-        pod.Settings = pod.Settings with { Keep = new(Last: 1), RequiredKey = s_old };
+        pod.Settings = pod.Settings with { Keep = new(Last: 1), RequiredFingerprint = s_old };
         var old = await pod.BackUpAsync();
         Assert.Equal(s_old, pod.ManifestOf(old).KeyFingerprint);
 
@@ -32,7 +32,7 @@ public sealed class KeyAndTwinTests : IDisposable
             await pod.FailsAsync(command, $"RI7050 .*{s_old}.*{s_new}");
         Assert.Equal([old], pod.Ids);
 
-        pod.Settings = pod.Settings with { RequiredKey = s_new };
+        pod.Settings = pod.Settings with { RequiredFingerprint = s_new };
         await pod.BackUpAsync();
         Assert.Matches($"never deletes 1 backup taken with the key .* {s_old}", await pod.SucceedsAsync(RunCommand));
         await pod.PassesAsync();
@@ -55,7 +55,7 @@ public sealed class KeyAndTwinTests : IDisposable
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("old");
-        pod.Settings = pod.Settings with { RequiredKey = s_old };
+        pod.Settings = pod.Settings with { RequiredFingerprint = s_old };
         var manifest = pod.PathOf(await pod.BackUpAsync(), BackupManifest.FileName);
         var forged = (await File.ReadAllTextAsync(manifest, Token)).Replace(s_old, s_new);
         await File.WriteAllTextAsync(manifest, forged, Token);
@@ -90,7 +90,7 @@ public sealed class KeyAndTwinTests : IDisposable
         await pod.FailsAsync(PlanCommand, $"RI7004 .*{ofDrill}.*{first[1]}");
 
         pod.Settings = production;
-        Assert.Equal("deleted 1 backup", await pod.SucceedsAsync($"{DeleteLeftCommand} drill"));
+        Assert.Equal("deleted 1 backup", await pod.SucceedsAsync($"{DeleteForeignCommand} drill"));
         Assert.Equal(first, pod.Ids);
     }
 }

@@ -185,7 +185,8 @@ public sealed class StoreTests : IDisposable
         var plain = await pod.BackUpAsync();
         await servers.SendAsync(0, "FLUSHALL");
         pod.Encrypt("the key");
-        pod.Settings = pod.Settings with { Keep = new(Last: 2), RequiredKey = new BackupSigner("the key").Fingerprint };
+        var fingerprint = new BackupSigner("the key").Fingerprint;
+        pod.Settings = pod.Settings with { Keep = new(Last: 2), RequiredFingerprint = fingerprint };
         var signed = await pod.BackUpAsync();
         await pod.FailsAsync(HoldCommand, $"RI7040 .*{plain}");
         await pod.SucceedsAsync(ReleaseCommand);

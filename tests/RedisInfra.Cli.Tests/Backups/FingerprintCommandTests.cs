@@ -37,7 +37,7 @@ public sealed class FingerprintCommandTests : IDisposable
     public void OriginNotes_NameTheKey_AndEachBackupThatIsLeft()
     {
         var own = new BackupRow("new", default, "shop/orders", "", 1, 1, 1, true) { KeyFingerprint = Fingerprint };
-        var left = own with { Id = "old", LeftBecause = "taken in the Kubernetes cluster a" };
+        var left = own with { Id = "old", ForeignBecause = "taken in the Kubernetes cluster a" };
 
         Assert.Matches(
             $"^1 backup .* {Fingerprint}.\n1 backup taken in the Kubernetes cluster a, .*\n  old$",

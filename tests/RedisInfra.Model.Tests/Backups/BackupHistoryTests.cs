@@ -208,7 +208,8 @@ public sealed class BackupHistoryTests
 
         Assert.Equal(empty, Choose(null).Backup.Id);
         Assert.Matches($"^RI7040 .*{held}", $"{Choose(null).Drop}");
-        Assert.Equal((held, null), (Choose(held).Backup.Id, Choose(held).Drop));
+        Assert.Equal(held, Choose(held).Backup.Id);
+        Assert.Null(Choose(held).Drop);
 
         BackupChoice Choose(string? id) => BackupChoice.Make(_settings, _target.List(key: null), id);
     }

@@ -42,7 +42,7 @@ public sealed class BackupKeyTests
 
         var backup = StoredBackup.Parse(Id(1), [new(BackupManifest.FileName, text)], s_new);
 
-        Assert.Equal((null, false), (backup.NamedKey, backup.NeedsOtherKey));
+        Assert.Equal((null, false), (backup.NamedFingerprint, backup.NeedsOtherKey));
     }
 
     /// <summary>Each letter is a key: old, new or none (-). The backups are listed oldest first.</summary>
@@ -60,13 +60,14 @@ public sealed class BackupKeyTests
         var stored = backups.Select((writer, day) => Stored(day + 1, SignerOf(writer), SignerOf(key))).ToList();
 
         Assert.Equal(isRefused ? "RI7050" : null, BackupKey.CheckFirstUse(settings, stored)?.Code);
-        Assert.Null(BackupKey.CheckFirstUse(settings with { RequiredKey = settings.KeyFingerprint ?? "none" }, stored));
+        var established = settings with { RequiredFingerprint = settings.FingerprintOrNone() };
+        Assert.Null(BackupKey.CheckFirstUse(established, stored));
 
         static BackupSigner? SignerOf(char letter) => letter switch { 'o' => s_old, 'n' => s_new, _ => null };
     }
 
     [Fact]
-    public void IsOwn_OnlyWithTheSameNameClusterAndKey_AndTheLeftOnesAreNamed()
+    public void IsOwn_OnlyWithTheSameNameClusterAndKey_AndTheForeignOnesAreNamed()
     {
         var settings = s_settings with { KeyFingerprint = s_new.Fingerprint };
         StoredBackup[] stored =
@@ -78,32 +79,32 @@ public sealed class BackupKeyTests
         Assert.Equal([Id(1)], stored.Where(settings.IsOwn).Select(backup => backup.Id));
         Assert.Matches(
             $"1 backup taken with the key .* {s_old.Fingerprint}.* 1 backup taken with no key.* 1 backup .* cluster b:",
-            LeftBackups.Note(stored, settings));
+            ForeignBackups.Note(stored, settings));
         Assert.False(s_settings.IsOwn(Stored(1, s_old, reader: null)));
     }
 
     [Fact]
-    public void ChooseToDelete_OnlyTheNamedLeftBackups_AndOnlyAfterAnOwnBackupHasPassedATest()
+    public void ChooseToDelete_OnlyTheNamedForeignBackups_AndOnlyAfterAnOwnBackupHasPassedATest()
     {
         var settings = s_settings with { KeyFingerprint = s_new.Fingerprint };
         var own = Stored(9, s_new, s_new);
-        StoredBackup[] left =
+        StoredBackup[] foreign =
         [
             Stored(1, s_old, s_new), Stored(2, s_old, s_new),
             Stored(3, s_old, s_new, deployment: "shop/other"), Stored(4, null, s_new), Stored(5, s_new, s_new, "b"),
         ];
-        StoredBackup[] tested = [.. left, own with { Test = new(default, HasPassed: true, "") }];
+        StoredBackup[] tested = [.. foreign, own with { Test = new(default, HasPassed: true, "") }];
 
         Assert.Equal($"{Id(2)} {Id(1)}", Choose(tested, s_old.Fingerprint));
         Assert.Equal(Id(4), Choose(tested, BackupKey.None));
         Assert.Equal(Id(5), Choose(tested, "b"));
         Assert.Throws<DiagnosticException>(() => Choose(tested, s_new.Fingerprint));
         Assert.Throws<DiagnosticException>(() => Choose(tested, "a"));
-        Assert.Throws<DiagnosticException>(() => Choose([.. left, own], s_old.Fingerprint));
-        Assert.NotNull(new BackupHistory(settings, tested).FindProtection(left[0], default));
+        Assert.Throws<DiagnosticException>(() => Choose([.. foreign, own], s_old.Fingerprint));
+        Assert.NotNull(new BackupHistory(settings, tested).FindProtection(foreign[0], default));
 
         string Choose(StoredBackup[] stored, string origin) =>
-            string.Join(' ', LeftBackups.ChooseToDelete(stored, settings, origin));
+            string.Join(' ', ForeignBackups.ChooseToDelete(stored, settings, origin));
     }
 
     [Theory]

@@ -91,7 +91,7 @@ public sealed class RestoreRoomTests
         var refusal = room.Check(master, 30 * MiB, 300);
 
         Assert.Equal(outcome == "fits", refusal is null);
-        Assert.Equal(outcome == "fits", room.IsRefill(master, 30 * MiB));
+        Assert.Equal(outcome == "fits", room.WasAsFull(master, 30 * MiB));
         Assert.Equal(outcome == "needs consent", $"{refusal}".Contains("change-"));
     }
 

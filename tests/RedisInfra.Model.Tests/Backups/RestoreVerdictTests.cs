@@ -9,7 +9,7 @@ public sealed class RestoreVerdictTests
     [Fact]
     public void Evictions_AreOnlyAllowedOnARefilledMaster()
     {
-        var refilled = Filled(keys: 95, evicted: 5) with { IsRefill = true };
+        var refilled = Filled(keys: 95, evicted: 5) with { WasAsFull = true };
 
         Assert.Null(Verdict(s_partial, refilled, Filled()).Failure());
         Assert.Contains("evicted 1 key", Verdict(s_partial, refilled, Filled(evicted: 1)).Failure()!.Text);
@@ -18,7 +18,7 @@ public sealed class RestoreVerdictTests
     [Fact]
     public void Flush_FailsTheRestore_WhoeverHasEvictedKeys()
     {
-        var evicting = Filled(keys: 95, evicted: 5) with { IsRefill = true, HasLostRecord = true };
+        var evicting = Filled(keys: 95, evicted: 5) with { WasAsFull = true, HasLostRecord = true };
         var emptied = Filled(keys: 0) with { HasLostRecord = true };
 
         Assert.Null(Verdict(s_partial, evicting).Failure());

@@ -175,8 +175,8 @@ public sealed class RetentionPropertyTests
             var own = EntriesOf(settings);
             var others = _target.Entries.Except(own).ToList();
             var needed = _beforeDrops.SelectMany(Needed).ToList();
-            var namesakes = _target.Entries.Where(entry => entry.Owner.Deployment == settings.Deployment).ToList();
-            _mayBeHeld.UnionWith(namesakes.Where(entry => Lacks(entry, keys)));
+            var withSameName = _target.Entries.Where(entry => entry.Owner.Deployment == settings.Deployment).ToList();
+            _mayBeHeld.UnionWith(withSameName.Where(entry => Lacks(entry, keys)));
 
             _target.BackUp(settings, _now + _clockError, keys, steps);
 
@@ -191,7 +191,7 @@ public sealed class RetentionPropertyTests
                 RecordDrop(previous, added, own);
 
             // Only the clocks order the backups of different keys.
-            var last = namesakes.FindLast(entry => entry.Owner.Origin() == settings.Origin());
+            var last = withSameName.FindLast(entry => entry.Owner.Origin() == settings.Origin());
             var hasRotated = last is { IsReadable: true } && !own.Contains(last) && !_hasClockJumped;
             if (added is not null && hasRotated && Lacks(last!, keys))
                 RecordDrop(last!, added, EntriesOf(last!.Owner));

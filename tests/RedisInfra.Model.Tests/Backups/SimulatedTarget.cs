@@ -56,7 +56,7 @@ internal sealed class SimulatedTarget
 
     /// <summary>Deletes the backups of an earlier key or another Kubernetes cluster, unless that is refused.</summary>
     public void DeleteLeft(BackupSettings settings, string origin) =>
-        LeftBackups.ChooseToDelete(List(settings.KeyFingerprint), settings, origin).ForEach(id => Delete(id));
+        ForeignBackups.ChooseToDelete(List(settings.KeyFingerprint), settings, origin).ForEach(id => Delete(id));
 
     /// <summary>Does one step for each element, in the order of BackupRun and RetentionRun.</summary>
     private IEnumerable<bool> Steps(BackupSettings settings, BackupPlan plan)
@@ -72,7 +72,7 @@ internal sealed class SimulatedTarget
         foreach (var held in plan.Held)
             yield return Record(held, settings.KeyFingerprint);
         var id = StoredBackup.NewId(plan.Manifest.Time, new Guid(++_taken << 8, 0, 0, new byte[8]));
-        _entries.Add(new(settings, new(id, plan.Manifest) { NamedKey = settings.KeyFingerprint }));
+        _entries.Add(new(settings, new(id, plan.Manifest) { NamedFingerprint = settings.KeyFingerprint }));
         yield return true;
         foreach (var step in DeleteExpired(settings, plan.Manifest.Time))
             yield return step;
@@ -130,7 +130,7 @@ internal sealed class SimulatedTarget
             return IsManifestUnreadable ? unreadable : unreadable with
             {
                 SignatureFault = SignatureFault.Wrong,
-                NamedKey = owner.KeyFingerprint,
+                NamedFingerprint = owner.KeyFingerprint,
                 NamedDeployment = owner.Deployment,
                 NeedsOtherKey = true,
                 Unverified = Backup,

@@ -41,8 +41,8 @@ public sealed class BackupKeyCheckTests
     {
         var created = await _cluster.Provider(_engine).Create(new(s_urn, Inputs("old"), default, false), default);
 
-        Assert.Null(Assert.Single(_cluster.Jobs).Job.ReadSettings()!.RequiredKey);
-        Assert.Equal(s_fingerprints["old"], created.Outputs!.ToImmutableDictionary().Text("requiredKey"));
+        Assert.Null(Assert.Single(_cluster.Jobs).Job.ReadSettings()!.RequiredFingerprint);
+        Assert.Equal(s_fingerprints["old"], created.Outputs!.ToImmutableDictionary().Text("requiredFingerprint"));
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public sealed class BackupKeyCheckTests
 
         Assert.Equal(s_fingerprints[after], required);
         Assert.Equal(["check-target", "backup"], _cluster.Jobs.Select(job => job.Command));
-        Assert.All(_cluster.Jobs, job => Assert.Equal(required, job.Job.ReadSettings()!.RequiredKey));
+        Assert.All(_cluster.Jobs, job => Assert.Equal(required, job.Job.ReadSettings()!.RequiredFingerprint));
     }
 
     [Fact]
@@ -98,14 +98,14 @@ public sealed class BackupKeyCheckTests
     public async Task Update_RollsBackARotationThatFailed_NeedsNoFingerprint()
     {
         AddCronJob("old");
-        var state = Inputs("new", declared: "new").Add("requiredKey", new(s_fingerprints["new"]));
+        var state = Inputs("new", declared: "new").Add("requiredFingerprint", new(s_fingerprints["new"]));
 
         Assert.Equal(s_fingerprints["old"], await UpdateAsync(state, Inputs("old")));
     }
 
     [Fact]
     public Task Update_CronJobWasDeleted_ComparesWithTheState() => AssertRefusedAsync(
-        Inputs("old").Add("requiredKey", new(s_fingerprints["old"])), Inputs("new"), isPreview: false);
+        Inputs("old").Add("requiredFingerprint", new(s_fingerprints["old"])), Inputs("new"), isPreview: false);
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(string secret, string? declared = null)
     {
@@ -127,7 +127,7 @@ public sealed class BackupKeyCheckTests
 
     private void AddCronJob(string key)
     {
-        var settings = BackupJson.Line(BackupJson.Line(s_settings with { RequiredKey = s_fingerprints[key] }));
+        var settings = BackupJson.Line(BackupJson.Line(s_settings with { RequiredFingerprint = s_fingerprints[key] }));
         _cluster.Add("CronJob", "cache-backup")["spec"] = JsonNode.Parse($$"""
             { "jobTemplate": { "spec": { "template": { "spec": { "containers": [{ "env": [
               { "name": "{{BackupLayout.Settings}}", "value": {{settings}} }
@@ -149,7 +149,7 @@ public sealed class BackupKeyCheckTests
         bool isPreview = false)
     {
         var response = await _cluster.Provider(_engine).Update(
-            new(s_urn, "id", state, inputs, default, [], isPreview, state.Remove("requiredKey")), default);
-        return response.Outputs!.ToImmutableDictionary().Text("requiredKey");
+            new(s_urn, "id", state, inputs, default, [], isPreview, state.Remove("requiredFingerprint")), default);
+        return response.Outputs!.ToImmutableDictionary().Text("requiredFingerprint");
     }
 }

@@ -7,21 +7,21 @@ namespace RedisInfra.Model.Backups;
 /// The backups that may look like a deployment's own, but that its retention never deletes: backups with another key,
 /// and backups of a deployment with the same namespace and name in another Kubernetes cluster.
 /// </summary>
-public static class LeftBackups
+public static class ForeignBackups
 {
     /// <summary>Why retention leaves a backup alone, as a clause; null if the backup isn't one of these.</summary>
     public static string? ReasonFor(StoredBackup backup, BackupSettings settings)
     {
         if ((backup.Manifest?.Deployment ?? backup.NamedDeployment) != settings.Deployment)
             return null;
-        if (backup.NamedKey is { } key && key != settings.FingerprintOrNone())
+        if (backup.NamedFingerprint is { } key && key != settings.FingerprintOrNone())
             return $"taken with {BackupKey.Describe(key)}";
         if (backup.Manifest is { } twin && twin.ClusterIdentity != settings.ClusterIdentity)
             return $"taken in the Kubernetes cluster {twin.ClusterIdentity}";
         return null;
     }
 
-    /// <summary>The clause that a Job adds to its result, with its semicolon; "" if no backups are left.</summary>
+    /// <summary>The clause that a Job adds to its result, with its semicolon; "" without foreign backups.</summary>
     public static string Note(IReadOnlyList<StoredBackup> stored, BackupSettings settings)
     {
         var groups = stored.Select(backup => ReasonFor(backup, settings)).OfType<string>().CountBy(reason => reason)
@@ -29,8 +29,7 @@ public static class LeftBackups
         return groups is [] ? "" : $"; retention never deletes {Amounts.List(groups)}: see redisinfra backup list";
     }
 
-    /// <summary>Chooses the left backups of one key or of one Kubernetes cluster, which a person wants to delete.
-    /// </summary>
+    /// <summary>Chooses the foreign backups of one key or of one Kubernetes cluster for deletion.</summary>
     /// <param name="stored">All folders.</param>
     /// <param name="settings">The deployment.</param>
     /// <param name="origin">A fingerprint, <see cref="BackupKey.None"/>, or the identity of a cluster.</param>
@@ -41,13 +40,13 @@ public static class LeftBackups
     {
         var chosen = BackupOrder.NewestFirst(stored
             .Where(backup => ReasonFor(backup, settings) is not null)
-            .Where(backup => backup.NamedKey == origin || backup.Manifest?.ClusterIdentity == origin)
+            .Where(backup => backup.NamedFingerprint == origin || backup.Manifest?.ClusterIdentity == origin)
             .Select(backup => backup.AsClaimed()));
         var isCurrent = origin == settings.FingerprintOrNone() || origin == settings.ClusterIdentity;
         if (isCurrent)
             throw Refusal("that is this deployment's own key or Kubernetes cluster", "See redisinfra backup list.");
         if (chosen is [])
-            throw Refusal("no backup is left of that key or Kubernetes cluster", "See redisinfra backup list.");
+            throw Refusal("that key or Kubernetes cluster has no backups here", "See redisinfra backup list.");
 
         const string TestFirst =
             "Check that the servers have your data, and run redisinfra backup run and redisinfra backup verify.";
@@ -55,11 +54,12 @@ public static class LeftBackups
             "no backup with this deployment's key and from its Kubernetes cluster has passed a test", TestFirst);
         var doubt = FindPossibleHold(stored, settings, chosen) ?? FindMissingKeys(chosen, tested);
         if (doubt is not null)
-            throw Refusal(doubt, $"{TestFirst} See docs/how-to/backups.md#backups-that-are-left.");
+            throw Refusal(doubt, $"{TestFirst} See docs/how-to/backups.md#foreign-backups.");
         return chosen.ConvertAll(backup => backup.Id);
 
         DiagnosticException Refusal(string why, string remedy) => new(
-            BackupKeyErrors.LeftBackupsNotDeleted.At(settings.Place, $"Nothing was deleted: {why}.", remedy: remedy));
+            BackupKeyErrors.ForeignBackupsNotDeleted.At(
+                settings.Place, $"Nothing was deleted: {why}.", remedy: remedy));
     }
 
     /// <summary>Any of the chosen backups may turn out to be the last good one before a drop.</summary>
