@@ -37,6 +37,8 @@ public partial class MessageOptionTests
     [
         (Discovery, s_clusterCommands),
         ($"{Cli}Backups/BackupDownload.cs", ["backup download"]),
+        ($"{Cli}Backups/DeleteCommand.cs", ["backup delete"]),
+        ($"{Cli}Backups/ReleaseCommand.cs", ["backup release"]),
         ($"{Cli}Cluster/Arguments/AccessOptions.cs", [.. s_clusterCommands, "cluster create", "inspect"]),
         ($"{Cli}Cluster/Arguments/MoveFlags.cs", ["cluster rebalance", "cluster drain"]),
         ($"{Cli}Cluster/Creating/", ["cluster create"]),
@@ -57,6 +59,7 @@ public partial class MessageOptionTests
         ($"{Cli}Takeover/", ["inspect"]),
 
         // These files only show a message after the user has given the option, or to a command that can ask.
+        ($"{Cli}Backups/BackupJobRunner.cs", ["backup delete", "backup release"]),
         ($"{Cli}Cluster/ShardChoice.cs", ["cluster plan"]),
         ($"{Cli}Cluster/Commands/CommandOutput.cs", ["cluster create", "cluster drain", "cluster repair"]),
         ($"{Cli}Cluster/", s_clusterCommands),

@@ -1,0 +1,127 @@
+using System.CommandLine;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Cli.Status;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Backups;
+
+/// <summary>The options that the backup commands share, and how they run a Job and show its result.</summary>
+internal sealed class BackupJobRunner(IAnsiConsole console)
+{
+    public Option<string?> Stack { get; } =
+        new("--stack", "-s") { Description = "The stack. Default: the selected one.", Recursive = true };
+
+    public Option<bool> Json { get; } =
+        new("--json", "-j") { Description = "Write one JSON document.", Recursive = true };
+
+    public Argument<string?> Name { get; } = new("name")
+    {
+        Description = "The deployment; for a pool, NAME-POOL. Not needed if only one deployment has backups.",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    public Option<bool> Yes { get; } = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
+
+    public async Task<bool> ConfirmAsync(ParseResult parsed, string question, CancellationToken cancellationToken)
+    {
+        if (parsed.GetValue(Yes))
+            return true;
+        if (parsed.GetValue(Json) || !console.Profile.Capabilities.Interactive || Console.IsInputRedirected)
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                "backup", "Nothing was changed, because the command needs a confirmation.",
+                remedy: "Run it in a terminal, or add --yes."));
+        }
+
+        return await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
+    }
+
+    public async Task<int> ReportAsync(ParseResult parsed, string[] command, CancellationToken cancellationToken)
+    {
+        var result = await RunAsync(parsed, command, cancellationToken);
+        return await WriteAsync(
+            parsed, new { Result = result.Reason, Findings = result.Diagnostics },
+            () => Show(result.Reason, result.Diagnostics));
+    }
+
+    public async Task<LogLine> RunAsync(
+        ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
+    {
+        var records = await StateReader.ReadAsync(
+            console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
+        var record = Choose(records.Backups, parsed.GetValue(Name));
+        await using var client = await record.Pods.ConnectAsync(cancellationToken);
+        var cronJob = command[0] == BackupLayout.TestCommand ? BackupLayout.TestOf(record.CronJob) : record.CronJob;
+        var job = BackupJob.From(await record.GetAsync(client, cronJob, cancellationToken));
+        // Only a Job that runs the same command as its CronJob stays owned by the CronJob, and so counts for status and
+        // alerts.
+        if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
+            job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
+        var result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
+        if (!AffectsHolds(command, result))
+            return result;
+        return result with { Reason = await record.CheckHoldsAsync(client, result.Reason, cancellationToken) };
+    }
+
+    public void Show(string result, IReadOnlyList<Diagnostic> findings)
+    {
+        console.WriteLine(result);
+        foreach (var finding in findings)
+            console.WriteLine($"{finding}");
+    }
+
+    public async Task<int> WriteAsync(ParseResult parsed, object document, Action show)
+    {
+        if (parsed.GetValue(Json))
+            await parsed.InvocationConfiguration.Output.WriteAsync(BackupJson.Write(document));
+        else
+            show();
+        return ExitCodes.Done;
+    }
+
+    private static DeployedBackups Choose(IReadOnlyList<DeployedBackups> records, string? name)
+    {
+        if (records.Where(record => name is null || record.Name == name).ToList() is [var only])
+            return only;
+        if (records is [])
+        {
+            throw new DiagnosticException(BackupErrors.InvalidArgument.At(
+                "backup", "No deployment of this stack has backups.", remedy: "Declare backups, and run up."));
+        }
+
+        var text = name is null ? "Several deployments have backups." : $"\"{name}\" has no backups.";
+        var names = string.Join(", ", records.Select(record => record.Name));
+        throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
+    }
+
+    /// <summary>Whether a command may have changed which backups are held.</summary>
+    private static bool AffectsHolds(string[] command, LogLine result) => command switch
+    {
+        [BackupLayout.ReleaseCommand, ..] or [BackupLayout.DeleteCommand, _, BackupLayout.Force] => true,
+        [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(HoldErrors.KeysDropped)),
+        _ => false,
+    };
+
+    private async Task<LogLine> RunWithProgressAsync(
+        ParseResult parsed, KubeClient client, BackupJob job, string[] command, BackupDownload? download,
+        CancellationToken cancellationToken)
+    {
+        if (parsed.GetValue(Json) || !console.Profile.Capabilities.Interactive)
+            return await job.RunAsync(client, command, _ => { }, cancellationToken);
+        return await console.Progress().AutoClear(true)
+            .Columns(new ProgressBarColumn(), new ElapsedTimeColumn(), new TaskDescriptionColumn())
+            .StartAsync(bars =>
+            {
+                var bar = bars.AddTask("starting a Job", maxValue: 1).IsIndeterminate();
+                download?.Progress = share => bar.IsIndeterminate(false).Value(share);
+                return job.RunAsync(
+                    client, command, text => bar.Description(Markup.Escape(text)), cancellationToken);
+            });
+    }
+}
