@@ -43,7 +43,7 @@ public sealed class BackupTests : BackupLab
         var bytes = await File.ReadAllBytesAsync(file);
         bytes[^1] ^= 1;
         await File.WriteAllBytesAsync(file, bytes);
-        (await Project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7002", "shard-0.rdb");
+        (await Project.RunAsync("backup", "download", "--to", $"{copies}/damaged")).Failed("RI7017", "shard-0.rdb");
         Assert.Empty(Directory.GetFileSystemEntries($"{copies}/damaged"));
         (await Project.RunAsync("backup", "verify")).Failed("RI7005", "has changed since it was encrypted");
         (await Project.RunAsync("status")).ExitedWith(3, "RI7010 orders-backup-test", "is damaged");
