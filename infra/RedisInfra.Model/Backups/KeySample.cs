@@ -1,4 +1,4 @@
-using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups;
 

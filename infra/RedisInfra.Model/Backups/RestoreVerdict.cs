@@ -50,16 +50,17 @@ public sealed class RestoreVerdict(BackupSettings settings, RestoreRoom room, IR
         var existing = counts.Sum(count => count.Existing);
         var expired = counts.Sum(count => count.Expired);
         var misplaced = counts.Sum(count => count.Misplaced);
-        List<string> summary = [$"restored {Amounts.Count(added + existing, "key")} from {origin}"];
+        List<string> details = [];
         if (existing > 0)
-            summary.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
+            details.Add($"the servers already had {Amounts.Count(existing)} of them, which were kept");
         if (Missing > 0)
-            summary.Add($"clients have deleted at least {Amounts.Count(Missing)} of them since, or have set a TTL");
+            details.Add($"clients have deleted at least {Amounts.Count(Missing)} of them since, or have set a TTL");
         if (expired > 0)
-            summary.Add($"{Amounts.Count(expired)} more had expired");
+            details.Add($"{Amounts.Count(expired)} more had expired");
         if (misplaced > 0)
-            summary.Add($"{Amounts.Count(misplaced)} more were left out: their shard didn't serve them");
+            details.Add($"{Amounts.Count(misplaced)} more were left out: their shard didn't serve them");
         var evicted = masters.Sum(master => master.Evicted);
-        return [.. summary, .. room.Summarize([.. masters.Select(master => master.After)], evicted)];
+        var restored = $"restored {Amounts.Count(added + existing, "key")} from {origin}";
+        return [restored, .. details, .. room.Summarize([.. masters.Select(master => master.After)], evicted)];
     }
 }

@@ -1,6 +1,6 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Rollout;
 

@@ -1,7 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Storage;
 

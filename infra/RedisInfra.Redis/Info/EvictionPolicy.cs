@@ -1,7 +1,7 @@
-namespace RedisInfra.Model.Servers;
+namespace RedisInfra.Redis.Info;
 
 /// <summary>Which keys a value of maxmemory-policy lets a full server evict.</summary>
-internal static class EvictionPolicy
+public static class EvictionPolicy
 {
     public static bool EvictsAnyKey(string policy) => policy.StartsWith("allkeys", StringComparison.Ordinal);
 
