@@ -95,7 +95,12 @@ internal sealed class BackupJobs
         return Output.Tuple(_pod.SettingsOf(source, folder), source.Consent).Apply(pair => pair.Item1 with
         {
             Keep = new(_args.KeepLast, _args.KeepDaily, _args.KeepWeekly, _args.KeepMonthly),
-            DropDetection = Enum.Parse<DropDetection>($"{_args.DropDetection}"),
+            DropDetection = _args switch
+            {
+                { DetectDrops: false } => DropDetection.None,
+                { SampleKeyNames: false } => DropDetection.Counts,
+                _ => DropDetection.Names,
+            },
             Ring = source.Ring,
             Consent = pair.Item2,
         });

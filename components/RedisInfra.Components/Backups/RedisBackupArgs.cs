@@ -50,11 +50,20 @@ public sealed class RedisBackupArgs : RedisJobArgs
     public int KeepMonthly { get; set; }
 
     /// <summary>
-    /// How a drop of keys is found. The last backup before a drop is kept, and is reported until it is released.
+    /// Whether the last backup before a drop of keys is kept, and is reported until it is released. Turn it off for a
+    /// queue that fills and empties: backups of emptied servers then displace the good ones.
     /// </summary>
-    /// <value>Names unless set.</value>
+    /// <value>true unless set.</value>
     [OnChange(ChangeKind.Live)]
-    public RedisDropDetection DropDetection { get; set; }
+    public bool DetectDrops { get; set; } = true;
+
+    /// <summary>
+    /// Whether a sample of the keys' names is looked up, which finds a drop even if new keys arrive. Turn it off if
+    /// most keys are replaced between two backups: only the numbers of keys are compared then.
+    /// </summary>
+    /// <value>true unless set.</value>
+    [OnChange(ChangeKind.Live)]
+    public bool SampleKeyNames { get; set; } = true;
 
     /// <summary>
     /// Whether an update first takes a backup if it changes the image or the ring of a twemproxy pool, removes shards,

@@ -37,7 +37,8 @@ public sealed class ArgsTests
         ["KeepDaily"] = args => args.KeepDaily = 1,
         ["KeepWeekly"] = args => args.KeepWeekly = 1,
         ["KeepMonthly"] = args => args.KeepMonthly = 1,
-        ["DropDetection"] = args => args.DropDetection = RedisDropDetection.Counts,
+        ["DetectDrops"] = args => args.DetectDrops = false,
+        ["SampleKeyNames"] = args => args.SampleKeyNames = false,
         ["BeforeChanges"] = args => args.BeforeChanges = false,
     };
 
