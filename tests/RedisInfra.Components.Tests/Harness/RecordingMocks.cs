@@ -32,6 +32,8 @@ internal sealed class RecordingMocks : IMocks
             "redisinfra:index:Preflight" => state
                 .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname"))
                 .SetItem("setsWithAbsentPods", SetsWithAbsentPods),
+            "redisinfra:index:BackupCheck" when DeclaredFingerprint(state) is { } fingerprint =>
+                state.SetItem("requiredFingerprint", fingerprint),
             "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)).SetItem("lastChangeId", "0123abcd"),
             "redisinfra:index:Topology" => state
                 .SetItem("state", "ok")
@@ -42,6 +44,9 @@ internal sealed class RecordingMocks : IMocks
         };
         return Task.FromResult<(string?, object)>((args.Name, state));
     }
+
+    private static string? DeclaredFingerprint(ImmutableDictionary<string, object> inputs) =>
+        (string?)JsonSerializer.SerializeToNode(inputs.GetValueOrDefault("spec"))?["keyFingerprint"];
 
     private static ImmutableArray<object> SafePods(ImmutableDictionary<string, object> inputs)
     {
