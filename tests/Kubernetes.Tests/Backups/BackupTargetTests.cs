@@ -6,6 +6,7 @@ using RedisInfra.Model.Backups;
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>A bucket with its own CA, many backups and an odd one, and a registry that is gone.</summary>
+[Trait("Category", "Soak")]
 public sealed class BackupTargetTests : BackupLab
 {
     /// <summary>Their list is several times as long as a part of a line in a container's log.</summary>

@@ -1,6 +1,7 @@
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>The test restore and the restore of a server that has reached its maxmemory.</summary>
+[Trait("Category", "Soak")]
 public sealed class FullCacheTests : BackupLab
 {
     /// <summary>A script that has begun to write isn't stopped at maxmemory, so it leaves the server above it.

@@ -1,6 +1,7 @@
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>docs/how-to/backups.md, "When keys disappear" and "Delete a backup".</summary>
+[Trait("Category", "Soak")]
 public sealed class HoldTests : BackupLab
 {
     [LabFact]

@@ -3,6 +3,7 @@ using RedisInfra.Model.Backups;
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>Changes from outside to the backups of one server, and the rotation in docs/how-to/backups.md.</summary>
+[Trait("Category", "Soak")]
 public sealed class KeyRotationTests : BackupLab
 {
     private static readonly string s_old = new BackupSigner("the-key").Fingerprint;

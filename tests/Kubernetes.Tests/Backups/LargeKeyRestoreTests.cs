@@ -1,6 +1,7 @@
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>A key of a module that takes half of maxmemory, with the real limits of the containers.</summary>
+[Trait("Category", "Soak")]
 public sealed class LargeKeyRestoreTests : BackupLab
 {
     /// <summary>20 vectors with attributes of 900 kB each, which can hardly be compressed.</summary>

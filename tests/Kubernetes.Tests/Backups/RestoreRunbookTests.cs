@@ -4,6 +4,7 @@ using Kubernetes.Tests.Storage;
 namespace Kubernetes.Tests.Backups;
 
 /// <summary>Runs the commands of both runbooks in docs/how-to/restore.md, and also loses a volume.</summary>
+[Trait("Category", "Soak")]
 public sealed class RestoreRunbookTests : BackupLab
 {
     private const string Page = "docs/how-to/restore.md";
@@ -26,11 +27,9 @@ public sealed class RestoreRunbookTests : BackupLab
     public Task Cluster_FollowedAsWritten_GetsItsKeysBack() => FollowAsync("cluster", shard: 2);
 
     [LabFact]
-    [Trait("Category", "Soak")]
     public Task SentinelSet_FollowedAsWritten_GetsItsKeysBack() => FollowAsync("sentinel", shard: 0);
 
     [LabFact]
-    [Trait("Category", "Soak")]
     public Task Pool_FollowedAsWritten_GetsItsKeysBack() => FollowAsync("twemproxy", shard: 1);
 
     private async Task FollowAsync(string topology, int shard)
