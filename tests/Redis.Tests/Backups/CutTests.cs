@@ -21,8 +21,13 @@ public sealed class CutTests : IDisposable
 
     public void Dispose() => _deadline.Dispose();
 
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Backup_TwentyTimesUnderLoad_KeepsTheOrderOfWritesOverAllShards() =>
+        Backup_UnderLoad_KeepsTheOrderOfWritesOverAllShards(Cluster, replicas: 1, backups: 20);
+
     [Theory]
-    [InlineData(Cluster, 1, 20)]
+    [InlineData(Cluster, 1, 5)]
     [InlineData(Twemproxy, 0, 5)]
     public async Task Backup_UnderLoad_KeepsTheOrderOfWritesOverAllShards(
         BackupTopology topology, int replicas, int backups)

@@ -237,7 +237,13 @@ public sealed class StoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Backup_KilledWhileItStoresOrDeletes_LeavesNoBackupThatFails()
+    public Task Backup_KilledWhileItStoresOrDeletes_LeavesNoBackupThatFails() => KillBackupsAsync(times: 4);
+
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task Backup_KilledTwentyTimes_LeavesNoBackupThatFails() => KillBackupsAsync(times: 20);
+
+    private async Task KillBackupsAsync(int times)
     {
         await using var servers = await BackedUpServers.StartAsync(Twemproxy, 3, 0, Token);
         await using var pod = new BackupPod(servers, Token);
@@ -246,7 +252,7 @@ public sealed class StoreTests : IDisposable
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };
         await pod.BackUpAsync();
 
-        for (var kill = 0; kill < 20; kill++)
+        for (var kill = 0; kill < times; kill++)
         {
             await pod.StartAsync(RunCommand);
             await pod.UntilLoggedAsync(kill % 2 == 0 ? "\"store\"" : "\"delete\"");
