@@ -47,15 +47,6 @@ public class FeatureOrderTests
     }
 
     [Fact]
-    public void Choose_ALongFeature_ComesFirstOrLast()
-    {
-        const string Nodes = "infra/RedisInfra.Model/Placement/A.cs";
-
-        Assert.Equal("nodes", Name(FeatureOrder.Choose(new([[Nodes], [Backups]], Rotation: 0))[0]));
-        Assert.Equal("nodes", Name(FeatureOrder.Choose(new([[Backups], [Nodes]], Rotation: 0))[^1]));
-    }
-
-    [Fact]
     public void Choose_NothingChanged_EachFeatureComesFirstForSomeCommit()
     {
         var first = Enumerable.Range(0, Features.All.Count).Select(rotation => FeatureOrder.Choose(new([], rotation)));

@@ -22,6 +22,19 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
     public static string FilterFor(IEnumerable<TestResult> tests) =>
         string.Join('|', tests.Select(test => $"DisplayName={Special().Replace(test.Name, @"\$0")}"));
 
+    /// <summary>The names of the plan's tests in a suite.</summary>
+    /// <exception cref="InvalidOperationException">The tests couldn't be listed.</exception>
+    public async Task<IReadOnlyList<string>> ListAsync(Suite suite, CancellationToken cancellationToken)
+    {
+        var lines = new List<string>();
+        var exit = await Child.RunAsync(
+            "env", [.. Command(suite, plan.Filters[suite]), "--list-tests"], lines.Add, cancellationToken);
+        if (exit != ExitCodes.Done)
+            throw new InvalidOperationException($"The {suite.Name} couldn't be listed:\n{string.Join('\n', lines)}");
+
+        return [.. lines.Where(line => ListedTest().IsMatch(line)).Select(line => line.Trim())];
+    }
+
     /// <param name="suite">Its projects run side by side.</param>
     /// <param name="filter">Which of its tests, as in dotnet test.</param>
     /// <param name="output">Gets each line that the tool prints.</param>
@@ -37,8 +50,7 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
             var exit = await Child.RunAsync(
                 "env",
                 [
-                    .. s_variables, DotNet.Program,
-                    "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter,
+                    .. Command(suite, filter),
                     "--logger", "console;verbosity=normal", "--logger", $"trx;LogFileName={trx}",
                     "--results-directory", folder.FullName, .. HangOptions(), "--", "RunConfiguration.MaxCpuCount=0",
                 ],
@@ -62,6 +74,9 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
         }
     }
 
+    private string[] Command(Suite suite, string filter) =>
+        [.. s_variables, DotNet.Program, "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter];
+
     private string[] HangOptions()
     {
         // Watching for hangs takes another process for each project, with seconds of processor time.
@@ -77,4 +92,7 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
 
     [GeneratedRegex(@"[\\()&|=!~]")]
     private static partial Regex Special();
+
+    [GeneratedRegex(@"^    \w+\.[\w.]+")]
+    private static partial Regex ListedTest();
 }

@@ -4,8 +4,4 @@ namespace RedisInfra.Runner.Testing;
 /// <param name="Name">Its name on the command line.</param>
 /// <param name="Description">What its tests cover.</param>
 /// <param name="Folders">The names of the folders that have its code and its tests, in any project.</param>
-internal sealed record Feature(string Name, string Description, IReadOnlyList<string> Folders)
-{
-    /// <summary>Whether its tests take more than 15 minutes, which is too long to start late in a budget.</summary>
-    public bool IsLong { get; init; }
-}
+internal sealed record Feature(string Name, string Description, IReadOnlyList<string> Folders);

@@ -9,7 +9,6 @@ internal static class FeatureOrder
     /// <summary>
     /// The most changed feature comes first, then those with many changes, those with few, and the rest. Each group
     /// starts at a place that depends on the commit, so that successive commits don't always run the same features.
-    /// A long feature comes last unless it comes first, because the budget doesn't cut a feature short.
     /// </summary>
     public static IReadOnlyList<RankedFeature> Choose(RecentChanges changes)
     {
@@ -20,14 +19,23 @@ internal static class FeatureOrder
         var changed = ranked.Where(candidate => candidate.IsChanged).ToList();
         var unchanged = ranked.Where(candidate => !candidate.IsChanged).ToList();
         var threshold = ranked[0].Weight * MuchChanged;
-        List<RankedFeature> order =
+        return
         [
             .. changed.Take(1),
-            .. Rotate([.. changed.Skip(1).Where(candidate => candidate.Weight >= threshold)], changes.Rotation),
-            .. Rotate([.. changed.Where(candidate => candidate.Weight < threshold)], changes.Rotation),
+            .. Rotate(changed.Skip(1).Where(candidate => candidate.Weight >= threshold).ToList(), changes.Rotation),
+            .. Rotate(changed.Where(candidate => candidate.Weight < threshold).ToList(), changes.Rotation),
             .. Rotate(unchanged, changes.Rotation),
         ];
-        return [order[0], .. order.Skip(1).OrderBy(candidate => candidate.Feature.IsLong)];
+    }
+
+    /// <summary>The same items in the same circular order, beginning at the place that the rotation selects.</summary>
+    public static List<T> Rotate<T>(List<T> items, int rotation)
+    {
+        if (items.Count == 0)
+            return items;
+
+        var first = rotation % items.Count;
+        return [.. items[first..], .. items[..first]];
     }
 
     /// <summary>
@@ -48,15 +56,6 @@ internal static class FeatureOrder
         }
 
         return weight;
-    }
-
-    private static List<RankedFeature> Rotate(List<RankedFeature> features, int rotation)
-    {
-        if (features.Count == 0)
-            return features;
-
-        var first = rotation % features.Count;
-        return [.. features[first..], .. features[..first]];
     }
 }
 

@@ -30,8 +30,8 @@ internal static class TestCommand
         var noLab = new Option<bool>("--no-lab") { Description = "Leave out the tests that need the lab." };
         var budget = new Option<uint?>("--budget")
         {
-            Description = "After the main tests, run features in the order of --show-order. After the first feature, "
-                + "none starts later than this many minutes into the run.",
+            Description = "After the main tests, run features in the order of --show-order, in batches of test "
+                + "classes. No batch starts later than this many minutes into the run.",
             HelpName = "minutes",
         };
         var showOrder = new Option<bool>("--show-order")
@@ -59,8 +59,8 @@ internal static class TestCommand
                     "--budget", "This option chooses the tests.", remedy: "Leave out names, --filter and --no-lab."));
             }
 
-            var order = await FindOrderAsync(token);
-            return await runner.RunWithFeaturesAsync(order, TimeSpan.FromMinutes(minutes), token);
+            var changes = await RecentChanges.ReadAsync(Repository.Root, token);
+            return await runner.RunWithFeaturesAsync(changes, TimeSpan.FromMinutes(minutes), token);
         });
         return command;
     }
@@ -94,7 +94,8 @@ internal static class TestCommand
 
     private static async Task<int> ShowOrderAsync(IAnsiConsole console, CancellationToken cancellationToken)
     {
-        foreach (var ranked in await FindOrderAsync(cancellationToken))
+        var changes = await RecentChanges.ReadAsync(Repository.Root, cancellationToken);
+        foreach (var ranked in FeatureOrder.Choose(changes))
         {
             var reason = ranked.IsChanged ? $"changed, weight {ranked.Weight:F1}" : "in rotation";
             console.WriteLine($"{ranked.Feature.Name,-11} {reason}");
@@ -102,9 +103,6 @@ internal static class TestCommand
 
         return ExitCodes.Done;
     }
-
-    private static async Task<IReadOnlyList<RankedFeature>> FindOrderAsync(CancellationToken cancellationToken) =>
-        FeatureOrder.Choose(await RecentChanges.ReadAsync(Repository.Root, cancellationToken));
 
     private sealed record Choice(string Name, string Description, TestPlan Plan);
 }

@@ -20,9 +20,12 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         return Conclude();
     }
 
-    /// <summary>Runs the main tests, and then features until the budget is used up.</summary>
+    /// <summary>
+    /// Runs the main tests, and then features until the budget is used up. A feature runs in batches of test classes,
+    /// so a long feature ends early, and no test is interrupted.
+    /// </summary>
     public async Task<int> RunWithFeaturesAsync(
-        IReadOnlyList<RankedFeature> order, TimeSpan budget, CancellationToken cancellationToken)
+        RecentChanges changes, TimeSpan budget, CancellationToken cancellationToken)
     {
         if (!await new TestSetup(console, root, time).PrepareAsync(TestPlan.Main, cancellationToken))
             return ExitCodes.Failed;
@@ -30,26 +33,49 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
         await RunPlanAsync(TestPlan.Main, cancellationToken);
         console.WriteLine($"main tests: done after {Since(_startedAt)}");
 
-        // The first feature runs in any case, so that a slow machine still tests the most changed code.
-        var left = new Queue<RankedFeature>(order);
+        var left = new Queue<RankedFeature>(FeatureOrder.Choose(changes));
         var ran = new List<string>();
-        do
+        while (left.Count > 0 && HasTime())
         {
             var next = left.Dequeue();
             var startedAt = time.GetTimestamp();
             console.WriteLine($"feature {Describe(next)}");
-            await RunPlanAsync(TestPlan.ForRestOfFeature(next.Feature), cancellationToken);
-            ran.Add($"{Describe(next)} in {Since(startedAt)}");
+
+            var plan = TestPlan.ForRestOfFeature(next.Feature);
+            var batches = await ListBatchesAsync(plan, changes.Rotation, cancellationToken);
+            var classesThatRan = 0;
+            foreach (var batch in batches.TakeWhile(_ => HasTime()))
+            {
+                _results.Add(await RunSuiteAsync(plan.Where(batch.Filter), batch.Suite, cancellationToken));
+                classesThatRan += batch.Classes.Count;
+            }
+
+            var classes = batches.Sum(batch => batch.Classes.Count);
+            ran.Add($"{Describe(next)} with {classesThatRan} of {classes} test classes in {Since(startedAt)}");
         }
-        while (left.Count > 0 && time.GetElapsedTime(_startedAt) < budget);
 
         return Conclude(
-            $"features that ran: {string.Join(", ", ran)}",
+            $"features that ran: {string.Join(", ", ran.DefaultIfEmpty("none"))}",
             $"features that were left: {string.Join(", ", left.Select(Describe).DefaultIfEmpty("none"))}");
+
+        bool HasTime() => time.GetElapsedTime(_startedAt) < budget;
     }
 
     private static string Describe(RankedFeature ranked) =>
         ranked.IsChanged ? $"{ranked.Feature.Name} (changed)" : ranked.Feature.Name;
+
+    private async Task<List<TestBatch>> ListBatchesAsync(
+        TestPlan plan, int rotation, CancellationToken cancellationToken)
+    {
+        var batches = new List<TestBatch>();
+        foreach (var suite in Suite.FastestFirst)
+        {
+            var tests = await new DotNetTest(root, plan).ListAsync(suite, cancellationToken);
+            batches.AddRange(TestBatch.Split(suite, tests, rotation));
+        }
+
+        return batches;
+    }
 
     /// <summary>
     /// Each suite keeps two cores busy. Side by side, they end no sooner, and their clients and builds time out.
