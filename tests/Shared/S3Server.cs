@@ -8,6 +8,12 @@ internal sealed class S3Server(Process process) : IAsyncDisposable
     /// <summary>A folder of the bucket, as rclone names it.</summary>
     public const string Target = "target:bucket/orders";
 
+    /// <summary>
+    /// Tests change the files behind the server, so it must forget listings soon. With zero, its timers never rest, and
+    /// it uses all cores.
+    /// </summary>
+    private const string CacheTime = "25ms";
+
     /// <summary>Starts it, and adds the variables with which rclone finds it.</summary>
     public static async Task<S3Server> StartAsync(
         string folder, int port, IDictionary<string, string> variables, CancellationToken token,
@@ -16,7 +22,10 @@ internal sealed class S3Server(Process process) : IAsyncDisposable
         Directory.CreateDirectory($"{folder}/bucket");
         var address = $"127.0.0.1:{port}";
         string[] arguments =
-            ["serve", "s3", folder, "--addr", address, "--auth-key", "test,test", "--dir-cache-time", "0s", .. options];
+        [
+            "serve", "s3", folder, "--addr", address, "--auth-key", "test,test", "--dir-cache-time", CacheTime,
+            .. options,
+        ];
         var process = Process.Start(
             new ProcessStartInfo(await Rclone.FindAsync(token), arguments) { RedirectStandardError = true })!;
         while (await process.StandardError.ReadLineAsync(token) is var line && line?.Contains(address) != true)
