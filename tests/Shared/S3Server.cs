@@ -12,7 +12,7 @@ internal sealed class S3Server(Process process) : IAsyncDisposable
     /// Tests change the files behind the server, so it must forget listings soon. With zero, its timers never rest, and
     /// it uses all cores.
     /// </summary>
-    private const string CacheTime = "25ms";
+    public const string CacheTime = "25ms";
 
     /// <summary>Starts it, and adds the variables with which rclone finds it.</summary>
     public static async Task<S3Server> StartAsync(

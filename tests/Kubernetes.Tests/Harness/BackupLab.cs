@@ -53,7 +53,7 @@ public abstract class BackupLab : IAsyncLifetime
             "nsenter",
             [
                 "--net=/run/netns/k8s", await Rclone.FindAsync(CancellationToken.None), "serve", "s3", Export,
-                "--addr", _address, "--auth-key", "test,test", "--dir-cache-time", "0s", .. options,
+                "--addr", _address, "--auth-key", "test,test", "--dir-cache-time", S3Server.CacheTime, .. options,
             ],
             Project.Environment);
         await s3.WaitForAsync(_address, Poll.Healing);
