@@ -1,5 +1,5 @@
 using RedisInfra.Agent;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Info;
 

@@ -3,6 +3,9 @@ using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Batch.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Pulumi;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 
 namespace RedisInfra.Components;

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Components;
 

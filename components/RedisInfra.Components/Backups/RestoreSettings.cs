@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;

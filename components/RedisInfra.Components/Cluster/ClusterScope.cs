@@ -1,6 +1,6 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components;

@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Agent;

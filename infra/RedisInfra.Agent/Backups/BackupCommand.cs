@@ -1,4 +1,7 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
 

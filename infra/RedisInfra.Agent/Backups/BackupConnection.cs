@@ -1,5 +1,8 @@
 using System.Net;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Copying;

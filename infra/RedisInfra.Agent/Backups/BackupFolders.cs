@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
 

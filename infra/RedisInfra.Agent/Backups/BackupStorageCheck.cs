@@ -1,4 +1,6 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
 
@@ -10,7 +12,7 @@ internal static class BackupStorageCheck
     public static async Task RunAsync(BackupSettings settings, BackupStore store)
     {
         var stored = await store.ListAsync();
-        if (BackupKey.CheckFirstUse(settings, stored) is { } refusal)
+        if (settings.CheckFirstKey(stored) is { } refusal)
             throw new DiagnosticException(refusal);
         await RetentionRun.WriteWithRoomAsync(settings, store, store.TryWritingAsync);
         var foreign = ForeignBackups.Note(stored, settings);

@@ -1,5 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;

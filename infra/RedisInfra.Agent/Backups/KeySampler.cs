@@ -1,4 +1,8 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;

@@ -1,4 +1,6 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Redis.Resp.RespCommand;

@@ -1,5 +1,6 @@
 using System.Text;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Slots;

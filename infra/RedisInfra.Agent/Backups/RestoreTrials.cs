@@ -1,4 +1,6 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;

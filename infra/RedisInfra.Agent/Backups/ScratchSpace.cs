@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
 

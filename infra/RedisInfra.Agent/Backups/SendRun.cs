@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Pods;
 using static RedisInfra.Agent.BackupCommand;
 

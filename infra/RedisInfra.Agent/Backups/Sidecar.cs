@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;
@@ -21,7 +21,7 @@ internal static class Sidecar
         Name = name,
         Connect = async _ => new NetworkStream(await ConnectAsync(socket), ownsSocket: true),
         ConnectTimeout = StartTimeout,
-        CommandTimeout = Retention.LongestRun,
+        CommandTimeout = StoredBackup.LongestRun,
     };
 
     /// <summary>Loads the modules of a server's image, as the agent does for every other server.</summary>

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Files;

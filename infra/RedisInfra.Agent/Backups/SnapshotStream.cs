@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;

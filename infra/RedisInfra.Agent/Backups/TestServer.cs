@@ -1,5 +1,9 @@
 using System.Net;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;

@@ -1,4 +1,5 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;

@@ -1,5 +1,7 @@
 using System.CommandLine;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Backups;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Cli.Backups;
 

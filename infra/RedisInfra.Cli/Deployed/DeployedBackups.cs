@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Health;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Cli.Deployed;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;

@@ -4,6 +4,8 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;

@@ -1,5 +1,7 @@
 using k8s.Models;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes.Backups;

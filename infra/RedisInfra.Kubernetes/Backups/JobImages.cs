@@ -1,5 +1,6 @@
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;

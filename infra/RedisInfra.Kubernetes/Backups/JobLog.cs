@@ -1,4 +1,5 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Kubernetes.Backups;
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Kubernetes.Backups;
 

@@ -1,3 +1,6 @@
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Redis.Diagnostics;
+
 namespace RedisInfra.Model.Backups;
 
 /// <summary>The settings of a Job for backups. They contain no secrets.</summary>
@@ -23,8 +26,8 @@ public sealed record BackupSettings(
     public string Consent { get; init; } = "";
 
     /// <summary>
-    /// Whether snapshots are encrypted, and manifests signed, with <see cref="BackupLayout.Key"/>. Only signed backups
-    /// are read then.
+    /// Whether snapshots are encrypted, and manifests signed, with <see cref="Jobs.BackupLayout.Key"/>. Only signed
+    /// backups are read then.
     /// </summary>
     public bool IsEncrypted { get; init; }
 
@@ -82,6 +85,26 @@ public sealed record BackupSettings(
 
     /// <summary>The <see cref="KeyFingerprint"/>, or <see cref="BackupKey.None"/>.</summary>
     public string FingerprintOrNone() => KeyFingerprint ?? BackupKey.None;
+
+    /// <summary>
+    /// The refusal of a new deployment's key if the backups that it continues have another one; otherwise null. Only a
+    /// deployment that requires no key yet is compared with the backup storage. So nobody who can only write there can
+    /// stop the backups of a deployment, or make its changed key pass.
+    /// </summary>
+    public Diagnostic? CheckFirstKey(IReadOnlyList<StoredBackup> stored)
+    {
+        if (RequiredFingerprint is not null)
+            return null;
+
+        var found = FingerprintOrNone();
+        var newest = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()))
+            .Find(backup => backup.NamedFingerprint is not null && backup.NamedDeployment == Deployment);
+        if (newest is null || newest.NamedFingerprint == found)
+            return null;
+
+        var key = BackupKey.Describe(newest.NamedFingerprint!);
+        return BackupKey.Changed(Place, $"The newest backup, {newest.Id}, was taken with {key}", found);
+    }
 
     /// <summary>The <see cref="BackupManifest.Origin"/> of this deployment's backups.</summary>
     public string Origin() => BackupManifest.OriginOf(Deployment, ClusterIdentity);

@@ -1,6 +1,6 @@
 namespace RedisInfra.Model.Backups;
 
-/// <summary>How a backup finds out that keys have disappeared: see <see cref="KeyDrops"/>.</summary>
+/// <summary>How a backup finds out that keys have disappeared: see <see cref="History.KeyDrops"/>.</summary>
 public enum DropDetection
 {
     /// <summary>By the numbers of keys, and by a sample of their names.</summary>

@@ -2,7 +2,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups;
 
-/// <summary>The time and the disk space that a Job gets. <see cref="JobLimits"/> computes them.</summary>
+/// <summary>The time and the disk space that a Job gets. <see cref="Jobs.JobLimits"/> computes them.</summary>
 /// <param name="Deadline">The time after which Kubernetes stops the Job.</param>
 /// <param name="DiskRequest">The bytes of its node's disk that the scheduler reserves for the pod.</param>
 /// <param name="DiskLimit">The bytes of its node's disk that the pod may use.</param>

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Redis.Files;
 
 namespace RedisInfra.Model.Backups;

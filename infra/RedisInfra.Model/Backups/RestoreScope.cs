@@ -1,3 +1,4 @@
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Model.Backups;
 
@@ -13,10 +14,7 @@ namespace RedisInfra.Model.Backups;
 /// <param name="Monthly">The number of months whose newest backup is kept.</param>
 public sealed record Retention(int Last, int Daily = 0, int Weekly = 0, int Monthly = 0)
 {
-    /// <summary>Up to this age, a folder without a manifest may belong to a Job that is still running.</summary>
-    public static TimeSpan LongestRun { get; } = TimeSpan.FromDays(1);
-
-    /// <summary>The backups that these rules keep. <see cref="BackupHistory"/> keeps some more.</summary>
+    /// <summary>The backups that these rules keep. <see cref="History.BackupHistory"/> keeps some more.</summary>
     public IEnumerable<StoredBackup> Choose(IReadOnlyList<StoredBackup> newestFirst)
     {
         return newestFirst.Take(Last)

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;

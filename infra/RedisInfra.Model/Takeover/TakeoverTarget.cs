@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Model.Takeover;
 

@@ -5,6 +5,8 @@ using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;

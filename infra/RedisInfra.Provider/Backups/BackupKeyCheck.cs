@@ -1,5 +1,6 @@
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Backups;

@@ -4,6 +4,8 @@ using RedisInfra.Components;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Backups;

@@ -1,4 +1,5 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;

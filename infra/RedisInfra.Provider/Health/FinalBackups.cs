@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Provider.Shared;
 

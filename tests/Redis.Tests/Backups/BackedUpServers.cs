@@ -3,6 +3,7 @@ using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
 

@@ -3,6 +3,10 @@ using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Twemproxy.Ring;
 

@@ -3,12 +3,14 @@ using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Text;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

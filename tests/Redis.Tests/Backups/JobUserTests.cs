@@ -1,4 +1,6 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Redis.Resp;
 
 namespace Redis.Tests.Backups;

@@ -1,6 +1,7 @@
-using RedisInfra.Model.Backups;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

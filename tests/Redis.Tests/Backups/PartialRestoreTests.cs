@@ -1,10 +1,12 @@
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

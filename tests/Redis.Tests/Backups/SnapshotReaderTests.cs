@@ -1,9 +1,9 @@
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using System.Text;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups;
-using static RedisInfra.Model.Backups.BackupLayout;
-using static RedisInfra.Model.Backups.BackupTopology;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
+using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 
 namespace Redis.Tests.Backups;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

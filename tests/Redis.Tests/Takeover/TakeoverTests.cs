@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

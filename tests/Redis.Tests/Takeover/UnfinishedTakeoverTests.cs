@@ -1,10 +1,10 @@
 using Redis.Tests.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using static RedisInfra.Model.Backups.BackupTopology;
+using static RedisInfra.Model.Backups.Format.BackupTopology;
 
 namespace Redis.Tests.Takeover;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Agent.Tests.Harness;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Placement.Spreading;
 using RedisInfra.Model.Pods;

@@ -1,5 +1,6 @@
 using RedisInfra.Cli.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Tests.Backups;

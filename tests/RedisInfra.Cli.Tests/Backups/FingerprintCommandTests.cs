@@ -1,6 +1,6 @@
 using RedisInfra.Cli.Backups;
 using RedisInfra.Cli.Common;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.History;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Tests.Backups;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Components.Tests.Backups;

@@ -6,6 +6,7 @@ using Pulumi.Utilities;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Standalone;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Twemproxy.Ring;
 
 namespace RedisInfra.Components.Tests.Backups;

@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 

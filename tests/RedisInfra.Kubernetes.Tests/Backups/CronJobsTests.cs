@@ -1,6 +1,8 @@
 using k8s.Models;
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

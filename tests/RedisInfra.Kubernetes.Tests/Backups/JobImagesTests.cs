@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Kubernetes.Tests.Backups;
 

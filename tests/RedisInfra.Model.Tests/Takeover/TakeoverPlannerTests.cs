@@ -1,4 +1,4 @@
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Info;

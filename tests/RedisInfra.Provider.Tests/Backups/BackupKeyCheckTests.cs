@@ -4,6 +4,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Provider.Shared;
 using static RedisInfra.Provider.Tests.Bags;
 

@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Pods;

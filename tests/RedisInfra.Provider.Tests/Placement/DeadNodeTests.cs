@@ -4,6 +4,8 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Health.Observed;

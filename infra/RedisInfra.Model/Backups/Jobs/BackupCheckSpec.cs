@@ -1,0 +1,39 @@
+using RedisInfra.Model.Backups.Format;
+
+namespace RedisInfra.Model.Backups.Jobs;
+
+/// <summary>The input record of a BackupCheck: the backups as they will be after this update.</summary>
+/// <param name="Name">The name of the CronJob that takes the backups.</param>
+/// <param name="Settings">The settings of its Jobs.</param>
+/// <param name="Pods">The label selector of the servers' pods.</param>
+public sealed record BackupCheckSpec(string Name, BackupSettings Settings, string Pods)
+{
+    /// <summary>The objects that the user must create.</summary>
+    public IReadOnlyList<JobNeed> Needs { get; init; } = [];
+
+    /// <summary>A digest that changes with the cloud identity of the Job's ServiceAccount.</summary>
+    public string Identity { get; init; } = "";
+
+    /// <summary>The declared limits of the Jobs.</summary>
+    public JobLimits Limits { get; init; } = new();
+
+    /// <summary>The bytes of memory that the servers in the pod of a test restore request together.</summary>
+    public long TestMemory { get; init; }
+
+    /// <summary>The CPU that these servers request together.</summary>
+    public long TestMillicores { get; init; }
+
+    /// <summary>The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
+    /// </summary>
+    public string? KeyFingerprint { get; init; }
+
+    /// <summary>Whether a backup is taken before a risky change.</summary>
+    public bool BeforeChanges { get; init; } = true;
+
+    /// <summary>The size of the backup before a change. The old servers may have more data than the new.</summary>
+    public JobSize? SizeBefore(BackupSettings running)
+    {
+        var memory = new[] { Settings, running }.Max(settings => settings.Size?.DataBytes);
+        return memory is { } bytes ? Limits.ForBackup(bytes) : null;
+    }
+}

@@ -1,0 +1,103 @@
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Slots;
+
+namespace RedisInfra.Model.Backups.Restores;
+
+/// <summary>Creates the functions that say which file of a backup has a key, and which master gets the key.</summary>
+public static class KeyRouters
+{
+    /// <summary>
+    /// Creates a router that returns 0 for the keys that clients could read at this file's shard. Other keys in the
+    /// file are left over from a migration, and may be older than the same key in another file.
+    /// </summary>
+    /// <param name="file">The file.</param>
+    /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
+    public static KeyRouter Create(BackupFile file, string? ring)
+    {
+        if (file.Slots is { } slots)
+            return OfSlots([slots]);
+        if (Read(ring) is { IsCertain: true } pool)
+            return OfRing(pool, [file.Shard]);
+
+        return _ => 0;
+    }
+
+    /// <summary>
+    /// Creates a router that returns the index of a key's master among the masters that a restore fills. For the keys
+    /// of all other masters, it returns the next index.
+    /// </summary>
+    /// <param name="masters">All masters.</param>
+    /// <param name="filled">The masters in the <see cref="RestoreScope"/>.</param>
+    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>.</param>
+    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, List<ServerReading> filled, string? declared)
+    {
+        var route = Create(masters, declared);
+        int[] owners = [.. masters.Select(master => filled.Contains(master) ? filled.IndexOf(master) : filled.Count)];
+        return key => owners[route(key)];
+    }
+
+    /// <summary>Gives the index of the master at which clients look for a key.</summary>
+    /// <param name="masters">All masters.</param>
+    /// <param name="declared">As <see cref="RestoreRequest.Ring"/>. The ring that the masters have stored wins.</param>
+    public static KeyRouter Create(IReadOnlyList<ServerReading> masters, string? declared)
+    {
+        if (masters[0].Node is not null)
+            return OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())]);
+
+        var ring = ConsistentSnapshotPlanner.RingOf(masters) ?? Read(declared);
+        if (ring is { IsCertain: true })
+            return OfRing(ring, [.. masters.Select(master => master.Server.Shard)]);
+
+        return key => KeySlot.Compute(key) % masters.Count;
+    }
+
+    /// <summary>False if it is certain that no key of a file belongs to a master.</summary>
+    /// <param name="file">The file.</param>
+    /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
+    /// <param name="master">The master.</param>
+    /// <param name="masters">All masters.</param>
+    public static bool MayRoute(
+        BackupFile file, string? ring, ServerReading master, IReadOnlyList<ServerReading> masters)
+    {
+        if (file.Slots is { } slots && master.Node is { } node)
+            return node.Slots.Overlaps(SlotSet.Parse(slots));
+
+        var isSameRing = ConsistentSnapshotPlanner.RingOf(masters) is { IsCertain: true } current
+            && RingFenceText.Lines(current) == ring;
+        return !isSameRing || file.Shard == master.Server.Shard;
+    }
+
+    private static RingPool? Read(string? ring)
+    {
+        if (ring is null)
+            return null;
+
+        return RingFenceText.ReadLines("", ring.Split('\n')) ?? throw new FormatException("the ring can't be read");
+    }
+
+    /// <summary>
+    /// Creates a router that returns the index of the shard that owns a key's slot. Each shard is given as a list of
+    /// slot ranges.
+    /// </summary>
+    public static KeyRouter OfSlots(string[] shards)
+    {
+        var owners = Enumerable.Repeat(-1, SlotRange.SlotCount).ToArray();
+        foreach (var (index, slots) in shards.Index())
+        {
+            foreach (var slot in SlotSet.Parse(slots))
+                owners[slot] = index;
+        }
+
+        return key => owners[KeySlot.Compute(key)];
+    }
+
+    /// <summary>Creates a router that returns the index of the shard to which the ring assigns a key.</summary>
+    public static KeyRouter OfRing(RingPool pool, string[] shards)
+    {
+        var ring = new KeyRing(pool);
+        var owners = ring.Servers.Select(server => Array.IndexOf(shards, server.Name)).ToArray();
+        return key => owners[ring.IndexOf(key)];
+    }
+}

@@ -1,0 +1,72 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Backups.Restores;
+
+/// <summary>
+/// A restore that may have written only a part of its keys. The Secret with the record of the restore says so, and
+/// backups and <c>status</c> trust nothing else: an application can create and delete a marker in a server.
+/// </summary>
+public static class UnfinishedRestore
+{
+    /// <summary>The entry of that Secret with the summary of the restore. It is empty if none is unfinished.</summary>
+    public const string Entry = "unfinished";
+
+    /// <summary>The folder in which the Job of a backup mounts that Secret, if the Secret exists.</summary>
+    public const string Folder = "/etc/redisinfra-restore";
+
+    /// <summary>The last part of the names of a restore's Secret, Job and ServiceAccount.</summary>
+    public const string Role = "restore";
+
+    /// <summary>The finding of <c>status</c>, and the refusal of a backup.</summary>
+    /// <param name="where">The restore or its deployment.</param>
+    /// <param name="summary">The text of <see cref="Entry"/>.</param>
+    public static Diagnostic Finding(string where, string summary) => BackupErrors.RestoreUnfinished.At(
+        where, $"The restore of {summary} hasn't finished, so keys may be missing, and no backup is taken.");
+
+    /// <summary>
+    /// The finding for an update whose backup was refused. Usually it is a warning, because only an update can finish
+    /// the restore or give it up. A change that moves keys must wait: clients may have written keys that no backup has.
+    /// </summary>
+    /// <param name="where">The deployment.</param>
+    /// <param name="why">Why the update needs a backup.</param>
+    /// <param name="movesKeys">Whether the update removes shards or changes the ring.</param>
+    public static Diagnostic BeforeChange(string where, string why, bool movesKeys)
+    {
+        var text = $"A backup is needed because {why}, but none can be taken while a restore is unfinished.";
+        if (movesKeys)
+        {
+            return BackupErrors.RestoreUnfinished.At(
+                where, $"{text} No pod was restarted, and no key was moved.",
+                remedy: "Roll back the change of the shards or the ring, and run up: that finishes the restore, or "
+                    + "gives it up if you remove restore. Then make the change again.");
+        }
+
+        var finding = BackupErrors.RestoreUnfinished.At(
+            where, $"{text} The update goes on without a backup.",
+            remedy: "Run redisinfra backup run when this update has succeeded.");
+        return finding with { Severity = Severity.Warning };
+    }
+
+    /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
+    /// </summary>
+    /// <param name="where">The restore.</param>
+    /// <param name="summary">The summary of its plan.</param>
+    /// <param name="partlyRestored">The servers that are known to have only a part of its keys.</param>
+    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has a marker.</param>
+    public static Diagnostic? Removed(
+        string where, string summary, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
+    {
+        if (partlyRestored.Count == 0 && haveAllAnswered)
+            return null;
+
+        var state = partlyRestored.Count > 0
+            ? $"{Amounts.List(partlyRestored)} may have only some of its keys"
+            : "it isn't known whether it wrote any keys, because not all servers answer";
+        var finding = BackupErrors.RestoreUnfinished.At(
+            where, $"The restore of {summary} is removed, and {state}.",
+            remedy: "New backups will have the keys that are there. To add missing keys, declare the restore again, "
+                + "with the id of that backup and with restore.shards.");
+        return finding with { Severity = Severity.Warning };
+    }
+}

@@ -1,0 +1,77 @@
+using RedisInfra.Model.Backups.Format;
+
+namespace RedisInfra.Model.Tests.Backups.Format;
+
+/// <summary>With a key, nothing is read from a file that the key hasn't signed for this backup.</summary>
+public sealed class StoredBackupTests
+{
+    private const string Id = "20270105T120000Z-abcdef", OtherId = "20280105T120000Z-abcdef";
+
+    private static readonly BackupSigner s_signer = new("the key");
+
+    private static readonly string s_manifest = BackupJson.Write(new BackupManifest(
+        1, default, "shop/orders", BackupTopology.Standalone, "redis:8", true, [new("a.rdb", 1, "c0ffee", 1)]));
+
+    private static readonly string s_signed = s_signer.Sign($"{Id}/manifest.json", s_manifest);
+    private static readonly string s_passed = BackupJson.Write(new RestoreTest(default, true, ""));
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Parse_SignedFiles_AreReadWithAndWithoutTheKey(bool hasKey)
+    {
+        var test = s_signer.Sign($"{Id}/test.json", s_passed);
+
+        var backup = Parse(s_signed, test, hasKey ? s_signer : null);
+
+        Assert.Equal(("shop/orders", true), (backup.Manifest?.Deployment, backup.Test?.HasPassed));
+        Assert.False(backup.IsUnreadable);
+    }
+
+    [Fact]
+    public void Parse_ForgedManifest_IsRefused()
+    {
+        (string Text, string Code)[] cases =
+        [
+            (s_manifest, "RI7008"),
+            ("", "RI7008"),
+            (s_signed.Replace("c0ffee", "decade"), "RI7003"),
+            (s_signed.TrimEnd()[..^1] + ",\"isEncrypted\":false}", "RI7003"),
+            (s_signer.Sign($"{OtherId}/manifest.json", s_manifest), "RI7003"),
+            (new BackupSigner("another key").Sign($"{Id}/manifest.json", s_manifest), "RI7003"),
+        ];
+        foreach (var (text, code) in cases)
+        {
+            var backup = Parse(text, null, s_signer);
+            Assert.Equal((null, true, code), (backup.Manifest, backup.IsUnreadable, backup.SignatureRefusal("")?.Code));
+        }
+    }
+
+    [Fact]
+    public void Parse_TestResultIsUnsignedOrFromAnotherBackup_IsNotRead()
+    {
+        foreach (var test in new[] { s_passed, s_signer.Sign($"{OtherId}/test.json", s_passed) })
+        {
+            var backup = Parse(s_signed, test, s_signer);
+            Assert.Equal((null, true), (backup.Test, backup.IsUnreadable));
+        }
+    }
+
+    [Theory]
+    [InlineData("[]")]
+    [InlineData("[null]")]
+    public void Parse_ManifestDescribesNoFile_IsUnreadable(string files)
+    {
+        var text = s_manifest[..s_manifest.IndexOf('[', StringComparison.Ordinal)] + files + "}";
+
+        Assert.True(Parse(text, null, signer: null).IsUnreadable);
+    }
+
+    private static StoredBackup Parse(string manifest, string? test, BackupSigner? signer)
+    {
+        List<StoredFile> files = [new(BackupManifest.FileName, manifest)];
+        if (test is not null)
+            files.Add(new(RestoreTest.FileName, test));
+        return StoredBackup.Parse(Id, files, signer);
+    }
+}

@@ -1,0 +1,239 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Tests.Backups.History;
+
+public sealed class BackupHistoryTests
+{
+    private readonly SimulatedTarget _target = new();
+
+    private BackupSettings _settings = new("shop/orders", BackupTopology.Twemproxy, [], "", "folder", new(Last: 1))
+    {
+        IsEncrypted = true,
+    };
+
+    private DateTimeOffset _now = new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private IEnumerable<string> Ids => _target.Entries.Select(entry => entry.Backup.Id);
+
+    [Fact]
+    public void Drop_DefaultRulesForAMonth_KeepsItsBackupUntilItIsReleased()
+    {
+        _settings = _settings with { Keep = new(Last: 24, Daily: 14) };
+        var good = Enumerable.Range(0, 9).Select(_ => BackUp(2019)).ToList()[^1];
+        for (var hour = 0; hour < 30 * 24; hour++)
+            BackUp(0);
+
+        Assert.Equal(good, Ids.First());
+        Assert.Matches($"^RI7042 .* 2,019 keys .* before a drop, use {good}\\.", RefusalOfLatest());
+        _target.Release(_target.Read(_settings).ChooseToRelease(good).Single());
+        BackUp(0);
+        Assert.DoesNotContain(good, Ids);
+    }
+
+    [Fact]
+    public void Drop_Twice_AndThenRestored_ReportsBoth()
+    {
+        string[] held = [BackUp(1000), BackUp(400)];
+        BackUp(0);
+        var restored = BackUp(1000);
+
+        Assert.Equal([.. held, restored], Ids);
+        var report = _target.Read(_settings).Report(_now);
+        Assert.Equal(2, report.Held);
+        Assert.Matches($"{held[1]}: .*{held[0]}: .*even after a restore", $"{report.ToDiagnostic("a")}");
+    }
+
+    [Fact]
+    public void Drop_HeldBackupFailsItsTest_KeepsAndNamesTheGoodOne()
+    {
+        var tested = BackUp(1000);
+        Test(tested, hasPassed: true);
+        var held = BackUp(1000);
+        Test(BackUp(0), hasPassed: true);
+        BackUp(0);
+
+        Test(held, hasPassed: false);
+        BackUp(0);
+
+        Assert.Equal([tested, held], Ids.Take(2));
+        Assert.Contains($"before a drop, use {tested}.", RefusalOfLatest());
+    }
+
+    [Fact]
+    public void Drop_FolderOfTheHeldBackupBecomesUnreadable_IsStillReported()
+    {
+        var held = BackUp(1000);
+        BackUp(0);
+        _target.Find(held).IsFolderUnreadable = true;
+        BackUp(0);
+
+        Assert.Equal(held, _target.Read(_settings).Report(_now).Newest);
+        Assert.StartsWith("RI7042 ", RefusalOfLatest());
+    }
+
+    [Fact]
+    public void Drop_DetectionIsOff_HoldsNothing()
+    {
+        _settings = _settings with { DropDetection = DropDetection.None };
+        BackUp(1000);
+
+        Assert.Equal([BackUp(0)], Ids);
+    }
+
+    [Fact]
+    public void FindProtection_EachKindOfBackup_SaysWhatSpeaksAgainstDeletingIt()
+    {
+        _settings = _settings with { Keep = new(Last: 9) };
+        BackUp(1000);
+        _target.Find(BackUp(1000)).IsManifestUnreadable = true;
+        BackUp(1000);
+        Test(BackUp(0), hasPassed: true);
+        BackUp(0);
+        _target.BackUp(_settings with { ClusterIdentity = "drill" }, _now, [1], int.MaxValue);
+
+        var history = _target.Read(_settings);
+        Assert.Collection(
+            _target.List(key: null).Select(backup => history.FindProtection(backup, _now)),
+            Assert.Null,
+            Assert.Null,
+            held => Assert.Contains("keys have disappeared", held),
+            tested => Assert.Contains("passed a test", tested),
+            newest => Assert.Contains("newest usable", newest),
+            twin => Assert.Contains("another deployment", twin));
+    }
+
+    [Fact]
+    public void ChooseToRelease_BackupIsNotHeld_NamesTheHeldOne()
+    {
+        var held = BackUp(1000);
+        var empty = BackUp(0);
+
+        var refusal = Assert.Throws<DiagnosticException>(() => _target.Read(_settings).ChooseToRelease(empty));
+        Assert.Matches($"^RI7043 .*{held}", refusal.Message);
+        _target.Release(_target.Find(held).Backup);
+        Assert.Empty(_target.Read(_settings).ChooseToRelease(held));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Drop_BeforeARotationOfTheKey_IsHeldUntilItIsReleased(bool isFoundWithOldKey)
+    {
+        _settings = _settings with { KeyFingerprint = "old" };
+        var held = BackUp(1000);
+        if (isFoundWithOldKey)
+            BackUp(0);
+        _settings = _settings with { KeyFingerprint = "new" };
+        BackUp(0);
+
+        Assert.Equal(held, _target.Read(_settings).Report(_now).Newest);
+        Assert.Matches($"^RI7042 .* before a drop, use {held}", RefusalOfLatest());
+        _target.Release(_target.Read(_settings).ChooseToRelease(id: null).Single(), "new");
+        BackUp(0);
+        Assert.Empty(_target.Read(_settings).Held);
+    }
+
+    [Theory]
+    [InlineData(1000, 0)]
+    [InlineData(0, 1)]
+    public void Drop_InANewKubernetesCluster_IsHeldUntilTheOwnerTurnsOutToBeAlive(long keysOfOwner, int heldByOwner)
+    {
+        var owner = _settings;
+        var held = BackUp(1000);
+        var successor = _settings = owner with { ClusterIdentity = "new" };
+        BackUp(0);
+        BackUp(0);
+        Assert.Equal(held, _target.Read(successor).Report(_now).Newest);
+        Assert.Empty(_target.Read(owner).Held);
+
+        _settings = owner;
+        BackUp(keysOfOwner);
+
+        Assert.Empty(_target.Read(successor).Held);
+        Assert.Equal((heldByOwner, heldByOwner > 0), (_target.Read(owner).Held.Count, Ids.Contains(held)));
+    }
+
+    [Fact]
+    public void DeleteLeft_HeldBackupHasFailedItsTest_OrTheTestedOneLacksKeys_IsRefused()
+    {
+        _settings = _settings with { KeyFingerprint = "old", Keep = new(Last: 9) };
+        BackUp(1000);
+        var held = BackUp(1000);
+        Test(held, hasPassed: false);
+        _settings = _settings with { KeyFingerprint = "new" };
+        Test(BackUp(1), hasPassed: true);
+
+        Assert.Contains($"{held} is held", Refusal());
+        _target.Release(_target.Find(held).Backup, "new");
+        Assert.Contains("lacks keys", Refusal());
+        Test(BackUp(1000), hasPassed: true);
+        _target.DeleteLeft(_settings, "old");
+        Assert.Equal(2, Ids.Count());
+
+        string Refusal() => Assert.Throws<DiagnosticException>(() => _target.DeleteLeft(_settings, "old")).Message;
+    }
+
+    [Fact]
+    public void LateHold_IsNotStoredYet_KeepsItsWitness_AndIsListed()
+    {
+        var held = BackUp(1000);
+        _target.Find(held).IsManifestUnreadable = true;
+        var witness = BackUp(0);
+        BackUp(0);
+        _target.Find(held).IsManifestUnreadable = false;
+
+        Assert.DoesNotContain(witness, _target.Read(_settings).FindExpired(_now));
+        Assert.Contains("1,000 keys", BackupRow.From(_target.List(key: null), _settings)[0].Held);
+    }
+
+    [Fact]
+    public void List_HoldIsUnreadable_OrHasNoManifest_ShowsIt()
+    {
+        string[] held = [BackUp(1000), BackUp(400)];
+        BackUp(0);
+        _target.Find(held[0]).IsFolderUnreadable = true;
+        var stored = _target.List(key: null);
+        stored[1] = stored[1] with { Manifest = null };
+
+        Assert.Equal(held, BackupRow.From(stored, _settings).Where(row => row.Held is not null).Select(row => row.Id));
+    }
+
+    [Fact]
+    public void Choice_NoBackupIsNamedAfterADrop_TakesTheNewestAndNamesTheHeldOne()
+    {
+        var held = BackUp(1000);
+        Assert.Null(Choose(null).Drop);
+        var empty = BackUp(0);
+
+        Assert.Equal(empty, Choose(null).Backup.Id);
+        Assert.Matches($"^RI7040 .*{held}", $"{Choose(null).Drop}");
+        Assert.Equal(held, Choose(held).Backup.Id);
+        Assert.Null(Choose(held).Drop);
+
+        BackupChoice Choose(string? id) => BackupChoice.Make(_settings, _target.List(key: null), id);
+    }
+
+    private string BackUp(long keys)
+    {
+        _now = _now.AddHours(1);
+        _target.BackUp(_settings, _now, [keys], int.MaxValue);
+        return Ids.Last();
+    }
+
+    private void Test(string id, bool hasPassed)
+    {
+        var entry = _target.Find(id);
+        entry.Backup = entry.Backup with { Test = new(_now, hasPassed, "") };
+    }
+
+    private string RefusalOfLatest()
+    {
+        var planner = new RestorePlanner(_settings with { Restore = new() { Backup = RestoreRequest.Latest } });
+        var stored = _target.List(_settings.KeyFingerprint);
+        return Assert.Throws<DiagnosticException>(() => planner.Choose(stored)).Message;
+    }
+}

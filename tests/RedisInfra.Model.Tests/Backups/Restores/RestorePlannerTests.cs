@@ -1,0 +1,83 @@
+using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Tests.Backups.Restores;
+
+public sealed class RestorePlannerTests
+{
+    private static readonly StoredBackup s_old = Backup(1, keys: 1000), s_new = Backup(2, keys: 900);
+
+    [Fact]
+    public void Latest_IsTheNewestWithAManifest() =>
+        Assert.Same(s_new, Planner().Choose([s_new, s_old, Backup(3, 1) with { Manifest = null }]));
+
+    [Fact]
+    public void Latest_NeverPassesOverADoubtfulBackup_ButAnIdDoes()
+    {
+        (StoredBackup Newest, string Why)[] cases =
+        [
+            (s_new with { Manifest = null, IsUnreadable = true }, "is unreadable"),
+            (s_new with { Test = new(default, false, "torn") }, "has failed"),
+            (s_new with { IsUnreadable = true }, "may have failed its test"),
+            (s_new with { Manifest = null, IsUnreadable = true, SignatureFault = SignatureFault.Missing }, "signed"),
+            (s_new with { Manifest = s_new.Manifest! with { Deployment = "test/orders" } }, "test/orders (newest"),
+        ];
+        foreach (var (newest, why) in cases)
+        {
+            var refusal = Assert.Throws<DiagnosticException>(() => Planner().Choose([s_old, newest])).Diagnostics[0];
+            Assert.Contains(why, refusal.Text);
+            Assert.Contains(s_old.Id, refusal.Remedy);
+            Assert.Same(s_old, Planner(s_old.Id).Choose([s_old, newest]));
+        }
+    }
+
+    [Fact]
+    public void Latest_TakenAfterFlushAll_WarnsOfTheOlderOneWithKeys()
+    {
+        var empty = Backup(3, keys: 2);
+
+        Assert.Empty(Planner().Plan(s_new, [s_old, s_new], []).Warnings);
+        Assert.Equal(
+            [$"Backup {s_new.Id} is older, but has 900 keys."],
+            Planner().Plan(empty, [s_old, s_new, empty], []).Warnings);
+    }
+
+    [Fact]
+    public void Plan_TheManifestNamesAnotherImage_WarnsWithoutPassingItOn()
+    {
+        var backup = s_new with { Manifest = s_new.Manifest! with { Image = "evil.example/redis:8" } };
+
+        var plan = Planner().Plan(backup, [backup], []);
+
+        Assert.Contains("restore.serverImage", Assert.Single(plan.Warnings));
+        Assert.DoesNotContain("evil", BackupJson.Line(plan));
+    }
+
+    [Fact]
+    public void Check_ReportsAllThatDoesNotFit()
+    {
+        BackupFile[] files = [new("a", 1, "", 1) { Databases = [0, 1], ExpiringHashes = 1 }];
+
+        Assert.Collection(
+            Planner().Check(files, false),
+            fault => Assert.Matches("^RI7018 .* database 1", $"{fault}"),
+            fault => Assert.Matches("^RI7018 .* hash fields", $"{fault}"));
+        Assert.Empty(Planner().Check([files[0] with { Databases = [0] }], true));
+    }
+
+    private static RestorePlanner Planner(string backup = RestoreRequest.Latest) => new(
+        new("new/orders", BackupTopology.Standalone, [new("a", "a", 1)], "redis:8", "folder", new(Last: 1))
+        {
+            Restore = new() { Backup = backup, MaxMemory = 1000 },
+        });
+
+    private static StoredBackup Backup(int day, long keys)
+    {
+        var time = DateTimeOffset.UnixEpoch.AddDays(day);
+        return new(
+            StoredBackup.NewId(time, Guid.Empty),
+            new(1, time, "shop/orders", BackupTopology.Standalone, "redis:8", false, [new("a", 1, "", keys)]));
+    }
+}
