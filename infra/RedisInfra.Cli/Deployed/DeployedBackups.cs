@@ -17,7 +17,10 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
     private const string ResourceType = "redisinfra:index:BackupCheck";
 
     /// <summary>The name of the deployment, or "name-pool".</summary>
-    public string Name => CronJob[..CronJob.LastIndexOf('-')];
+    public string Name => NameOf(CronJob);
+
+    /// <summary>The <see cref="Name"/> of the backups that a CronJob takes.</summary>
+    public static string NameOf(string cronJob) => cronJob[..cronJob.LastIndexOf('-')];
 
     /// <summary>Reads the backups from a BackupCheck resource; null for other resources.</summary>
     public static DeployedBackups? From(StateResource resource)

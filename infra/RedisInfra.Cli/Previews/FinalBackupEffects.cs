@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Shared;
 using RedisInfra.Provider.Health;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Cli.Previews.PlannedStep;
 
 namespace RedisInfra.Cli.Previews;
@@ -17,6 +19,7 @@ internal static class FinalBackupEffects
     private const string HealthCheck = $"{OwnTypePrefix}HealthCheck";
     private const string BackupCheck = $"{OwnTypePrefix}BackupCheck";
     private const string Preflight = $"{OwnTypePrefix}Preflight";
+    private const string CronJob = "kubernetes:batch/v1:CronJob";
     private const string Pvc = "PersistentVolumeClaim";
 
     /// <param name="preview">The preview.</param>
@@ -30,10 +33,9 @@ internal static class FinalBackupEffects
             var backups = deployment.Where(step => step.Type == HealthCheck).SelectMany(BackupsOf).ToList();
             var losesData = removals.Any(
                 effect => effect.Kind == EffectKind.DataLoss && effect.Deployment == deployment.Key);
-            // A deployment whose first update has failed has no HealthCheck, and neither has one that is half deleted.
             var isRemoved = deployment.Any(step => step.Type == Preflight);
             if (isRemoved && losesData && checks.Count > 0 && backups.Count == 0)
-                backups.Add(new Effect(EffectKind.DataLoss, "this run takes no backup of it first"));
+                backups.Add(MissingBackupOf([.. deployment], checks));
 
             var lostTargets = checks.SelectMany(check => LostTargetsOf(check, deletions));
             foreach (var effect in backups.Concat(lostTargets))
@@ -47,6 +49,26 @@ internal static class FinalBackupEffects
             return [];
         return SpecJson.Read<FinalBackup[]>(backups).Where(backup => backup.IsNeeded)
             .Select(backup => FinalBackups.EffectOf(backup, NamespaceOf(healthCheck)));
+    }
+
+    /// <summary>Says why no backup is taken of a deployment that has backups, and how the user can get one.</summary>
+    private static Effect MissingBackupOf(List<PlannedStep> deletions, List<PlannedStep> checks)
+    {
+        var reason = "the last up that succeeded didn't ask for one";
+        if (checks.Any(check => Value(check.OldInputs, SpecJson.InputName, "beforeChanges")?.ToString() == "false"))
+            reason = "backups.beforeChanges is false";
+        else if (!deletions.Any(step => step.Type == HealthCheck))
+            reason = "no up of it has succeeded yet, or its deletion has already begun";
+
+        // The command runs the Job of a CronJob, and an update creates the CronJobs last.
+        var cronJobs = checks.Select(check => Text(check.OldInputs, SpecJson.InputName, "name"))
+            .Where(name => deletions.Any(step => step.Type == CronJob && step.Name == name)).ToList();
+        var commands = cronJobs.Select(name => $"redisinfra backup run {DeployedBackups.NameOf(name!)}");
+        var advice = cronJobs.Count == checks.Count
+            ? $"run {Amounts.List(commands)}"
+            : "let an up of it succeed, and then run redisinfra backup run";
+        return new(
+            EffectKind.DataLoss, $"no backup is taken first, because {reason}; if you need its keys, first {advice}");
     }
 
     /// <summary>

@@ -99,27 +99,39 @@ public sealed class PreviewEffectsTests
         Assert.Equal([expected], Lines());
     }
 
-    [Theory]
-    [InlineData(true, "backup: orders: a backup of orders is taken before its data is deleted")]
-    [InlineData(false, "data-loss: orders: this run takes no backup of it first")]
-    public void In_RemovedWithBackups_SaysWhetherOneIsTakenAndKept(bool hasLastCheck, string expected)
+    [Fact]
+    public void In_RemovedWithBackups_SaysThatOneIsTakenAndWhetherItIsKept()
     {
-        const string kubernetes = """ "kubernetes": { "namespace": "prod", "claimPolicy": "delete" } """;
-        Add("delete", "redisinfra:index:Preflight", "orders-preflight", "{}", null);
-        Add("delete", "redisinfra:index:Drain", "orders-drain", $$"""{ "kind": "cluster", {{kubernetes}} }""", null);
-        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
-            $$"""{ "spec": { "needs": [{ "kind": "PersistentVolumeClaim", "name": "a" }] }, {{kubernetes}} }""", null);
-        if (hasLastCheck)
-        {
-            const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
-            Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
-                $$"""{ "finalBackups": [{{backup}}], {{kubernetes}} }""", null);
-        }
+        AddRemovalWithBackups(""" "needs": [{ "kind": "PersistentVolumeClaim", "name": "a" }] """);
+        const string backup = """{ "name": "orders", "cronJob": "orders-backup", "pods": "", "isNeeded": true }""";
+        Add("delete", "redisinfra:index:HealthCheck", "orders-last-check",
+            $$"""{ "finalBackups": [{{backup}}], "kubernetes": { "namespace": "prod" } }""", null);
 
-        Assert.Equal(["data-loss: orders: it is removed, and its PVCs are deleted", expected], Lines());
+        Assert.Equal(
+            [
+                "data-loss: orders: it is removed, and its PVCs are deleted",
+                "backup: orders: a backup of orders is taken before its data is deleted",
+            ],
+            Lines());
 
         Add("delete", "kubernetes:core/v1:PersistentVolumeClaim", "a", """{ "metadata": { "name": "a" } }""", null);
         Assert.Contains("data-loss: orders: PVC a, which has its backups, is deleted, too", Lines());
+    }
+
+    [Theory]
+    [InlineData("", "true", "no up of it has succeeded yet.*first let an up of it succeed")]
+    [InlineData("CronJob", "true", "no up of it has succeeded yet.*first run redisinfra backup run orders$")]
+    [InlineData("CronJob HealthCheck", "false", "backups.beforeChanges is false.*redisinfra backup run orders$")]
+    [InlineData("HealthCheck", "true", "the last up that succeeded didn't ask for one.*let an up of it succeed")]
+    public void In_RemovedWithoutABackup_SaysWhyAndHowToGetOne(string created, string beforeChanges, string expected)
+    {
+        AddRemovalWithBackups($""" "name": "orders-backup", "beforeChanges": {beforeChanges} """);
+        if (created.Contains("CronJob"))
+            Add("delete", "kubernetes:batch/v1:CronJob", "orders-backup", "{}", null);
+        if (created.Contains("HealthCheck"))
+            Add("delete", "redisinfra:index:HealthCheck", "orders-last-check", "{}", null);
+
+        Assert.Matches($"^data-loss: orders: no backup is taken first, because {expected}", Lines().Last());
     }
 
     [Theory]
@@ -211,6 +223,15 @@ public sealed class PreviewEffectsTests
         """;
 
     private static string Urn(string type, string name) => $"urn:pulumi:dev::shop::{type}::{name}";
+
+    private void AddRemovalWithBackups(string spec)
+    {
+        const string kubernetes = """ "kubernetes": { "namespace": "prod", "claimPolicy": "delete" } """;
+        Add("delete", "redisinfra:index:Preflight", "orders-preflight", "{}", null);
+        Add("delete", "redisinfra:index:Drain", "orders-drain", $$"""{ "kind": "cluster", {{kubernetes}} }""", null);
+        Add("delete", "redisinfra:index:BackupCheck", "orders-backup-check",
+            $$"""{ "spec": { {{spec}} }, {{kubernetes}} }""", null);
+    }
 
     private string Add(string op, string type, string name, string? old, string? now, string reason = "")
     {
