@@ -102,10 +102,16 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         var (reports, unreachable) = await QueryServersAsync(inputs, cancellationToken);
         var partlyRestored = reports.Where(server => server.Report.Restore != "").Select(server => server.Pod).ToList();
-        var haveAllAnswered = reports.Count > 0 && unreachable.Count == 0;
         if (partlyRestored.Count == 0 && record.Interrupted is not null)
             partlyRestored.Add("the servers");
-        if (UnfinishedRestore.Removed(inputs.Id, record.Unfinished()!, partlyRestored, haveAllAnswered) is { } warning)
+
+        var summary = record.Unfinished()!;
+        var scope = inputs.Settings.Restore!.Scope;
+        var haveAllAnswered = unreachable.Count == 0;
+        var warning = reports.Count == 0 && haveAllAnswered
+            ? UnfinishedRestore.RemovedWithoutServers(inputs.Id, summary, scope)
+            : UnfinishedRestore.Removed(inputs.Id, summary, scope, partlyRestored, haveAllAnswered);
+        if (warning is not null)
             await log.WarnAsync(urn, warning.ToString());
     }
 

@@ -63,12 +63,21 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         var failure = BackupErrors.FinalBackupFailed.At(
             name, $"The servers and their data weren't deleted, because no backup could be taken first: {why.Text}.",
             remedy: $"{RemedyFor(backup, why)} {DestructiveAdvice.SkipFinalBackup(name, FinalBackup.SkipVariable)}.");
-        return new DiagnosticException([failure, .. why.Findings]);
+        // The usual advice for an unfinished restore doesn't fit something that is no longer declared.
+        var causes = why.Findings.Select(
+            finding => finding.Is(BackupErrors.RestoreUnfinished) ? finding with { Remedy = "" } : finding);
+        return new DiagnosticException([failure, .. causes]);
     }
 
-    /// <summary>The CronJob doesn't know the servers or the key of an update that hasn't succeeded.</summary>
     private static string RemedyFor(FinalBackup backup, FailureReason why)
     {
+        if (why.Findings.Any(finding => finding.Is(BackupErrors.RestoreUnfinished)))
+        {
+            return $"To back up the keys that are there, declare {backup.Name} without restore and run up, which gives "
+                + "the restore up. Then delete it.";
+        }
+
+        // The CronJob doesn't know the servers or the key of an update that hasn't succeeded.
         const string Retry = "Correct the cause, and run the command again.";
         var isPool = backup.Name.Contains('/');
         if (isPool && why.Findings.Any(finding => finding.Is(BackupKeyErrors.KeyChanged)))

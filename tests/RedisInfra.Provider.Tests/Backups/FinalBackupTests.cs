@@ -5,6 +5,7 @@ using Pulumi.Experimental;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Pods;
@@ -93,6 +94,17 @@ public sealed class FinalBackupTests
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
 
         Assert.Contains(remedy, refusal.Message);
+    }
+
+    [Fact]
+    public async Task Delete_ARestoreIsUnfinished_OnlyAdvisesWhatFitsADeletion()
+    {
+        _cluster.JobFailure = new(UnfinishedRestore.Finding("prod/cache/alpha", "backup one"));
+
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
+
+        Assert.Matches("(?s)^RI7083 .*declare cache/alpha without restore.*SKIP_BACKUP.*RI7033", refusal.Message);
+        Assert.DoesNotContain("the same restore", refusal.Message);
     }
 
     [Fact]

@@ -301,6 +301,19 @@ public sealed class RestoreTests
         Assert.DoesNotContain("empty", Output);
     }
 
+    [Fact]
+    public async Task Delete_AfterTheServers_DoesNotSpeakOfNewBackups()
+    {
+        await CheckAsync(s_latest);
+        await FailToRestoreAsync();
+        _cluster.Pods!.Running.Clear();
+
+        await DeleteAsync();
+
+        Assert.Matches("RI7033 .*no server is left", Output);
+        Assert.DoesNotContain("New backups", Output);
+    }
+
     private static ImmutableDictionary<string, PropertyValue> Inputs(
         BackupSettings settings, string? image = null, string? memory = null)
     {

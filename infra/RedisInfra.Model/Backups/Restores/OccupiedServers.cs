@@ -83,7 +83,8 @@ public static class OccupiedServers
         .. findings.Where(finding => !finding.Is(BackupErrors.KeysLookLost)),
         BackupErrors.RestoreUnfinished.At(
             where, $"The keys may be from the restore of {unfinished}, which hasn't finished.",
-            remedy: "To add the missing keys, list all shards that it should have filled in restore.shards."),
+            remedy: "To add the missing keys, list all shards that it should have filled in restore.shards. If that "
+                + "restore had restore.databases, declare the same databases, too."),
     ];
 
     /// <summary>

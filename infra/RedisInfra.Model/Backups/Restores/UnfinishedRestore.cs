@@ -48,14 +48,16 @@ public static class UnfinishedRestore
         return finding with { Severity = Severity.Warning };
     }
 
-    /// <summary>The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
+    /// <summary>
+    /// The warning for a restore that is removed before its Job has succeeded; null if it wrote nothing.
     /// </summary>
     /// <param name="where">The restore.</param>
     /// <param name="summary">The summary of its plan.</param>
+    /// <param name="scope">The shards and databases that it should fill.</param>
     /// <param name="partlyRestored">The servers that are known to have only a part of its keys.</param>
-    /// <param name="haveAllAnswered">Whether there are servers, and each has said whether it has a marker.</param>
+    /// <param name="haveAllAnswered">Whether each server has said whether it has a marker.</param>
     public static Diagnostic? Removed(
-        string where, string summary, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
+        string where, string summary, RestoreScope scope, IReadOnlyList<string> partlyRestored, bool haveAllAnswered)
     {
         if (partlyRestored.Count == 0 && haveAllAnswered)
             return null;
@@ -65,8 +67,33 @@ public static class UnfinishedRestore
             : "it isn't known whether it wrote any keys, because not all servers answer";
         var finding = BackupErrors.RestoreUnfinished.At(
             where, $"The restore of {summary} is removed, and {state}.",
-            remedy: "New backups will have the keys that are there. To add missing keys, declare the restore again, "
-                + "with the id of that backup and with restore.shards.");
+            remedy: $"New backups will have the keys that are there. {HowToAddKeys(scope)}");
         return finding with { Severity = Severity.Warning };
+    }
+
+    /// <summary>The warning for such a restore if no server exists, as at the end of a destroy.</summary>
+    /// <param name="where">The restore.</param>
+    /// <param name="summary">The summary of its plan.</param>
+    /// <param name="scope">The shards and databases that it should fill.</param>
+    public static Diagnostic RemovedWithoutServers(string where, string summary, RestoreScope scope)
+    {
+        var finding = BackupErrors.RestoreUnfinished.At(
+            where, $"The restore of {summary} is removed before it has finished, and no server is left.",
+            remedy: "This only matters if servers start on the same volumes again, which may have only some of its "
+                + $"keys. {HowToAddKeys(scope)}");
+        return finding with { Severity = Severity.Warning };
+    }
+
+    /// <summary>Only a partial restore adds keys to servers that have some.</summary>
+    private static string HowToAddKeys(RestoreScope scope)
+    {
+        var arguments = (scope.Shards.Count, scope.Databases.Count) switch
+        {
+            (0, 0) => "all shards in restore.shards",
+            (_, 0) => "the same restore.shards",
+            (0, _) => "the same restore.databases",
+            _ => "the same restore.shards and restore.databases",
+        };
+        return $"To add missing keys, declare the restore again, with the id of that backup and with {arguments}.";
     }
 }
