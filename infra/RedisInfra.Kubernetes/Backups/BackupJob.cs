@@ -123,7 +123,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         var earlierJob = IsKept ? await FindEarlierAsync(client, manifest, cancellationToken) : null;
         var job = earlierJob ?? await client.ApplyAsync(manifest, null, cancellationToken);
         LogLine? lastLine = null;
-        string? tunnelFailure = null;
+        IOException? tunnelFailure = null;
         var receive = Receive;
         try
         {
@@ -152,14 +152,11 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
                 return lastLine;
             if (IsKept)
                 return new(LogLine.Done, $"Job {Name} has succeeded, but its log is gone");
-            throw Failure(job, [tunnelFailure ?? "its log can't be read"], lastLine);
+            throw Failure(job, [tunnelFailure?.Message ?? "its log can't be read"], lastLine);
         }
         catch (ReadinessException exception)
         {
-            // The findings of the agent say more than Kubernetes does about a pod that has failed.
-            var hasFindings = lastLine is { Diagnostics.Count: > 0 };
-            string?[] reasons = [tunnelFailure, hasFindings ? null : exception.Message];
-            var failure = Failure(job, reasons.OfType<string>(), lastLine);
+            var failure = PodFailure(job, exception.Message, tunnelFailure, lastLine);
             var images = JobImages.FindUnavailable(this, exception.Reasons).ToList();
             throw images is [] ? failure : new UnreachableException([.. images, .. failure.Diagnostics]);
         }
@@ -210,6 +207,17 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         return isRefused ? new DiagnosticException(findings) : new UnreachableException(findings);
     }
 
+    /// <summary>The findings of the agent say more than Kubernetes does about a pod that has failed.</summary>
+    internal static DiagnosticException PodFailure(
+        JsonObject job, string reasonOfKubernetes, IOException? tunnelFailure, LogLine? lastLine)
+    {
+        var hasFindings = lastLine is { Diagnostics.Count: > 0 };
+        string?[] reasons = [tunnelFailure?.Message, hasFindings ? null : reasonOfKubernetes];
+        var failure = Failure(job, reasons.OfType<string>(), lastLine);
+        // The agent has closed the tunnel because of its findings, so the tunnel's end says nothing new.
+        return hasFindings && tunnelFailure is EndOfStreamException ? failure.With(lastLine!.Diagnostics) : failure;
+    }
+
     private static async Task<string?> FindPodAsync(
         KubeClient client, JsonObject job, CancellationToken cancellationToken)
     {
@@ -220,7 +228,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
     /// <returns>
     /// The reason why the tunnel broke; null if it didn't. After a break the agent exits, and its log may say more.
     /// </returns>
-    private static async Task<string?> TunnelAsync(
+    private static async Task<IOException?> TunnelAsync(
         KubeClient client, JsonObject job, Func<Stream, CancellationToken, Task> receive,
         CancellationToken cancellationToken)
     {
@@ -234,7 +242,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
         catch (IOException exception)
         {
-            return exception.Message;
+            return exception;
         }
     }
 

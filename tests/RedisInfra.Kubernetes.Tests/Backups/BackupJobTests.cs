@@ -40,4 +40,18 @@ public sealed class BackupJobTests
             [refusal, BackupErrors.JobFailed.At("Job prod/restore", "The Job has failed.", remedy: "Try again.")],
             failure.Diagnostics);
     }
+
+    [Theory]
+    [InlineData(true, "RI7017")]
+    [InlineData(false, "RI7017 RI7006")]
+    public void PodFailure_TunnelHasBroken_OnlySaysWhyIfTheAgentHasNotClosedIt(bool isClosedByAgent, string codes)
+    {
+        var job = JsonNode.Parse("""{"metadata":{"name":"download","namespace":"prod"}}""")!.AsObject();
+        var lastLine = new LogLine(LogLine.Fail, "why") { Diagnostics = [BackupErrors.FileDamaged.At("one")] };
+        var tunnelFailure = isClosedByAgent ? new EndOfStreamException() : new IOException("the disk is full");
+
+        var failure = BackupJob.PodFailure(job, "its pod has failed", tunnelFailure, lastLine);
+
+        Assert.Equal(codes, string.Join(' ', failure.Diagnostics.Select(finding => finding.Code)));
+    }
 }
