@@ -18,31 +18,11 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
 {
     public KeyServer Keys { get; } = KeyServer.From(connection);
 
-    /// <summary>The options for a connection, with the password and the certificates that are mounted now.</summary>
-    public static RespConnectionOptions OptionsOf(BackupServer server, BackupSettings settings)
-    {
-        if (settings.Test is not null)
-            return TestServer.OptionsOf(server);
+    public static RespConnectionOptions OptionsForBackup(BackupServer server) =>
+        OptionsOf(server, BackupLayout.User, BackupLayout.Password);
 
-        var access = JobPod.Access;
-        var isRestore = settings.Restore is not null;
-        return new()
-        {
-            Name = $"{server}",
-            Host = server.Host,
-            User = isRestore ? BackupLayout.RestoreUser : BackupLayout.User,
-            Password = access.Read(isRestore ? BackupLayout.RestorePassword : BackupLayout.Password),
-            Tls = access.Read("internal") == "tls" && access.Certificates is { } mounted
-                ? new()
-                {
-                    CaCertificate = mounted.CaCertificate,
-                    ClientCertificate = (mounted.Certificate, mounted.Key),
-                }
-                : null,
-            Connect = async cancellationToken =>
-                await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), cancellationToken),
-        };
-    }
+    public static RespConnectionOptions OptionsForRestore(BackupServer server) =>
+        OptionsOf(server, BackupLayout.RestoreUser, BackupLayout.RestorePassword);
 
     public async Task<ServerReading> ReadAsync()
     {
@@ -78,4 +58,26 @@ internal sealed class BackupConnection(RespConnection connection, BackupServer s
     }
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();
+
+    /// <summary>The options for a connection, with the password and the certificates that are mounted now.</summary>
+    private static RespConnectionOptions OptionsOf(BackupServer server, string user, string passwordFile)
+    {
+        var access = JobPod.Access;
+        return new()
+        {
+            Name = $"{server}",
+            Host = server.Host,
+            User = user,
+            Password = access.Read(passwordFile),
+            Tls = access.Read("internal") == "tls" && access.Certificates is { } mounted
+                ? new()
+                {
+                    CaCertificate = mounted.CaCertificate,
+                    ClientCertificate = (mounted.Certificate, mounted.Key),
+                }
+                : null,
+            Connect = async cancellationToken =>
+                await JobPod.Network.ConnectAsync(new DnsEndPoint(server.Host, server.Port), cancellationToken),
+        };
+    }
 }

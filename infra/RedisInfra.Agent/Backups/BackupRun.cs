@@ -78,7 +78,7 @@ internal static class BackupRun
             string why;
             try
             {
-                await using var attempt = new SnapshotAttempt(settings);
+                await using var attempt = new SnapshotAttempt(settings, BackupConnection.OptionsForBackup);
                 var plan = await attempt.PlanAsync();
                 var folder = BackupCommand.Scratch("snapshots");
                 if (plan.Obstacles is [])

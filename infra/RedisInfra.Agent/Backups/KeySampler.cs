@@ -58,13 +58,13 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
         if (settings.DropDetection != DropDetection.Names)
             return new(new([]), new([]));
 
-        var samples = await RetryAsync(settings, () => WithServersAsync(settings, masters, own => own.TakeAllAsync()));
+        var samples = await RetryAsync(settings, () => WithServersAsync(masters, own => own.TakeAllAsync()));
 
         // The lookup comes last, so that it is as close as possible to the moment of the snapshots.
         if (earlier.Items is [])
             return new(samples, new([], earlier.Failure));
         var lookups = await RetryAsync(
-            settings, () => WithServersAsync(settings, masters, own => own.LookUpAllAsync(earlier.Items)));
+            settings, () => WithServersAsync(masters, own => own.LookUpAllAsync(earlier.Items)));
         return new(samples, lookups);
     }
 
@@ -82,13 +82,13 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
     }
 
     private static async Task<List<T>> WithServersAsync<T>(
-        BackupSettings settings, IReadOnlyList<ServerReading> masters, Func<KeySampler, Task<List<T>>> step)
+        IReadOnlyList<ServerReading> masters, Func<KeySampler, Task<List<T>>> step)
     {
         List<RespConnection> connections = [];
         try
         {
             foreach (var master in masters)
-                connections.Add(await RespConnection.ConnectAsync(BackupConnection.OptionsOf(master.Server, settings)));
+                connections.Add(await RespConnection.ConnectAsync(BackupConnection.OptionsForBackup(master.Server)));
             return await step(new KeySampler(masters, connections.ConvertAll(KeyServer.From)));
         }
         finally

@@ -16,8 +16,11 @@ namespace RedisInfra.Agent;
 /// masters says that this restore has begun there, so that it may continue beside keys.
 /// See docs/adr/0029-restores.md.
 /// </summary>
+/// <param name="optionsOf">Says how to connect to a server.</param>
 /// <param name="getHeadroom">Runs between the marker and the first key, to let the masters raise maxmemory.</param>
-internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, Func<RestoreTarget, Task> getHeadroom)
+internal sealed class RestoreRun(
+    BackupSettings settings, RestoreSource source, Func<BackupServer, RespConnectionOptions> optionsOf,
+    Func<RestoreTarget, Task> getHeadroom)
 {
     private const int MaxAttempts = 5;
 
@@ -32,9 +35,12 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
     private readonly Wait _nextAttempt =
         new("the masters to answer", settings.Timeout, s_firstRetryInterval, TimeProvider.System);
 
+    /// <summary>The result of the checks; null until they have passed, and nothing is written before that.</summary>
     private RestoreSurvey? _survey;
+
     private int _attempts;
-    private bool _hasWritten;
+
+    private bool MayHaveWritten => _survey is not null;
 
     private RestoreScope Scope => settings.Restore!.Scope;
 
@@ -79,10 +85,11 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
             var files = await RestoreFiles.FindAsync(settings, store);
             await using var server = await TemporaryServer.ConnectAsync(settings.Restore!);
             using var source = new RestoreSource(files, server, store);
-            run = new RestoreRun(settings, source, target => target.UntilHeadroomAsync());
+            run = new RestoreRun(
+                settings, source, BackupConnection.OptionsForRestore, target => target.UntilHeadroomAsync());
             JobPod.Log.Write(LogLine.Done, await run.RepeatAsync());
         }
-        catch (DiagnosticException failure) when (run is not { _hasWritten: true })
+        catch (DiagnosticException failure) when (run is not { MayHaveWritten: true })
         {
             // This finding lets the backups of the servers go on.
             throw failure.With([.. failure.Diagnostics, BackupErrors.NothingRestored.At(settings.Deployment)]);
@@ -98,7 +105,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
         {
             try
             {
-                await using var target = new RestoreTarget(settings);
+                await using var target = new RestoreTarget(settings, optionsOf);
                 await target.ConnectAsync();
                 return await AttemptAsync(target);
             }
@@ -115,7 +122,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
                 {
                     throw new DiagnosticException(RestoreVerdict.Stopped(
                         settings.Deployment, exception.Message, "Check the servers and their memory with status",
-                        _hasWritten));
+                        MayHaveWritten));
                 }
             }
         }
@@ -131,7 +138,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
             await getHeadroom(target);
             await new RestoreCopy(Scope, source, target, survey, journal).RunAsync();
             JobPod.Log.Write("keep", "waiting for disks and replicas");
-            var verdict = new RestoreVerdict(settings, survey.Room, await ObserveAsync(target, journal, flushes));
+            var masters = await ObserveAsync(target, survey, journal, flushes);
+            var verdict = new RestoreVerdict(settings, survey.Room, masters);
             if (verdict.Failure() is { } failure)
                 throw new DiagnosticException(failure);
             await target.DeleteMarkerAsync();
@@ -176,7 +184,6 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
             _survey = survey;
         }
 
-        _hasWritten = true;
         await _libraries.LoadAsync(target.Masters.Select(master => master.Server), _survey.Libraries);
         await journal.PrepareAsync([.. _survey.Files.Values.SelectMany(file => file.Databases).Distinct()]);
         // The marker only lets a later Job continue, so it may fail if an application has a function with its name.
@@ -187,8 +194,8 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
 
     /// <summary>Waits for disks and replicas, deletes the records, and says what has become of each master.</summary>
     /// <param name="flushesBefore">The result of <see cref="RestoreTarget.CountFlushesAsync"/> at the start.</param>
-    private async Task<List<FilledMaster>> ObserveAsync(
-        RestoreTarget target, RestoreJournal journal, long[] flushesBefore)
+    private static async Task<List<FilledMaster>> ObserveAsync(
+        RestoreTarget target, RestoreSurvey survey, RestoreJournal journal, long[] flushesBefore)
     {
         var masters = await target.SettleAsync();
         // If keys are missing, the next run must copy all files.
@@ -198,7 +205,7 @@ internal sealed class RestoreRun(BackupSettings settings, RestoreSource source, 
         [
             .. masters.Select((after, i) => new FilledMaster(target.Masters[i].Reading, after, journal.CountsOf(i))
             {
-                WasAsFull = _survey!.WereAsFull.ElementAtOrDefault(i),
+                WasAsFull = survey.WereAsFull.ElementAtOrDefault(i),
                 HasLostRecord = lostRecords[i],
                 HasFlushed = flushes[i] != flushesBefore[i],
             }),

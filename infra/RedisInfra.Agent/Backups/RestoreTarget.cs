@@ -14,7 +14,8 @@ using static RedisInfra.Agent.BackupCommand;
 namespace RedisInfra.Agent;
 
 /// <summary>The masters that get the restored keys, as one attempt has found them.</summary>
-internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
+internal sealed class RestoreTarget(BackupSettings settings, Func<BackupServer, RespConnectionOptions> optionsOf)
+    : IAsyncDisposable
 {
     /// <summary>A server may be busy with a large key, or with its disk.</summary>
     private static readonly TimeSpan s_commandTimeout = TimeSpan.FromMinutes(1);
@@ -53,7 +54,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
-                BackupConnection.OptionsOf(master.Server, settings) with { CommandTimeout = s_commandTimeout });
+                optionsOf(master.Server) with { CommandTimeout = s_commandTimeout });
             _connections.Add(connection);
             var server = KeyServer.From(connection);
 
@@ -198,7 +199,7 @@ internal sealed class RestoreTarget(BackupSettings settings) : IAsyncDisposable
 
     private async Task<List<ServerReading>> ReadMastersAsync()
     {
-        await using var attempt = new SnapshotAttempt(settings);
+        await using var attempt = new SnapshotAttempt(settings, optionsOf);
         var plan = await attempt.PlanAsync();
         if (plan.Obstacles is not [])
             throw new IOException(Amounts.Clauses(plan.Obstacles));

@@ -34,7 +34,7 @@ internal static class Sidecar
         await server.SendAsync([.. paths.Select(path => RespCommand.Create("MODULE", "LOAD", path))], default);
     }
 
-    /// <summary>Gives a server those of the settings that it accepts.</summary>
+    /// <summary>Changes the settings of a server. Settings that the server refuses are skipped.</summary>
     public static Task TrySetAsync(KeyServer server, IEnumerable<KeyValuePair<string, string>> settings) =>
         server.SendAsync(
             [.. settings.Select(setting => RespCommand.Create("CONFIG", "SET", setting.Key, setting.Value))], default);

@@ -13,7 +13,8 @@ namespace RedisInfra.Agent;
 /// <summary>
 /// One attempt to get a snapshot of every shard from the same moment: see <see cref="ConsistentSnapshotPlanner"/>.
 /// </summary>
-internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposable
+internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer, RespConnectionOptions> optionsOf)
+    : IAsyncDisposable
 {
     /// <summary>Enough for the fields at the start of a snapshot.</summary>
     private const int HeadBytes = 1024;
@@ -33,7 +34,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         {
             try
             {
-                var connection = await RespConnection.ConnectAsync(BackupConnection.OptionsOf(server, settings));
+                var connection = await RespConnection.ConnectAsync(optionsOf(server));
                 _servers[server] = DisposeLater(new BackupConnection(connection, server, settings.Topology));
                 return await _servers[server].ReadAsync();
             }
@@ -107,11 +108,8 @@ internal sealed class SnapshotAttempt(BackupSettings settings) : IAsyncDisposabl
         return shard.Describe(Path.GetFileName(file.Name), file);
     }
 
-    private async Task<SnapshotStream> OpenStreamAsync(ServerReading source)
-    {
-        var options = BackupConnection.OptionsOf(source.Server, settings);
-        return DisposeLater(await SnapshotStream.OpenAsync(options, source));
-    }
+    private async Task<SnapshotStream> OpenStreamAsync(ServerReading source) =>
+        DisposeLater(await SnapshotStream.OpenAsync(optionsOf(source.Server), source));
 
     private async Task BeginAsync(SnapshotShard shard, SnapshotStream stream, FileStream file, ScratchSpace space)
     {

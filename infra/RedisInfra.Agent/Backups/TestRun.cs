@@ -84,7 +84,8 @@ internal sealed class TestRun(BackupSettings settings, BackupStore store, Stored
         try
         {
             using var source = new RestoreSource(new(backup, [backup], [file]), server, store);
-            var run = new RestoreRun(restore, source, _ => TestServer.RaiseMaxMemoryAsync(Request));
+            var run = new RestoreRun(
+                restore, source, TestServer.OptionsOf, _ => TestServer.RaiseMaxMemoryAsync(Request));
             JobPod.Log.Write("test", await run.RepeatAsync());
             _libraries.AddRange(await TestServer.ReadLibrariesAsync());
         }

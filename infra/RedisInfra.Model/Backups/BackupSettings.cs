@@ -55,10 +55,7 @@ public sealed record BackupSettings(
     /// <summary>What the servers should get from the target; null unless the Job restores.</summary>
     public RestoreRequest? Restore { get; init; }
 
-    /// <summary>
-    /// What a test restore needs to imitate the deployment; null for other Jobs. If <see cref="Restore"/> is set too,
-    /// the only server is the test server in the Job's pod, and the pod has none of the deployment's passwords.
-    /// </summary>
+    /// <summary>What a test restore needs to imitate the deployment; null for other Jobs.</summary>
     public RestoreTestSpec? Test { get; init; }
 
     /// <summary>
