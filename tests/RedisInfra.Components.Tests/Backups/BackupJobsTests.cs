@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Shared;
@@ -31,6 +32,12 @@ public sealed class BackupJobsTests
         Assert.Equal(hasPvc ? "256Mi" : "1Gi", $"{resources["requests"]![JobSize.DiskResource]}");
         Assert.Equal(hasPvc ? "256Mi" : "61696Mi", $"{resources["limits"]![JobSize.DiskResource]}");
         Assert.Equal(hasPvc ? "" : "61696Mi", $"{scratch["emptyDir"]?["sizeLimit"]}");
+
+        // The provider resizes a Job by changing its JSON, and must arrive at the fields that are declared.
+        var declared = new BackupJob("prod", name, job);
+        var settings = declared.ReadSettings()!;
+        var resized = declared.With(settings with { Size = JobLimits.WithoutSnapshots }).With(settings);
+        Assert.Equal(job.ToJsonString(), resized.Spec.ToJsonString());
     }
 
     [Theory]
