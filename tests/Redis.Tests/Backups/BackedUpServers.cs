@@ -1,11 +1,14 @@
+using System.Text;
 using Redis.Tests.Agents;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Slots;
 
 namespace Redis.Tests.Backups;
 
@@ -32,11 +35,36 @@ internal sealed class BackedUpServers(
     public IReadOnlyList<BackupServer> Declared =>
         [.. servers.Started.Select(member => new BackupServer($"shard-{member.Shard}", member.Host, member.Port))];
 
+    /// <summary>The ring of a pool with these shards.</summary>
+    public RingPool Ring =>
+        new("", [.. Declared.Select(server => new RingServer(server.Shard, server.Shard, 6379, 1)).Distinct()]);
+
     /// <summary>What the pods of a deployment with TLS mount.</summary>
     public (string Name, string Text)[] TlsFiles => servers.CaCertificate is not { } authority ? [] :
         [("internal", "tls"), ("ca.crt", authority), ("tls.crt", Pem("cert.pem")), ("tls.key", Pem("key.pem"))];
 
     public RedisServer this[int server] => servers.Servers[server];
+
+    /// <summary>A small deployment with what is special about its topology: a replica, slots or a ring.</summary>
+    public static async Task<BackedUpServers> StartAsync(
+        BackupTopology topology, CancellationToken token, string version = NewerServers.System)
+    {
+        var (shards, replicas) = topology switch
+        {
+            BackupTopology.Sentinel => (1, 1),
+            BackupTopology.Cluster => (3, 0),
+            BackupTopology.Twemproxy => (2, 0),
+            _ => (1, 0),
+        };
+        var started = await StartAsync(topology, shards, replicas, token, version);
+        if (topology == BackupTopology.Twemproxy)
+        {
+            var fence = RingFenceText.Format(new(1, false, started.Ring, null));
+            await started.SendToMastersAsync(ServerMarker.Fence.Write(fence));
+        }
+
+        return started;
+    }
 
     public static async Task<BackedUpServers> StartAsync(
         BackupTopology topology, int shards, int replicas, CancellationToken token,
@@ -74,6 +102,26 @@ internal sealed class BackedUpServers(
     /// <summary>Words are separated by spaces.</summary>
     public Task<RespValue> SendAsync(int server, string words) =>
         SendAsync(server, RespCommand.Create(words.Split(' ')));
+
+    /// <summary>Sends a command to the master of its key, which is the second word.</summary>
+    public Task<RespValue> SendToOwnerAsync(string words) => SendAsync(ShardOf(words.Split(' ')[1]), words);
+
+    public Task SendToMastersAsync(string words) => SendToMastersAsync(RespCommand.Create(words.Split(' ')));
+
+    public async Task SendToMastersAsync(params RespCommand[] commands)
+    {
+        foreach (var master in servers.Started.Take(Shards))
+            await _connections.ExecuteAsync(master, commands, token);
+    }
+
+    /// <summary>The shard in which clients look for a key, as long as no slots have moved.</summary>
+    public int ShardOf(string key) => topology == BackupTopology.Cluster
+        ? (int)((KeySlot.Compute(key) + 0.5) * Shards / SlotRange.SlotCount)
+        : new KeyRing(Ring).IndexOf(Encoding.UTF8.GetBytes(key));
+
+    /// <summary>The number of keys in all masters.</summary>
+    public async Task<long> CountKeysAsync() =>
+        (await Task.WhenAll(Enumerable.Range(0, Shards).Select(InfoAsync))).Sum(info => info.KeyCount);
 
     /// <summary>Replaces the data of the first server by that of a snapshot.</summary>
     public Task LoadAsync(string snapshot)

@@ -105,8 +105,6 @@ internal sealed class BackupPod : IAsyncDisposable
     public void RestoreInto(BackedUpServers servers, RestoreRequest? request = null)
     {
         Mount(servers);
-        var names = servers.Declared.Select(server => server.Shard).Distinct();
-        var ring = new RingPool("", [.. names.Select(name => new RingServer(name, name, 6379, 1))]);
         Settings = Settings with
         {
             Deployment = "new/orders",
@@ -117,7 +115,7 @@ internal sealed class BackupPod : IAsyncDisposable
             Restore = (request ?? new() { Backup = RestoreRequest.Latest }) with
             {
                 Databases = servers.Topology is BackupTopology.Cluster or BackupTopology.Twemproxy ? 1 : 16,
-                Ring = servers.Topology == BackupTopology.Twemproxy ? RingFenceText.Lines(ring) : null,
+                Ring = servers.Topology == BackupTopology.Twemproxy ? RingFenceText.Lines(servers.Ring) : null,
             },
         };
     }

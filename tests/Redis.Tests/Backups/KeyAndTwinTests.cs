@@ -17,12 +17,21 @@ public sealed class KeyAndTwinTests : IDisposable
 
     public void Dispose() => _deadline.Dispose();
 
-    [Fact]
-    public async Task Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore()
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    [InlineData(Twemproxy)]
+    public Task Key_ChangesInItsSecret_InOtherTopologies(BackupTopology topology) =>
+        Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore(topology);
+
+    [Theory]
+    [InlineData(Standalone)]
+    public async Task Key_ChangesInItsSecret_FailsUntilItIsRotated_AndOldBackupsStillRestore(BackupTopology topology)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(0, "SET a 1");
+        await servers.SendToOwnerAsync("SET a 1");
         pod.Encrypt("old");
         pod.Settings = pod.Settings with { Keep = new(Last: 1), RequiredFingerprint = s_old };
         var old = await pod.BackUpAsync();
@@ -40,14 +49,14 @@ public sealed class KeyAndTwinTests : IDisposable
         var rows = BackupJson.Read<List<BackupRow>>(await pod.SucceedsAsync(ListCommand))!;
         Assert.Equal([s_old, s_new], rows.Select(row => row.KeyFingerprint));
 
-        await servers.SendAsync(0, "FLUSHALL");
+        await servers.SendToMastersAsync("FLUSHALL");
         pod.RestoreInto(servers, new() { Backup = old });
         await pod.FailsAsync(PlanCommand, $"RI7003 .* needs the key with the fingerprint {s_old}");
         pod.Settings = pod.Settings with { IsEncrypted = false };
         await pod.FailsAsync(PlanCommand, $"RI7003 .* needs the key with the fingerprint {s_old}");
         pod.Encrypt("old");
         await pod.SucceedsAsync(RestoreCommand);
-        Assert.Equal(1, (await servers.InfoAsync(0)).KeyCount);
+        Assert.Equal(1, await servers.CountKeysAsync());
     }
 
     [Fact]
@@ -69,10 +78,19 @@ public sealed class KeyAndTwinTests : IDisposable
         await pod.PassesAsync();
     }
 
-    [Fact]
-    public async Task Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups()
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    [InlineData(Twemproxy)]
+    public Task Twin_InOtherTopologies(BackupTopology topology) =>
+        Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups(topology);
+
+    [Theory]
+    [InlineData(Standalone)]
+    public async Task Twin_InAnotherKubernetesCluster_NeitherDeletesNorTestsTheOthersBackups(BackupTopology topology)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token);
         await using var pod = new BackupPod(servers, Token);
         var production = pod.Settings with { ClusterIdentity = "production" };
         pod.Settings = production;

@@ -105,52 +105,83 @@ public sealed class PartialRestoreTests : IDisposable
         Assert.Equal(changes, await ChangesAsync(servers, 0, 2));
     }
 
-    [Fact]
-    public async Task Functions_OfAnApplication_StopNeitherABackupNorARestore()
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    [InlineData(Twemproxy)]
+    public Task Functions_OfAnApplication_InOtherTopologies(BackupTopology topology) =>
+        Functions_OfAnApplication_StopNeitherABackupNorARestore(topology);
+
+    [Theory]
+    [InlineData(Standalone)]
+    public async Task Functions_OfAnApplication_StopNeitherABackupNorARestore(BackupTopology topology)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(
-            0, [Library("same", "one"), Library("renamed", "two"), Library("lost", "three"), MarkerOf("forged")]);
-        await servers.SendAsync(0, Library("changed", "four"));
-        await servers.SendAsync(0, "SET key old");
+        await servers.SendToMastersAsync(
+            Library("same", "one"), Library("renamed", "two"), Library("lost", "three"), Library("changed", "four"),
+            MarkerOf("forged"));
+        await servers.SendToOwnerAsync("SET key old");
         var id = await pod.BackUpAsync();
-        await servers.SendAsync(0, MarkerOf($"{pod.Folder}: {id}"));
+        await servers.SendToMastersAsync(MarkerOf($"{pod.Folder}: {id}"));
         pod.RestoreInto(servers, new() { Backup = id, Run = "unknown to applications" });
         await pod.FailsAsync(RestoreCommand, "RI7030 ");
-        await SendAsync(servers, "FLUSHALL", "FUNCTION FLUSH");
-        await servers.SendAsync(
-            0, [Library("same", "one"), Library("newer", "two"), Library("squatter", ServerMarker.Restore.Library)]);
-        await servers.SendAsync(0, Library("changed", "five"));
+        await servers.SendToMastersAsync(
+            RespCommand.Create("FLUSHALL"), RespCommand.Create("FUNCTION", "FLUSH"), Library("same", "one"),
+            Library("newer", "two"), Library("changed", "five"), Library("squatter", ServerMarker.Restore.Library));
 
         var summary = await pod.SucceedsAsync(RestoreCommand);
 
         Assert.Contains("differ from the backup, and were kept: changed;", summary);
         Assert.EndsWith("because other libraries have their functions: renamed", summary);
-        Assert.Equal("newer", (await servers.SendAsync(0, "FCALL two 0")).Text);
-        Assert.Equal("lost", (await servers.SendAsync(0, "FCALL three 0")).Text);
-        Assert.Equal("old", (await servers.SendAsync(0, "GET key")).Text);
+        Assert.Equal("old", (await servers.SendToOwnerAsync("GET key")).Text);
+        for (var shard = 0; shard < servers.Shards; shard++)
+        {
+            Assert.Equal("newer", (await servers.SendAsync(shard, "FCALL two 0")).Text);
+            Assert.Equal("lost", (await servers.SendAsync(shard, "FCALL three 0")).Text);
+        }
     }
 
-    [Fact]
-    public async Task HalfARestore_WhoseMarkerIsFlushed_IsNoBackup_AndCanBeFinished()
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    [InlineData(Twemproxy)]
+    public Task HalfARestore_InOtherTopologies(BackupTopology topology) =>
+        HalfARestore_WhoseMarkerIsFlushed_IsNoBackup_AndCanBeFinished(topology);
+
+    [Theory]
+    [InlineData(Standalone)]
+    public async Task HalfARestore_WhoseMarkerIsFlushed_IsNoBackup_AndCanBeFinished(BackupTopology topology)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token);
         await using var pod = new BackupPod(servers, Token);
         var backUp = pod.Settings;
-        await servers.SendAsync(0, "DEBUG POPULATE 100");
+        await WriteKeysAsync(100);
         await pod.BackUpAsync();
-        await SendAsync(servers, "FLUSHALL", "DEBUG POPULATE 70", $"SET {KeyRebuilder.Unfinished}1 half");
-        await servers.SendAsync(0, $"SET {RestoreProgress.KeyPrefix}0:0 record");
+        await servers.SendToMastersAsync("FLUSHALL");
+        await WriteKeysAsync(70);
+        await servers.SendToOwnerAsync($"SET {KeyRebuilder.Unfinished}1 half");
+        for (var shard = 0; shard < servers.Shards; shard++)
+        {
+            // In a cluster, a master's record has the first of these names that it owns.
+            var record = Enumerable.Range(0, Keys).Select(number => $"{RestoreProgress.KeyPrefix}0:{number}")
+                .First(name => topology != Cluster || servers.ShardOf(name) == shard);
+            await servers.SendAsync(shard, $"SET {record} record");
+        }
 
         pod.RecordUnfinishedRestore("backup one");
         await pod.FailsAsync(RunCommand, "RI7033 .* backup one hasn");
-        pod.RestoreInto(servers, Filling(new() { Shards = [0] }));
+        pod.RestoreInto(servers, Filling(new() { Shards = [.. Enumerable.Range(0, servers.Shards)] }));
         await pod.SucceedsAsync(RestoreCommand);
         pod.RecordUnfinishedRestore("");
         pod.Settings = backUp;
 
         Assert.Contains("has 100 keys", await pod.SucceedsAsync(RunCommand));
+
+        Task WriteKeysAsync(int count) =>
+            Task.WhenAll(Enumerable.Range(0, count).Select(number => servers.SendToOwnerAsync($"SET {number}:key 1")));
     }
 
     [Fact]
@@ -258,9 +289,8 @@ public sealed class PartialRestoreTests : IDisposable
     private static async Task FillShardsAsync(BackedUpServers servers)
     {
         var names = servers.Declared.Select(server => server.Shard).ToList();
-        var pool = new RingPool("", [.. names.Select(name => new RingServer(name, name, 6379, 1))]);
-        var ring = new KeyRing(pool);
-        var fence = ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, pool, null)));
+        var ring = new KeyRing(servers.Ring);
+        var fence = ServerMarker.Fence.Write(RingFenceText.Format(new(1, false, servers.Ring, null)));
         var isPool = servers.Topology == Twemproxy;
         foreach (var (shard, name) in names.Index())
         {

@@ -82,13 +82,23 @@ public sealed class StoreTests : IDisposable
     }
 
     [Theory]
-    [InlineData(null, "shard-1.rdb", "wrong checksum")]
-    [InlineData("a key\n", "shard-1.rdb.bin", "changed since it was encrypted")]
-    public async Task Test_RecordsAFlippedByte_ButNotAFailedDownload(string? key, string name, string reason)
+    [Trait("Category", "Soak")]
+    [InlineData(Standalone)]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    public Task Test_RecordsAFlippedByte_InOtherTopologies(BackupTopology topology) =>
+        Test_RecordsAFlippedByte_ButNotAFailedDownload(topology, "a key");
+
+    [Theory]
+    [InlineData(Twemproxy, null)]
+    [InlineData(Twemproxy, "a key\n")]
+    public async Task Test_RecordsAFlippedByte_ButNotAFailedDownload(BackupTopology topology, string? key)
     {
-        await using var servers = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token);
         await using var pod = new BackupPod(servers, Token);
-        await servers.SendAsync(1, "SET card 4111-1111");
+        await servers.SendToOwnerAsync("SET card 4111-1111");
+        var file = $"shard-{servers.ShardOf("card")}.rdb";
+        var (name, reason) = key is null ? (file, "wrong checksum") : ($"{file}.bin", "changed since it was encrypted");
         if (key is not null)
             pod.Encrypt(key);
         var id = await pod.BackUpAsync();
@@ -97,13 +107,20 @@ public sealed class StoreTests : IDisposable
         Assert.Equal(key is null, Encoding.ASCII.GetString(bytes).Contains("4111-1111"));
 
         var passed = pod.TestOf(id);
+        if (key is not null)
+        {
+            pod.Encrypt("a wrong key");
+            await pod.FailsAsync($"{TestCommand} {id}", "RI7003 ");
+            pod.Encrypt(key);
+        }
+
         File.Delete(pod.PathOf(id, name));
-        await pod.FailsAsync(TestCommand, "RI7002 .*shard-1.rdb.*not found.*RI7077 ");
+        await pod.FailsAsync(TestCommand, $"RI7002 .*{file}.*not found.*RI7077 ");
         Assert.Equal(passed, pod.TestOf(id));
 
         bytes[^12] ^= 1;
         await File.WriteAllBytesAsync(pod.PathOf(id, name), bytes, Token);
-        await pod.FailsAsync(TestCommand, $"RI7017 .*shard-1.rdb: .*{reason}.*RI7005 ");
+        await pod.FailsAsync(TestCommand, $"RI7017 .*{file}: .*{reason}.*RI7005 ");
         Assert.False(pod.TestOf(id).HasPassed);
     }
 

@@ -19,37 +19,51 @@ public sealed class TestRestoreTests : IDisposable
 
     public void Dispose() => _deadline.Dispose();
 
+    [Theory]
+    [Trait("Category", "Soak")]
+    [InlineData(BackupTopology.Sentinel)]
+    [InlineData(Cluster)]
+    [InlineData(Twemproxy)]
+    public Task DamagedValue_InOtherTopologies(BackupTopology topology) =>
+        DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(topology, NewerServers.System);
+
     [NewerServersTheory(Valkey)]
-    [InlineData(NewerServers.System)]
-    [InlineData("8.6")]
-    [InlineData(Valkey)]
-    public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(string version)
+    [InlineData(Standalone, NewerServers.System)]
+    [InlineData(Standalone, "8.6")]
+    [InlineData(Standalone, Valkey)]
+    public async Task DamagedValue_WithARightChecksumOrNone_FailsTheTest_AndIsNeverRestored(
+        BackupTopology topology, string version)
     {
-        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token, version);
+        await using var servers = await BackedUpServers.StartAsync(topology, Token, version);
         await using var pod = new BackupPod(servers, Token);
-        foreach (var line in new[] { "CONFIG SET rdbcompression no", "HSET hash field value other thing", "SET a 1" })
-            await servers.SendAsync(0, line);
+        for (var server = 0; server < servers.Declared.Count; server++)
+            await servers.SendAsync(server, "CONFIG SET rdbcompression no");
+        foreach (var line in new[] { "HSET hash field value other thing", "SET a 1", "SET b 1", "SET c 1" })
+            await servers.SendToOwnerAsync(line);
+        var name = $"shard-{servers.ShardOf("hash")}.rdb";
         var id = await pod.BackUpAsync();
-        var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), Token);
+        var bytes = await File.ReadAllBytesAsync(pod.PathOf(id, name), Token);
         // The length of an entry of the listpack.
         bytes[bytes.AsSpan().IndexOf("value"u8) - 1] += 0x20;
         await File.WriteAllBytesAsync($"{pod.Folder}/plain.rdb", [.. bytes[..^8], .. new byte[8]], Token);
         BitConverter.GetBytes(SnapshotFormat.Checksum(bytes.AsSpan(..^8))).CopyTo(bytes, bytes.Length - 8);
-        await File.WriteAllBytesAsync(pod.PathOf(id, "shard-0.rdb"), bytes, Token);
+        await File.WriteAllBytesAsync(pod.PathOf(id, name), bytes, Token);
         var manifest = pod.ManifestOf(id);
-        var file = manifest.Files[0] with { Sha256 = SnapshotFormat.Sha256(new MemoryStream(bytes)) };
+        var sum = SnapshotFormat.Sha256(new MemoryStream(bytes));
+        var files = manifest.Files.Select(file => file.Name == name ? file with { Sha256 = sum } : file);
         await File.WriteAllTextAsync(
-            pod.PathOf(id, BackupManifest.FileName), BackupJson.Write(manifest with { Files = [file] }), Token);
-        await servers.SendAsync(0, "FLUSHALL");
+            pod.PathOf(id, BackupManifest.FileName), BackupJson.Write(manifest with { Files = [.. files] }), Token);
+        await servers.SendToMastersAsync("FLUSHALL");
+        var empty = await SampleData.DigestAsync(servers);
 
-        await pod.FailsAsync(TestCommand, "RI7075 shard-0.rdb: .*RI7005 ");
+        await pod.FailsAsync(TestCommand, $"RI7075 {name}: .*RI7005 ");
         Assert.False(pod.TestOf(id).HasPassed);
         pod.RestoreInto(servers, new() { Backup = id });
-        await pod.FailsAsync(RestoreCommand, "RI7075 shard-0.rdb: ");
+        await pod.FailsAsync(RestoreCommand, $"RI7075 {name}: ");
         pod.RestoreInto(servers, new() { Files = ["plain.rdb"] });
         await pod.FailsAsync(RestoreCommand, "RI7023 plain.rdb: .* is corrupt");
 
-        Assert.True((await servers.InfoAsync(0)).Contents is { Keys: 0, HasFunctions: false });
+        Assert.Equal(empty, await SampleData.DigestAsync(servers));
     }
 
     [Fact]
