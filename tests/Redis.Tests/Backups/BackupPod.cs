@@ -31,6 +31,7 @@ internal sealed class BackupPod : IAsyncDisposable
         foreach (var (name, value) in BackupLayout.Runtime)
             Environment[name] = value;
         _pod.MountAgent();
+        PrecompiledAgent.LinkInto(_pod.PathOf(PodLayout.AgentFolder));
         foreach (var folder in new[] { PodLayout.RunFolder, BackupLayout.Scratch, "/dev" })
             Directory.CreateDirectory(_pod.PathOf(folder));
         Mount(servers);

@@ -7,7 +7,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>An interrupted restore continues with the files that are left, unless finished keys may be lost.</summary>
-public sealed class ContinuedRestoreTests : IDisposable
+public sealed class ContinuedRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const string Continuing = "continuing with 1 of 3 files";
 

@@ -11,7 +11,7 @@ using static RedisInfra.Model.Backups.Format.BackupTopology;
 namespace Redis.Tests.Backups;
 
 /// <summary>A backup has all shards as they were at one moment, or it fails.</summary>
-public sealed class CutTests : IDisposable
+public sealed class CutTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     /// <summary>In a new cluster of three shards, each has one of them.</summary>
     private static readonly string[] s_counters = ["b", "c", "a"];

@@ -15,7 +15,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A full server can be restored into itself. A smaller server needs consent to evict keys.</summary>
-public sealed class FullCacheTests : IDisposable
+public sealed class FullCacheTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const long MaxMemory = 12 << 20;
     private const string Valkey = "valkey-9.1.0";

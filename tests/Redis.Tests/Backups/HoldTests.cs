@@ -10,7 +10,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>The last backup before a drop of keys stays, and a full target is no dead end.</summary>
-public sealed class HoldTests : IDisposable
+public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
 

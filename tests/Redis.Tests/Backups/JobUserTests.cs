@@ -6,7 +6,7 @@ using RedisInfra.Redis.Resp;
 namespace Redis.Tests.Backups;
 
 /// <summary>The users of backups and restores may do no more than docs/explanation/security.md says.</summary>
-public sealed class JobUserTests : IDisposable
+public sealed class JobUserTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private static readonly string[] s_forbiddenForBoth =
     [

@@ -6,7 +6,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A changed key stops backups, and retention leaves the backups of other keys and clusters alone.</summary>
-public sealed class KeyAndTwinTests : IDisposable
+public sealed class KeyAndTwinTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private static readonly string s_old = new BackupSigner("old").Fingerprint;
     private static readonly string s_new = new BackupSigner("new").Fingerprint;

@@ -9,7 +9,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A key that a server can hold is restored, or refused by name before the first write.</summary>
-public sealed class LargeKeyRestoreTests : IDisposable
+public sealed class LargeKeyRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const int Mebibyte = 1 << 20;
 

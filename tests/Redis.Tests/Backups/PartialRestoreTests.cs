@@ -11,7 +11,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>Restores into servers that have keys, functions and clients.</summary>
-public sealed class PartialRestoreTests : IDisposable
+public sealed class PartialRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const int Keys = 300;
 

@@ -7,7 +7,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A file that a server loads is restored. For any other file, the refusal says what is wrong.</summary>
-public sealed class PlainFileTests : IDisposable
+public sealed class PlainFileTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const string Valkey = "valkey-9.1.0";
 

@@ -10,7 +10,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A restore gives the same contents in any shape, or refuses before it writes.</summary>
-public sealed class RestoreTests : IDisposable
+public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
 

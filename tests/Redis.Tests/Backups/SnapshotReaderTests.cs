@@ -11,7 +11,7 @@ namespace Redis.Tests.Backups;
 /// The agent can list the keys in the files of all supported servers. A restore would also succeed if it couldn't, but
 /// far more slowly, so other tests wouldn't notice.
 /// </summary>
-public sealed class SnapshotReaderTests : IDisposable
+public sealed class SnapshotReaderTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const string Valkey = "valkey-9.1.0";
 

@@ -10,7 +10,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A stored backup is whole, and a test restore finds one that isn't any more.</summary>
-public sealed class StoreTests : IDisposable
+public sealed class StoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
 

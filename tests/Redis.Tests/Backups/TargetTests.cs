@@ -10,7 +10,7 @@ namespace Redis.Tests.Backups;
 
 /// <summary>Nothing else in the target, and no CA of its own, stands between a good backup and its restore.</summary>
 [SupportedOSPlatform("linux")]
-public sealed class TargetTests : IDisposable
+public sealed class TargetTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const UnixFileMode Usual = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 

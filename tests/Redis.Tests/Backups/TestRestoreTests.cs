@@ -9,7 +9,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A test restore fails if a real one would, and only records what it knows about the backup.</summary>
-public sealed class TestRestoreTests : IDisposable
+public sealed class TestRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 {
     private const string Valkey = "valkey-9.1.0";
 
