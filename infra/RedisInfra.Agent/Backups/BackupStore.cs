@@ -195,6 +195,12 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
         if (!isEncrypted)
             return settings.Target;
         var password = key?.Text ?? throw JobKey.Missing(settings);
+
+        // After each new definition, rclone derives its keys again, which is slow. It only needs one after a restart.
+        var remotes = await rclone.CallAsync("list its remotes", "config/listremotes", new { });
+        if (remotes["remotes"]?.AsArray().Any(name => $"{name}" == Encrypted) == true)
+            return $"{Encrypted}:";
+
         await rclone.CallAsync(
             "set the key", "config/create",
             new
