@@ -65,10 +65,18 @@ public sealed class CutTests : IClassFixture<PrecompiledAgent>, IDisposable
     }
 
     [NewerServersTheory]
+    [Trait("Category", "Soak")]
     [InlineData(NewerServers.System)]
     [InlineData("8.6")]
     [InlineData("valkey")]
-    public async Task Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(string version)
+    public Task Backup_FiveTimesWhileSlotsMove_HasEveryKeyAtItsOwner(string version) =>
+        Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(version, times: 5);
+
+    [NewerServersTheory]
+    [InlineData(NewerServers.System, 1)]
+    [InlineData("8.6", 1)]
+    [InlineData("valkey", 1)]
+    public async Task Backup_WhileSlotsMove_HasEveryKeyAtItsOwner_AndTheMoveLosesNone(string version, int times)
     {
         await using var cluster =
             await MoveCluster.StartAsync(replicas: 1, version: version, extra: BackedUpServers.User);
@@ -103,7 +111,7 @@ public sealed class CutTests : IClassFixture<PrecompiledAgent>, IDisposable
 
         async Task BackUpAsync()
         {
-            for (var i = 0; i < 5; i++)
+            for (var i = 0; i < times || pod.Ids is []; i++)
                 Assert.True(await pod.RunAsync(BackupLayout.RunCommand) == 0 || pod.Log.Contains("RI7001"), pod.Log);
         }
     }

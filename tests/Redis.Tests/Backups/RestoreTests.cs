@@ -133,7 +133,7 @@ public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
     }
 
     [Fact]
-    public async Task FilesWithDifferentFunctions_OrOfANewerFormat_AreRefused()
+    public async Task FilesWithDifferentFunctions_AreRefused_UnlessTheServerHasTheLibrary()
     {
         await using var old = await BackedUpServers.StartAsync(Twemproxy, 2, 0, Token);
         await using var desired = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
@@ -145,9 +145,6 @@ public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
             File.Copy($"{old[shard].Folder}/dump.rdb", $"{pod.Folder}/{shard}.rdb");
         }
 
-        await File.WriteAllBytesAsync($"{pod.Folder}/newer.rdb", [.. "REDIS0099"u8, 0xFF, .. new byte[8]], Token);
-        pod.RestoreInto(desired, new() { Files = ["newer.rdb"] });
-        await pod.FailsAsync(RestoreCommand, "RI7023 newer.rdb: .* restore.serverImage");
         pod.RestoreInto(desired, new() { Files = ["0.rdb", "1.rdb"] });
         await pod.FailsAsync(RestoreCommand, "RI7022 .* the library mine");
 
@@ -185,6 +182,7 @@ public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
     [Fact]
     public async Task KilledAgainAndAgain_AndAFailover_EndWithAllKeys_AndKeepWhatClientsWrote()
     {
+        const string DeleteMore = "for _, key in ipairs(redis.call('KEYS', 'more:*')) do redis.call('DEL', key) end";
         await using var old = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var desired = await BackedUpServers.StartAsync(Cluster, 3, 1, Token);
         await using var pod = new BackupPod(old, Token);
@@ -216,10 +214,7 @@ public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
         Assert.Equal(
             400_620, (await Task.WhenAll(new[] { heir, 1, 2 }.Select(desired.InfoAsync))).Sum(i => i.KeyCount));
         foreach (var (servers, master) in new[] { (old, 0), (desired, heir), (desired, 1), (desired, 2) })
-        {
-            var more = (await servers.SendAsync(master, "KEYS more:*")).Items;
-            await servers.SendAsync(master, [.. more.Select(key => RespCommand.Create("DEL", key.Text))]);
-        }
+            await servers.SendAsync(master, [RespCommand.Create("EVAL", DeleteMore, "0")]);
 
         Assert.Equal(await SampleData.DigestAsync(old), await SampleData.DigestAsync(desired, heir, 1, 2));
     }

@@ -266,8 +266,9 @@ public sealed class StoreTests : IClassFixture<PrecompiledAgent>, IDisposable
     {
         await using var servers = await BackedUpServers.StartAsync(Twemproxy, 3, 0, Token);
         await using var pod = new BackupPod(servers, Token);
-        foreach (var shard in Enumerable.Range(0, 3))
-            await servers.SendAsync(shard, "DEBUG POPULATE 50000");
+        // The size of the files matters here, and few keys are tested sooner.
+        await servers.SendToMastersAsync("CONFIG SET rdbcompression no");
+        await servers.SendToMastersAsync("DEBUG POPULATE 500 key 3000");
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };
         await pod.BackUpAsync();
 
@@ -275,7 +276,7 @@ public sealed class StoreTests : IClassFixture<PrecompiledAgent>, IDisposable
         {
             await pod.StartAsync(RunCommand);
             await pod.UntilLoggedAsync(kill % 2 == 0 ? "\"store\"" : "\"delete\"");
-            await Task.Delay(Random.Shared.Next(kill % 2 == 0 ? 400 : 10), Token);
+            await Task.Delay(Random.Shared.Next(kill % 2 == 0 ? 200 : 10), Token);
             pod.Kill();
 
             Assert.NotEmpty(pod.Ids);
