@@ -25,21 +25,22 @@ public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
 
     [NewerServersTheory(Valkey)]
     [Trait("Category", "Default")]
-    [InlineData(Oldest, Cluster, 3, Oldest, false)]
-    [InlineData("8.6", Cluster, 5, "8.6", true)]
-    [InlineData(Oldest, BackupTopology.Sentinel, 1, "8.6", false)]
-    [InlineData("8.6", Twemproxy, 4, Oldest, false)]
-    [InlineData("8.6", Cluster, 3, Valkey, false)]
-    [InlineData(Valkey, Standalone, 1, "8.0", false)]
+    [InlineData(Oldest, Cluster, 3, Oldest, false, false)]
+    [InlineData("8.6", Cluster, 5, "8.6", true, true)]
+    [InlineData(Oldest, BackupTopology.Sentinel, 1, "8.6", false, false)]
+    [InlineData("8.6", Twemproxy, 4, Oldest, false, true)]
+    [InlineData("8.6", Cluster, 3, Valkey, false, false)]
+    [InlineData(Valkey, Standalone, 1, "8.0", false, false)]
     public async Task ThreeShards_IntoAnyShapeAndVersion_HaveEqualContents(
-        string from, BackupTopology topology, int shards, string to, bool inPieces)
+        string from, BackupTopology topology, int shards, string to, bool inPieces, bool isEncrypted)
     {
         await using var old = await BackedUpServers.StartAsync(Cluster, 3, 0, Token, from);
         await using var desired =
             await BackedUpServers.StartAsync(topology, shards, shards == 1 ? 1 : 0, Token, to);
         await using var pod = new BackupPod(old, Token);
         await SampleData.FillAsync(old, expiresFields: from != Oldest && to != Oldest);
-        pod.Encrypt("the key");
+        if (isEncrypted)
+            pod.Encrypt("the key");
         var id = await pod.BackUpAsync();
         pod.RestoreInto(desired, inPieces ? s_inPieces : null);
 

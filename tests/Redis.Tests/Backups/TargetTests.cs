@@ -99,8 +99,12 @@ public sealed class TargetTests : IClassFixture<PrecompiledAgent>, IDisposable
         Assert.DoesNotContain("RI7092", await pod.SucceedsAsync(RunCommand));
     }
 
+    [Fact]
+    [Trait("Category", "Soak")]
+    public Task ThousandBackups_OnAVolume_AreListed() =>
+        ThousandBackups_AreListed_AndTheLatestIsRestored(isInS3: false);
+
     [Theory]
-    [InlineData(false)]
     [InlineData(true)]
     public async Task ThousandBackups_AreListed_AndTheLatestIsRestored(bool isInS3)
     {
