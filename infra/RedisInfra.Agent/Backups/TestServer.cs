@@ -76,7 +76,7 @@ internal static class TestServer
 
     private static async Task ConfigureAsync(KeyServer server, RestoreRequest request)
     {
-        // The server refuses the directives that only apply at its start. Those that matter are among its arguments.
+        // The server refuses directives that only apply at its start. Its arguments include the relevant ones.
         await Sidecar.TrySetAsync(server, ConfigText.Settings(request.Config));
         await server.ExecuteAsync(
             RespCommand.Create(

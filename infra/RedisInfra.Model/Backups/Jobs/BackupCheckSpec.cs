@@ -23,7 +23,8 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// <summary>The CPU that these servers request together.</summary>
     public long TestMillicores { get; init; }
 
-    /// <summary>The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
+    /// <summary>
+    /// The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
     /// </summary>
     public string? KeyFingerprint { get; init; }
 

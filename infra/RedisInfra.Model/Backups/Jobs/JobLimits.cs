@@ -81,7 +81,7 @@ public sealed record JobLimits
         }
     }
 
-    /// <summary>The declared limits that are too small for a restore. Those that may suffice are warnings.</summary>
+    /// <summary>Finds declared limits that are too small for a restore. A doubtful limit is a warning.</summary>
     /// <param name="where">The restore.</param>
     /// <param name="plan">Its plan.</param>
     /// <param name="serverMemory">The declared memory of the temporary server in bytes; null if there is none.</param>

@@ -42,7 +42,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
             settings.Deployment,
             [backupId ?? string.Join('\n', Request.Files), Request.Scope.Describe(), $"{Request.MaxMemory}"]));
 
-    /// <summary>Whether the files are from full servers, and the deployment has no less room than those had.</summary>
+    /// <summary>Whether the files are from full servers, and the deployment has at least as much room.</summary>
     private bool HasSameRoom
     {
         get
@@ -134,7 +134,7 @@ public sealed class RestoreRoom(BackupSettings settings, string? backupId, IRead
         || FullMemory.UsedBy(master.Info) + SurgeOf(payload, memory: 0) <= master.Info.Number("maxmemory");
 
     /// <summary>Why a restore has failed although it has copied all keys; null if it hasn't.</summary>
-    /// <param name="masters">The masters afterwards, without those for which the restore is a refill.</param>
+    /// <param name="masters">The masters afterwards, except masters that <see cref="WasAsFull"/> accepts.</param>
     /// <param name="evicted">The keys that they have evicted meanwhile.</param>
     public Diagnostic? CheckResult(IReadOnlyList<ServerReading> masters, long evicted)
     {

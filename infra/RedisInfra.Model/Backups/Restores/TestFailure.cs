@@ -15,7 +15,8 @@ public sealed record TestFailure(string Place, string BackupId, IReadOnlyList<Di
     /// <summary>The summary to record as a failed test; null if nothing is known against the backup.</summary>
     public string? Damage => Findings.FirstOrDefault(IsDamage) is { } damage ? $"{damage.Where}: {damage.Text}" : null;
 
-    /// <summary>Whether a finding is about the deployment's settings, so that other files can still be tested.
+    /// <summary>
+    /// Whether a finding is about the deployment's settings, so that other files can still be tested.
     /// </summary>
     public static bool ExceedsDeployment(Diagnostic finding) =>
         finding.Is(BackupErrors.KeysDoNotFit) || finding.Is(BackupErrors.KeyTooLarge)
