@@ -28,7 +28,7 @@ internal sealed class RestoreRun(
     private static readonly TimeSpan s_firstRetryInterval = TimeSpan.FromSeconds(1);
 
     private readonly string _origin =
-        $"{settings.Place}: {source.Files.Backup?.Id ?? BackupJson.Line(settings.Restore!.Files)}";
+        $"{settings.Place}: {source.Files.Backup?.Id ?? string.Join(", ", settings.Restore!.Files)}";
 
     private readonly RestoreLibraries _libraries = new(settings);
 

@@ -131,7 +131,7 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
                 await client.ApplyAsync(FilesOf(job), null, cancellationToken);
             var timeout = TimeSpan.FromSeconds((job.As<V1Job>().Spec?.ActiveDeadlineSeconds ?? 0) + 60);
             var waiting = new ReadinessWaiter(client, new() { Timeout = timeout }).WaitAsync(
-                job, text => report(lastLine?.Reason ?? text), cancellationToken);
+                job, text => report(lastLine is { IsLast: false } ? lastLine.Reason : text), cancellationToken);
             var hasEnded = false;
             while (!hasEnded)
             {
