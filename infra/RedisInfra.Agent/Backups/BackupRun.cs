@@ -13,7 +13,7 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// Takes a backup, holds its predecessor if keys have disappeared, stores the backup, and then deletes old ones. The
-/// hold comes first, so a Job that is killed never leaves a backup of the drop without the hold.
+/// hold is in the new manifest, so a Job that is killed never leaves a backup of the drop without the hold.
 /// </summary>
 internal static class BackupRun
 {
@@ -24,24 +24,18 @@ internal static class BackupRun
         var history = new BackupHistory(settings, await store.ListAsync());
         var earlierSamples = await KeySampler.ReadAsync(settings, store, history.Predecessor);
         var (taken, folder, sampled) = await TakeSnapshotsAsync(settings, earlierSamples);
-        if (sampled.Samples.Items is not [])
-            await File.WriteAllTextAsync($"{folder}/{KeySample.FileName}", BackupJson.Line(sampled.Samples.Items));
+        taken = taken with { SampleSha256 = await KeySampler.WriteAsync(folder, sampled.Samples.Items) };
 
-        var (manifest, held, report) = history.Append(taken, sampled.Lookups.Items, sampled.Lookups.Failure);
+        var (manifest, report) = history.Append(taken, sampled.Lookups.Items, sampled.Lookups.Failure);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
-        foreach (var backup in held)
-            JobPod.Log.Write("hold", $"{backup.Id} is held, because {backup.Hold!.Drop}");
+        foreach (var hold in manifest.Holds.Where(hold => hold.Sequence == manifest.Sequence))
+            JobPod.Log.Write("hold", $"{hold.Id} is held, because {hold.Drop}");
 
         // If a later step fails, status still learns about the drop.
         LeaveReport(report);
         JobPod.Log.Write(
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
-        await RetentionRun.WriteWithRoomAsync(settings, store, async () =>
-        {
-            foreach (var backup in held)
-                await store.RecordHoldAsync(backup.Id, backup.Hold!);
-            await store.AddAsync(id, manifest, folder);
-        });
+        await RetentionRun.WriteWithRoomAsync(settings, store, () => store.AddAsync(id, manifest, folder));
 
         // The new backup is good, so the Job must not fail any more: it would be repeated, and fill the backup storage
         // even faster.

@@ -150,7 +150,8 @@ internal sealed class BackupStore(BackupSettings settings, Rclone rclone, JobKey
 
     public Task RecordTestAsync(string id, RestoreTest test) => WriteSignedAsync($"{id}/{RestoreTest.FileName}", test);
 
-    public Task RecordHoldAsync(string id, BackupHold hold) => WriteSignedAsync($"{id}/{BackupHold.FileName}", hold);
+    public Task RecordReleaseAsync(string id, BackupRelease release) =>
+        WriteSignedAsync($"{id}/{BackupRelease.FileName}", release);
 
     public async Task DeleteAsync(string id)
     {

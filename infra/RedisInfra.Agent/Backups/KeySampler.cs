@@ -4,6 +4,7 @@ using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Slots;
 using RedisInfra.Redis.Waiting;
@@ -32,19 +33,32 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
     private readonly KeyRouter? _owner =
         masters[0].Node is null ? null : KeyRouters.Create(masters, declared: null);
 
-    /// <summary>Reads the samples of a backup, if it has any.</summary>
+    /// <summary>Writes samples into the folder of a new backup.</summary>
+    /// <returns>The <see cref="BackupManifest.SampleSha256"/>.</returns>
+    public static async Task<string?> WriteAsync(string folder, IReadOnlyList<KeySample> samples)
+    {
+        if (samples is [])
+            return null;
+
+        var path = $"{folder}/{KeySample.FileName}";
+        await File.WriteAllTextAsync(path, BackupJson.Line(samples));
+        return Sha256Of(path);
+    }
+
+    /// <summary>Reads the samples of a backup, if its manifest says that it has any.</summary>
     public static async Task<Outcome<KeySample>> ReadAsync(
         BackupSettings settings, BackupStore store, StoredBackup? backup)
     {
-        if (backup is null || settings.DropDetection != DropDetection.Names)
+        if (backup?.Manifest!.SampleSha256 is not { } sha256 || settings.DropDetection != DropDetection.Names)
             return new([]);
 
         return await RetryAsync<KeySample>(settings, async () =>
         {
-            if (await store.SizeAsync(backup, KeySample.FileName) is not { } size)
-                return [];
-            RequireReadableSize(size);
+            var size = await store.SizeAsync(backup, KeySample.FileName);
+            RequireReadableSize(size ?? throw new IOException($"{KeySample.FileName} is missing"));
             var path = await store.DownloadAsync(backup, KeySample.FileName, KeySample.FileName);
+            if (Sha256Of(path) != sha256)
+                throw new IOException($"{KeySample.FileName} has changed since it was stored");
             var samples = BackupJson.Read<List<KeySample>>(await File.ReadAllTextAsync(path));
             var isValid = samples?.TrueForAll(sample => sample?.Names.All(name => name is not null) == true) == true;
             return isValid ? samples! : throw new IOException($"{KeySample.FileName} is damaged");
@@ -102,6 +116,12 @@ internal sealed class KeySampler(IReadOnlyList<ServerReading> masters, IReadOnly
     {
         if (bytes > KeySample.MaxFileBytes)
             throw new IOException($"{KeySample.FileName} is too large");
+    }
+
+    private static string Sha256Of(string path)
+    {
+        using var file = File.OpenRead(path);
+        return SnapshotFormat.Sha256(file);
     }
 
     private static RespCommand Select(int database) => RespCommand.Create("SELECT", $"{database}");

@@ -20,7 +20,15 @@ internal static class RetentionRun
     public static async Task CheckHoldsAsync(BackupSettings settings, BackupStore store)
     {
         var time = Now;
-        var report = new BackupHistory(settings, await store.ListAsync()).Report(time);
+        var history = new BackupHistory(settings, await store.ListAsync());
+        var report = history.Report(time);
+        if (report.Held == 0 && history.FindUnread(time) is [.., var unread])
+        {
+            throw new DiagnosticException(HoldErrors.CheckFailed.At(
+                settings.Place, $"It isn't known whether backup {unread.Id} has recorded a drop of keys.",
+                cause: $"Its {unread.UnreadableReason.TrimEnd('.')}."));
+        }
+
         LeaveReport(report);
         if (report.ToDiagnostic(settings.Place) is { } drop)
             throw new DiagnosticException(drop);
@@ -31,15 +39,8 @@ internal static class RetentionRun
     public static async Task ReleaseAsync(BackupSettings settings, BackupStore store, string? id)
     {
         var held = new BackupHistory(settings, await store.ListAsync()).ChooseToRelease(id);
-        foreach (var backup in held)
-        {
-            var hold = backup.Hold ?? new(Sequence: 0, settings.Origin(), "the earlier hold couldn't be read");
-            var released = hold with { Released = Now };
-            await WriteWithRoomAsync(settings, store, () => store.RecordHoldAsync(backup.Id, released));
-        }
-
-        var ids = Amounts.List(held.Select(backup => backup.Id));
-        JobPod.Log.Write(LogLine.Done, held is [] ? "no backup is held" : $"released {ids}");
+        await RecordReleaseAsync(settings, store, held);
+        JobPod.Log.Write(LogLine.Done, held is [] ? "no backup is held" : $"released {Amounts.List(held)}");
     }
 
     /// <param name="isForced">Whether a protected backup is deleted, too.</param>
@@ -50,7 +51,8 @@ internal static class RetentionRun
             ?? throw new DiagnosticException(BackupErrors.NoUsableBackup.At(
                 settings.Place, $"Backup {id} can't be deleted: there is no such backup.",
                 remedy: "Find its id with redisinfra backup list."));
-        var protection = new BackupHistory(settings, stored).FindProtection(backup, Now);
+        var history = new BackupHistory(settings, stored);
+        var protection = history.FindProtection(backup, Now);
         if (protection is not null && !isForced)
         {
             throw new DiagnosticException(HoldErrors.BackupProtected.At(
@@ -59,6 +61,9 @@ internal static class RetentionRun
         }
 
         await store.DeleteAsync(id);
+        // The release comes second, because it may need the room.
+        if (history.Held.Any(hold => hold.Id == id))
+            await RecordReleaseAsync(settings, store, [id]);
         JobPod.Log.Write(LogLine.Done, $"deleted backup {id}{(protection is null ? "" : $", although {protection}")}");
     }
 
@@ -82,16 +87,6 @@ internal static class RetentionRun
         var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
         var (deleted, failure) = await DeleteEachAsync(store, expired, "no rule keeps");
         var undeleted = expired.Count - deleted.Count;
-
-        // These writes may need the room. The backup that proves a hold can't be deleted until the hold is stored.
-        foreach (var backup in history.FindLateHolds())
-        {
-            if (await TryAsync(() => store.RecordHoldAsync(backup.Id, backup.Hold!)) is not { } unrecorded)
-                continue;
-            failure ??= unrecorded;
-            undeleted++;
-        }
-
         return (deleted, RetentionReport.Create(stored, undeleted, failure?.Diagnostics[0].Text));
     }
 
@@ -146,6 +141,14 @@ internal static class RetentionRun
                 ?? new(BackupErrors.TargetUnusable.At("backup", $"{exception.Message.TrimEnd('.')}."));
         }
     }
+
+    private static Task RecordReleaseAsync(BackupSettings settings, BackupStore store, IReadOnlyList<string> ids) =>
+        WriteWithRoomAsync(settings, store, async () =>
+        {
+            // Each attempt lists the folders again, because making room may have deleted witnesses.
+            foreach (var (witness, release) in new BackupHistory(settings, await store.ListAsync()).PlanRelease(ids))
+                await store.RecordReleaseAsync(witness, release);
+        });
 
     private static async Task<(List<string> Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
         BackupStore store, List<string> ids, string logPrefix)

@@ -14,7 +14,7 @@ public static class HoldErrors
     public static readonly DiagnosticDescriptor CheckFailed = new(
         "RI7041",
         Text: "The last check for held backups has failed, and has left no report.",
-        Cause: "Either keys have disappeared between two backups, or the target couldn't be read.",
+        Cause: "Either keys have disappeared between two backups, or the target or a new backup couldn't be read.",
         Remedy: "Run redisinfra backup run: it takes a backup, and names the held backups.");
 
     public static readonly DiagnosticDescriptor LatestAfterDrop = new(

@@ -21,11 +21,13 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
     [Theory]
     [InlineData(Cluster, 3)]
     [InlineData(Twemproxy, 3)]
+    [InlineData(Sentinel, 1)]
     [InlineData(Standalone, 1)]
     public async Task Backup_OneShardWasFlushed_HoldsItsPredecessorUntilItIsReleased(
         BackupTopology topology, int shards)
     {
-        await using var servers = await BackedUpServers.StartAsync(topology, shards, 0, Token);
+        var replicas = topology == Sentinel ? 1 : 0;
+        await using var servers = await BackedUpServers.StartAsync(topology, shards, replicas, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };
         await FillAsync(servers, "key", 900);
@@ -66,11 +68,17 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
             $"{good}: database 3 of shard-0 had 1,000 keys without a TTL, of which about 100 % are gone.",
             await pod.SucceedsAsync(RunCommand));
 
-        // A release needs the key.
-        var hold = pod.PathOf(good, BackupHold.FileName);
-        var forged = BackupJson.Read<BackupHold>(File.ReadAllText(hold))! with { Released = DateTimeOffset.UnixEpoch };
-        await File.WriteAllTextAsync(hold, BackupJson.Write(forged), Token);
+        // A release needs the key, and no file that somebody deletes or damages ends the hold.
+        var witness = pod.Ids[^1];
+        var forged = BackupJson.Write(new BackupRelease([good]));
+        await File.WriteAllTextAsync(pod.PathOf(witness, BackupRelease.FileName), forged, Token);
         await pod.FailsAsync(HoldCommand, $"RI7040 .*{good}");
+        await File.WriteAllTextAsync(pod.PathOf(witness, BackupManifest.FileName), "{", Token);
+        await pod.FailsAsync(HoldCommand, $"RI7041 .*{witness}");
+        Directory.Delete($"{pod.Folder}/{witness}", recursive: true);
+        await pod.BackUpAsync();
+        Directory.Delete($"{pod.Folder}/{good}", recursive: true);
+        await pod.FailsAsync(HoldCommand, $"RI7040 .*{good}.* was deleted");
         await pod.SucceedsAsync(ReleaseCommand);
         await pod.SucceedsAsync(HoldCommand);
 
@@ -144,27 +152,35 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Backup_SampleIsDamaged_OrCannotBeLookedUp_GoesOnAndHoldsItsPredecessor(bool isDamaged)
+    [InlineData("damaged")]
+    [InlineData("deleted")]
+    [InlineData("replaced")]
+    [InlineData("forbidden")]
+    public async Task Backup_SampleCannotBeReadOrLookedUp_GoesOnAndHoldsItsPredecessor(string fault)
     {
         await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Encrypt("the key");
         await servers.SendAsync(0, "SET a 1");
+        var older = fault == "replaced" ? await pod.BackUpAsync() : null;
+        await servers.SendAsync(0, "SET b 1");
         var first = await pod.BackUpAsync();
         var sample = pod.PathOf(first, $"{KeySample.FileName}.bin");
         var bytes = await File.ReadAllBytesAsync(sample, Token);
         bytes[^1] ^= 1;
-        if (isDamaged)
+        if (fault == "damaged")
             await File.WriteAllBytesAsync(sample, bytes, Token);
+        else if (fault == "deleted")
+            File.Delete(sample);
+        else if (older is not null)
+            File.Copy(pod.PathOf(older, $"{KeySample.FileName}.bin"), sample, overwrite: true);
         else
             await servers.SendAsync(0, $"ACL SETUSER {User} -pttl");
 
         var result = await pod.SucceedsAsync(RunCommand);
 
         Assert.Matches($"RI7040 .*may have disappeared after backup {first}: .*couldn't be looked up", result);
-        Assert.Equal(!isDamaged, result.Contains("no names of keys were sampled", StringComparison.Ordinal));
+        Assert.Equal(fault == "forbidden", result.Contains("no names of keys were sampled", StringComparison.Ordinal));
         await pod.BackUpAsync();
         Assert.Equal(1, pod.Report.Held);
     }

@@ -34,16 +34,13 @@ public sealed record BackupManifest(
     public long Sequence { get; init; } = Time.ToUnixTimeMilliseconds();
 
     /// <summary>
-    /// The ids of the newest backups if their manifests couldn't be read when this backup was taken. One of them may be
-    /// its real predecessor, with which it is then compared later.
+    /// The holds that this backup has placed, and then the earlier holds that were open, newest first. So no file can
+    /// be deleted that ends a hold, unless all later backups go with it.
     /// </summary>
-    public IReadOnlyList<string> Unread { get; init; } = [];
+    public IReadOnlyList<BackupHold> Holds { get; init; } = [];
 
-    /// <summary>
-    /// The ids of the deployment's backups that were held when this backup was taken. It only matters if nothing in the
-    /// folder of one of them can be read any more.
-    /// </summary>
-    public IReadOnlyList<string> Held { get; init; } = [];
+    /// <summary>The SHA-256 of the file with its <see cref="KeySample"/>; null if no names were sampled.</summary>
+    public string? SampleSha256 { get; init; }
 
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021).</summary>
     public string ClusterIdentity { get; init; } = "";

@@ -30,7 +30,7 @@ public static class BackupOrder
         // A manifest that can't be read at the moment may have taken the time in its id, or the next number.
         var unknown = stored.Where(backup => backup.MayBecomeReadable())
             .Select(backup => StoredBackup.TimeOf(backup.Id)?.ToUnixTimeMilliseconds() + MillisecondsPerId).ToList();
-        var highest = stored.SelectMany(backup => new[] { backup.Manifest?.Sequence, backup.Hold?.Sequence })
+        var highest = stored.Select(backup => backup.Manifest?.Sequence)
             .Concat(unknown).Where(sequence => sequence < MaxSequence).Max();
         return Math.Max(time.ToUnixTimeMilliseconds(), (highest ?? 0) + unknown.Count + 1);
     }

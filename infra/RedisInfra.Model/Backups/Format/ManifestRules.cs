@@ -23,6 +23,8 @@ public static class ManifestRules
             return "doesn't describe its files";
         if (!files.All(file => IsFileName(file.Name)) || files.DistinctBy(file => file.Name).Count() < files.Count)
             return "names a file twice, or outside of its folder";
+        if (manifest.Holds.Any(hold => hold is null || StoredBackup.TimeOf(hold.Id) is null))
+            return "has a hold that names no backup";
         if (!Enum.IsDefined(manifest.Topology) || !NamesIn(manifest).All(IsPrintable))
             return "has an invalid name";
         if (manifest.Sequence > MaxTotal || !HasPossibleNumbers(files))
@@ -53,7 +55,7 @@ public static class ManifestRules
     private static IEnumerable<string?> NamesIn(BackupManifest manifest) =>
     [
         manifest.Deployment, manifest.Image, manifest.ClusterIdentity, manifest.KeyFingerprint ?? "",
-        .. manifest.Unread, .. manifest.Held,
+        .. manifest.Holds.SelectMany(hold => new[] { hold.Origin, hold.Drop }),
         .. manifest.Files.SelectMany(file => file.Modules.Concat([file.Name, file.Shard, file.Server])),
     ];
 

@@ -22,10 +22,10 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
 
     /// <summary>The files that describe a backup. Only the manifest must exist.</summary>
     public static IReadOnlyList<string> FileNames { get; } =
-        [BackupManifest.FileName, RestoreTest.FileName, BackupHold.FileName];
+        [BackupManifest.FileName, RestoreTest.FileName, BackupRelease.FileName];
 
     /// <summary>
-    /// Whether one of its <see cref="FileNames"/> couldn't be read, is damaged, is from a newer RedisInfra, or lacks a
+    /// Whether its manifest or its test result couldn't be read, is damaged, is from a newer RedisInfra, or lacks a
     /// valid signature. Such a backup is never deleted by retention.
     /// </summary>
     public bool IsUnreadable { get; init; }
@@ -49,11 +49,8 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>Whether it names the fingerprint of a key that this Job doesn't have.</summary>
     public bool NeedsOtherKey { get; init; }
 
-    /// <summary>The drop of keys after this backup; null if there was none, or if its file is unreadable.</summary>
-    public BackupHold? Hold { get; init; }
-
-    /// <summary>Whether the backup has a file with a hold, or may have one, that can't be read.</summary>
-    public bool IsHoldUnreadable { get; init; }
+    /// <summary>The ids in its <see cref="BackupRelease"/>; empty if it has none that can be trusted.</summary>
+    public IReadOnlyList<string> Released { get; init; } = [];
 
     /// <summary>
     /// What the files say if they name another key, or none, so that their signatures can't be checked; else null. It
@@ -84,7 +81,9 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
         }
 
         var test = ReadTrusted<RestoreTest>(RestoreTest.FileName);
-        var hold = ReadTrusted<BackupHold>(BackupHold.FileName);
+        var release = Find(BackupRelease.FileName);
+        var isReleaseTrusted = release is not null && Check(release) == SignatureFault.None;
+        var released = isReleaseTrusted ? BackupJson.Read<BackupRelease>(release!.Text)?.Backups : null;
         var unverified = BackupJson.Read<UnverifiedFields>(Find(BackupManifest.FileName)?.Text ?? "");
         var namedFingerprint = FingerprintIn(unverified);
         var isUnverifiable =
@@ -95,8 +94,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             NamedFingerprint = namedFingerprint,
             NamedDeployment = unverified?.Deployment,
             NeedsOtherKey = namedFingerprint is not (null or BackupKey.None) && namedFingerprint != signer?.Fingerprint,
-            Hold = hold,
-            IsHoldUnreadable = hold is null && Find(BackupHold.FileName) is not null,
+            Released = released ?? [],
             IsUnreadable = reasons.Count > 0,
             UnreadableReason = reasons.FirstOrDefault(""),
             SignatureFault = Check(Find(BackupManifest.FileName)),
@@ -131,12 +129,8 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>Whether the manifest is unreadable for a reason that may pass, unlike a wrong signature.</summary>
     public bool MayBecomeReadable() => Manifest is null && IsUnreadable && SignatureFault == SignatureFault.None;
 
-    /// <summary>Whether the backup is held and hasn't been released, or that can't be ruled out.</summary>
-    public bool MayBeHeld() => IsHoldUnreadable || Hold is { Released: null };
-
-    /// <summary>Whether the backup was held from another Kubernetes cluster, and not by its owner.</summary>
-    public bool IsHeldBySuccessor() =>
-        Manifest is not null && Hold is { Released: null } && Hold.Origin != Manifest.Origin();
+    /// <summary>The holds in its manifest for which it has no release.</summary>
+    public IEnumerable<BackupHold> UnreleasedHolds() => Manifest?.Holds.ExceptBy(Released, hold => hold.Id) ?? [];
 
     /// <summary>The backup as its files describe it, even if they are <see cref="Unverified"/>.</summary>
     public StoredBackup AsClaimed() => Unverified ?? this;

@@ -9,16 +9,20 @@ namespace RedisInfra.Model.Backups.History;
 /// <param name="stored">All folders.</param>
 public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredBackup> stored)
 {
+    /// <summary>
+    /// This keeps manifests small if an application drops its keys all the time. An older hold stays open, because
+    /// retention keeps its newest witness.
+    /// </summary>
+    private const int MaxRepeatedHolds = 16;
+
     /// <summary>The backups of this deployment, newest first.</summary>
     public IReadOnlyList<StoredBackup> Own { get; } = BackupOrder.NewestFirst(stored.Where(settings.IsOwn));
 
     /// <summary>The backup with which a new backup is compared; null if there is none, or no drop is sought.</summary>
     public StoredBackup? Predecessor => SeeksDrops && Own is [var newest, ..] ? newest : null;
 
-    /// <summary>The held backups that this deployment reports, with any key, newest first.</summary>
-    public IReadOnlyList<StoredBackup> Held => Holds.Held.FindAll(backup => backup.IsHeldBySuccessor()
-        ? HasSameName(backup) && Holds.OriginOf(backup) != settings.Origin()
-        : Holds.OriginOf(backup) == settings.Origin());
+    /// <summary>The holds that this deployment reports, with any key, newest first.</summary>
+    public IReadOnlyList<BackupHold> Held => Holds.Find(IsReported);
 
     /// <summary>The newest backup of this deployment that has passed a test; null if none has.</summary>
     public StoredBackup? NewestTested => Own.FirstOrDefault(backup => backup.Test?.HasPassed == true);
@@ -27,8 +31,21 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
 
     private bool SeeksDrops => settings.DropDetection != DropDetection.None;
 
-    /// <summary>The backups of this deployment whose <see cref="LateHolds"/> must be stored.</summary>
-    public IEnumerable<StoredBackup> FindLateHolds() => LateHolds.Find(Own);
+    /// <summary>
+    /// The folders that can't be read, and may be newer than the <see cref="Predecessor"/>. A drop after one of them
+    /// can't be ruled out, and it may be the only witness of a hold.
+    /// </summary>
+    public List<StoredBackup> FindUnread(DateTimeOffset now)
+    {
+        if (!SeeksDrops)
+            return [];
+
+        // Only the time in its id says where such a folder belongs, and that means nothing if the clock has gone back.
+        var newest = Predecessor ?? WithSameName().FirstOrDefault();
+        var since = newest?.Manifest!.Time <= now ? StoredBackup.TimeOf(newest.Id) : DateTimeOffset.MinValue;
+        var unreadable = stored.Where(backup => backup is { Manifest: null, Unverified: null });
+        return [.. unreadable.Where(backup => settings.MayBeOwn(backup) && StoredBackup.TimeOf(backup.Id) >= since)];
+    }
 
     /// <summary>Gives a new backup its place in the history, and compares it with its predecessor.</summary>
     /// <param name="taken">The description of the new snapshots.</param>
@@ -36,34 +53,31 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// <param name="lookupFailure">Why that isn't known; null if it is, or if there are no samples.</param>
     public BackupPlan Append(BackupManifest taken, IReadOnlyList<SampleLookup> lookups, string? lookupFailure = null)
     {
-        var manifest = taken with
-        {
-            Sequence = BackupOrder.NextSequence(stored, taken.Time),
-            Unread = SeeksDrops ? LateHolds.FindUnread(stored, Predecessor) : [],
-        };
-        List<StoredBackup> held = [];
+        var manifest = taken with { Sequence = BackupOrder.NextSequence(stored, taken.Time) };
+        List<BackupHold> placed = [];
         if (Predecessor is { } predecessor)
         {
-            var doubt = $"the names of its keys couldn't be looked up: {lookupFailure}";
-            var uncertain = new BackupHold(manifest.Sequence, manifest.Origin(), doubt) { IsUncertain = true };
-            var drop = KeyDrops.Find(predecessor.Manifest!, manifest, lookups);
-            Hold(predecessor, drop ?? (lookupFailure is null ? null : uncertain));
+            if (KeyDrops.Find(predecessor.Manifest!, manifest, lookups) is { } drop)
+                placed.Add(Hold(predecessor, drop));
+            else if (lookupFailure is not null)
+                placed.Add(Doubt(predecessor, $"the names of its keys couldn't be looked up: {lookupFailure}"));
         }
 
-        if (SeeksDrops && FindForeignPredecessor(manifest) is { } foreign)
-            Hold(foreign, KeyDrops.Find(foreign.Manifest!, manifest, []));
+        var foreign = SeeksDrops ? FindForeignPredecessor(manifest) : null;
+        if (foreign is not null && KeyDrops.Find(foreign.Manifest!, manifest, []) is { } foreignDrop)
+            placed.Add(Hold(foreign, foreignDrop));
+        foreach (var unread in FindUnread(manifest.Time))
+            placed.Add(Doubt(unread, $"it couldn't be compared, because {unread.UnreadableReason}"));
 
-        var next = new BackupHistory(settings, [.. held.UnionBy(stored, backup => backup.Id)]);
-        var heldIds = next.Held.Select(backup => backup.Id).ToList();
-        return new(manifest with { Held = heldIds }, held, next.Report(manifest.Time));
+        var open = placed.UnionBy(Held, hold => hold.Id).ToList();
+        var listed = open.Take(placed.Count + MaxRepeatedHolds);
+        return new(manifest with { Holds = [.. listed] }, Holds.Report(open, manifest.Time));
 
-        void Hold(StoredBackup backup, BackupHold? hold)
-        {
-            // Such a hold comes from a Job that found the drop, and then failed to store its backup.
-            var isHeld = backup.Hold is { Released: null } && !backup.IsHeldBySuccessor();
-            if (hold is not null && !isHeld)
-                held.Add(backup with { Hold = hold });
-        }
+        BackupHold Hold(StoredBackup backup, string why) => new(
+            backup.Id, (backup.Manifest ?? manifest).Origin(), manifest.Sequence,
+            Excerpt.Printable(why, BackupHold.MaxDropLength));
+
+        BackupHold Doubt(StoredBackup backup, string why) => Hold(backup, why) with { IsUncertain = true };
     }
 
     /// <param name="time">When the folders were listed.</param>
@@ -79,7 +93,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         var trusted = Own.Where(backup => backup.IsTrusted()).ToList();
         var kept = Holds.FindProtected();
         kept.UnionWith(settings.Keep.Choose(Own).Concat(settings.Keep.Choose(trusted)).Select(backup => backup.Id));
-        kept.UnionWith(LateHolds.FindStillNeeded(stored, Own));
+        kept.UnionWith(FindNewestWitnesses());
         if (NewestTested is { } tested)
             kept.Add(tested.Id);
 
@@ -104,31 +118,41 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
             return $"another deployment or another key has written it ({manifest.Origin()})";
         if (backup.Id == Own.FirstOrDefault(own => own.IsTrusted())?.Id)
             return "it is the newest usable backup";
-        return backup.Id == NewestTested?.Id ? "it is the newest backup that has passed a test" : null;
+        if (backup.Id == NewestTested?.Id)
+            return "it is the newest backup that has passed a test";
+        return FindNewestWitnesses().Contains(backup.Id) ? "it is the newest backup that records a drop of keys" : null;
     }
 
-    /// <summary>The held backups that a release applies to.</summary>
+    /// <summary>The ids of the held backups that a release applies to.</summary>
     /// <param name="id">The id of a backup; null for all held backups of this deployment.</param>
     /// <exception cref="DiagnosticException">That backup doesn't exist, or only others are held.</exception>
-    public IReadOnlyList<StoredBackup> ChooseToRelease(string? id)
+    public IReadOnlyList<string> ChooseToRelease(string? id)
     {
         if (id is null)
-            return Held;
+            return [.. Held.Select(hold => hold.Id)];
 
-        // Without the key, the release wouldn't be signed, and another deployment couldn't read it.
-        var held = Holds.Held.FindAll(
-            backup => settings.IsEncrypted || backup.Manifest?.IsEncrypted != true || HasSameName(backup));
-        if (held.Find(backup => backup.Id == id) is { } named)
-            return [named];
+        var held = Holds.Find((_, witness) => CanRelease(witness)).ConvertAll(hold => hold.Id);
+        if (held.Contains(id))
+            return [id];
 
         // A runbook may release a backup twice, or one that was never held. That only hides a mistake if others are.
         if (held is [] && stored.Any(backup => backup.Id == id))
             return [];
 
-        var ids = Amounts.List(held.Select(backup => backup.Id));
         throw new DiagnosticException(HoldErrors.NotHeld.At(
             settings.Place, $"Backup {id} isn't held, so nothing was released.",
-            remedy: held is [] ? null : $"The held backups are {ids}."));
+            remedy: held is [] ? null : $"The held backups are {Amounts.List(held)}."));
+    }
+
+    /// <summary>The files that release some backups, by the id of the witness beside which each is stored.</summary>
+    public IEnumerable<(string Witness, BackupRelease Release)> PlanRelease(IReadOnlyList<string> ids)
+    {
+        var witnesses = ids.SelectMany(Holds.WitnessesOf).Where(witness => CanRelease(witness.Manifest!));
+        foreach (var witness in witnesses.DistinctBy(witness => witness.Id))
+        {
+            var listed = witness.Manifest!.Holds.Select(hold => hold.Id);
+            yield return (witness.Id, new([.. listed.Intersect(witness.Released.Concat(ids))]));
+        }
     }
 
     /// <summary>What a new deployment should know about the backups that it finds; null if none has keys.</summary>
@@ -162,7 +186,24 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     private static bool MayBeWritten(StoredBackup backup, DateTimeOffset now) =>
         now - StoredBackup.TimeOf(backup.Id) <= StoredBackup.LongestRun;
 
-    private bool HasSameName(StoredBackup backup) => backup.Manifest?.Deployment == settings.Deployment;
+    /// <summary>A deployment reports its own holds, and the holds on its predecessor in another cluster.</summary>
+    private bool IsReported(BackupHold hold, BackupManifest witness)
+    {
+        var isOnPredecessor = hold.Origin != witness.Origin() && hold.Origin != settings.Origin();
+        return witness.Origin() == settings.Origin() || (isOnPredecessor && witness.Deployment == settings.Deployment);
+    }
+
+    /// <summary>Without the key, the release wouldn't be signed, and another deployment couldn't read it.</summary>
+    private bool CanRelease(BackupManifest witness) =>
+        settings.IsEncrypted || !witness.IsEncrypted || witness.Deployment == settings.Deployment;
+
+    /// <summary>The ids of the backups that keep holds open. Usually that is just the newest backup.</summary>
+    private IEnumerable<string> FindNewestWitnesses() => Held
+        .Select(hold => Holds.WitnessesOf(hold.Id).FirstOrDefault(settings.IsOwn)?.Id).OfType<string>();
+
+    /// <summary>The readable backups with this namespace and name, with any key, newest first.</summary>
+    private List<StoredBackup> WithSameName() => BackupOrder.NewestFirst(stored
+        .Select(backup => backup.AsClaimed()).Where(backup => backup.Manifest?.Deployment == settings.Deployment));
 
     /// <summary>
     /// The last backup before the key or the Kubernetes cluster changed, if the new backup is the first one after that
@@ -170,14 +211,13 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// </summary>
     private StoredBackup? FindForeignPredecessor(BackupManifest next)
     {
-        var withSameName = BackupOrder.NewestFirst(stored.Select(backup => backup.AsClaimed()).Where(HasSameName));
+        var withSameName = WithSameName();
         var ofOrigin = withSameName.FindAll(backup => backup.Manifest!.Origin() == next.Origin());
         if (ofOrigin is [])
         {
-            // A twin with another key couldn't read the hold, and would report it.
+            // Only a backup that is signed with the same key can show that its deployment is still alive.
             var newest = withSameName.FirstOrDefault();
-            var hasSameKey = newest?.Manifest!.KeyFingerprint == settings.KeyFingerprint;
-            return hasSameKey && newest?.MayBeHeld() == false ? newest : null;
+            return newest?.Manifest!.KeyFingerprint == settings.KeyFingerprint ? newest : null;
         }
 
         var previous = Own is [] ? ofOrigin[0] : ofOrigin.Find(backup => backup.Manifest!.Sequence < next.Sequence);

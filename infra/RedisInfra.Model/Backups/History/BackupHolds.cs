@@ -5,35 +5,47 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Model.Backups.History;
 
 /// <summary>
-/// What follows from the <see cref="BackupHold"/> files in a folder of backups. The backups of other keys count as they
-/// are <see cref="StoredBackup.Unverified"/>, so that a rotation of the key doesn't end a hold.
+/// What follows from the <see cref="BackupManifest.Holds"/> in a folder of backups. The backups of other keys count as
+/// they are <see cref="StoredBackup.Unverified"/>, so that a rotation of the key doesn't end a hold.
 /// </summary>
-/// <param name="stored">All folders.</param>
-public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
+public sealed class BackupHolds
 {
     /// <summary>Two drops keep a message readable, and within the size of a termination message.</summary>
     private const int MaxDescribed = 2;
 
-    private const int MaxDropLength = 900;
+    private readonly Dictionary<string, StoredBackup> _folders;
+    private readonly List<StoredBackup> _newestFirst;
+    private readonly List<(BackupHold Hold, StoredBackup Witness)> _open;
 
-    private readonly List<StoredBackup> _newestFirst =
-        SettleTwins(BackupOrder.NewestFirst(LateHolds.Apply([.. stored.Select(backup => backup.AsClaimed())])));
-
-    /// <summary>
-    /// The held backups, newest first. A hold that can't be read counts, unless nothing says whose backup it is: that
-    /// folder may belong to another key, or may have been archived.
-    /// </summary>
-    public List<StoredBackup> Held => _newestFirst.FindAll(backup => backup.MayBeHeld() && OriginOf(backup) != null);
-
-    /// <summary>The <see cref="BackupManifest.Origin"/> of a held backup; null if it isn't known.</summary>
-    public string? OriginOf(StoredBackup held)
+    /// <param name="stored">All folders.</param>
+    public BackupHolds(IReadOnlyList<StoredBackup> stored)
     {
-        var newestManifests = _newestFirst.Select(backup => backup.Manifest).OfType<BackupManifest>()
-            .DistinctBy(manifest => manifest.Origin());
-        return held.Manifest?.Origin()
-            ?? held.Hold?.Origin
-            ?? newestManifests.FirstOrDefault(manifest => manifest.Held.Contains(held.Id))?.Origin();
+        _folders = stored.ToDictionary(backup => backup.Id, backup => backup.AsClaimed());
+        _newestFirst = BackupOrder.NewestFirst(_folders.Values.Where(backup => backup.Manifest is not null));
+
+        // The verified witnesses come first, so that a forged hold can't take the place of a signed one.
+        var verified = stored.Where(backup => backup.Unverified is null).Select(backup => backup.Id).ToHashSet();
+        _open =
+        [
+            .. _newestFirst.OrderByDescending(witness => verified.Contains(witness.Id))
+                .SelectMany(witness => witness.UnreleasedHolds().Select(hold => (Hold: hold, Witness: witness)))
+                .Where(listed => !HasEndedByItself(listed.Hold, listed.Witness)),
+        ];
     }
+
+    /// <summary>One hold for each held backup, newest first.</summary>
+    public List<BackupHold> Held => Find((_, _) => true);
+
+    /// <summary>One hold for each held backup that a matching manifest lists, newest first.</summary>
+    public List<BackupHold> Find(Func<BackupHold, BackupManifest, bool> matches) =>
+    [
+        .. _open.Where(listed => matches(listed.Hold, listed.Witness.Manifest!)).Select(listed => listed.Hold)
+            .DistinctBy(hold => hold.Id),
+    ];
+
+    /// <summary>The backups that list a held backup, and have no release for it.</summary>
+    public IEnumerable<StoredBackup> WitnessesOf(string id) =>
+        _open.Where(listed => listed.Hold.Id == id).Select(listed => listed.Witness);
 
     /// <summary>
     /// The ids of the backups that must stay because of a drop. A held backup may be damaged, so the newest backup up
@@ -43,21 +55,20 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
     public HashSet<string> FindProtected()
     {
         List<StoredBackup> kept = [];
-        foreach (var held in _newestFirst.Where(backup => backup.MayBeHeld()))
+        foreach (var hold in _open.Select(listed => listed.Hold).Distinct())
         {
-            var earlier = UpTo(held).ToList();
-            kept.Add(held);
+            var earlier = UpTo(hold).ToList();
             kept.AddRange(earlier.Where(backup => backup.IsTrusted()).DistinctBy(backup => backup.NamedFingerprint));
             var tested = earlier.Where(backup => backup.Test?.HasPassed == true);
             kept.AddRange(tested.DistinctBy(backup => backup.NamedFingerprint));
-            kept.AddRange(BetweenHoldAndDrop(held));
+            kept.AddRange(BetweenHoldAndDrop(hold));
         }
 
-        return [.. kept.Select(backup => backup.Id)];
+        return [.. kept.Select(backup => backup.Id), .. Held.Select(hold => hold.Id)];
     }
 
-    /// <summary>Describes the drops after some of the <see cref="Held"/> backups.</summary>
-    public HoldReport Report(IReadOnlyList<StoredBackup> held, DateTimeOffset time)
+    /// <summary>Describes some drops.</summary>
+    public HoldReport Report(IReadOnlyList<BackupHold> held, DateTimeOffset time)
     {
         var sentences = held.Take(MaxDescribed).Select(Describe).ToList();
         if (held.Count > MaxDescribed)
@@ -66,83 +77,74 @@ public sealed class BackupHolds(IReadOnlyList<StoredBackup> stored)
         return new(time, held.Count, string.Join(' ', sentences)) { Newest = newest };
     }
 
-    /// <summary>Why <c>latest</c> must not choose the newest backup; null if no drop came before that backup.</summary>
+    /// <summary>Why <c>latest</c> must not choose the newest backup; null if no backup is held.</summary>
     /// <param name="newest">The newest backup.</param>
     /// <param name="place">The folder in messages.</param>
     public Diagnostic? RefuseLatest(StoredBackup newest, string place)
     {
-        var earlier = Held.FindAll(backup => backup.Id != newest.Id);
-        if (earlier is [])
+        var held = Held;
+        if (held is [])
             return null;
 
-        var good = earlier.Select(LastGoodUpTo).OfType<StoredBackup>().Select(backup => backup.Id).Distinct().ToList();
+        var good = held.Select(LastGoodUpTo).OfType<StoredBackup>().Select(backup => backup.Id).Distinct().ToList();
         var before = good is [] ? "" : $"For the keys from before a drop, use {Amounts.List(good)}. ";
         var after = newest.IsTrusted()
             ? $"For the keys as they were afterwards, use {newest.Id}."
             : $"The newest backup, {newest.Id}, is damaged or unreadable.";
         return HoldErrors.LatestAfterDrop.At(
-            place, $"It isn't clear which backup latest means. {Report(earlier, default).Text}",
+            place, $"It isn't clear which backup latest means. {Report(held, default).Text}",
             remedy: $"Set the id of a backup. {before}{after}");
     }
 
-    /// <summary>The sentences about the drop after one of the <see cref="Held"/> backups.</summary>
-    public string Describe(StoredBackup held)
+    /// <summary>The sentences about a drop.</summary>
+    public string Describe(BackupHold hold)
     {
-        if (held.Hold is not { } hold)
-            return $"Keys may have disappeared after backup {held.Id}: its {BackupHold.FileName} can't be read.";
-
-        // Without a key, anybody who can write to the backup storage can choose this text.
-        var drop = Excerpt.Printable(hold.Drop, MaxDropLength);
-        var fallback = LastGoodUpTo(held) switch
+        var fault = _folders.ContainsKey(hold.Id) ? "is damaged or unreadable" : "was deleted";
+        var fallback = LastGoodUpTo(hold) switch
         {
-            null => " That backup is damaged or unreadable, and there is no good backup before it.",
-            var good when good.Id != held.Id => $" That backup is damaged or unreadable, so {good.Id} is kept, too.",
+            null => $" That backup {fault}, and there is no good backup before it.",
+            var good when good.Id != hold.Id => $" That backup {fault}, so {good.Id} is kept.",
             _ => "",
         };
-        return $"Keys {(hold.IsUncertain ? "may have" : "have")} disappeared after backup {held.Id}: {drop}.{fallback}";
+        var have = hold.IsUncertain ? "may have" : "have";
+        return $"Keys {have} disappeared after backup {hold.Id}: {hold.Drop}.{fallback}";
     }
 
     /// <summary>
-    /// Ends the hold of a supposed successor once the owner has taken another backup: the two are twins, and the owner
-    /// has made its own comparison. If the owner has held the backup too, the twin may have overwritten that hold.
+    /// The hold of a supposed successor ends once the owner has taken another backup: the two are twins, and the owner
+    /// has made its own comparison. It also ends with the held backup, because that proof may have been deleted, too.
     /// </summary>
-    private static List<StoredBackup> SettleTwins(List<StoredBackup> newestFirst) => newestFirst.ConvertAll(backup =>
+    private bool HasEndedByItself(BackupHold hold, StoredBackup witness)
     {
-        if (!backup.IsHeldBySuccessor())
-            return backup;
-        var owner = backup.Manifest!.Origin();
-        var newest = newestFirst.First(other => other.Manifest?.Origin() == owner);
-        if (newest.Id == backup.Id)
-            return backup;
-        var isHeldByOwner = newest.Manifest!.Held.Contains(backup.Id);
-        return backup with { Hold = isHeldByOwner ? backup.Hold! with { Origin = owner } : null };
-    });
+        if (hold.Origin == witness.Manifest!.Origin())
+            return false;
 
-    private StoredBackup? LastGoodUpTo(StoredBackup held) => UpTo(held).FirstOrDefault(backup => backup.IsTrusted());
+        var withSameKey = BackupsOf(hold.Origin).Where(backup => backup.NamedFingerprint == witness.NamedFingerprint);
+        return !_folders.ContainsKey(hold.Id) || withSameKey.Any(backup => backup.Manifest!.Sequence >= hold.Sequence);
+    }
+
+    private StoredBackup? LastGoodUpTo(BackupHold hold) => UpTo(hold).FirstOrDefault(backup => backup.IsTrusted());
 
     /// <summary>A held backup and the backups before it, newest first, as far as their manifests can be read.</summary>
-    private IEnumerable<StoredBackup> UpTo(StoredBackup held)
+    private IEnumerable<StoredBackup> UpTo(BackupHold hold)
     {
-        if (held.Manifest is not null)
-            return Siblings(held).SkipWhile(backup => backup.Id != held.Id);
+        if (ManifestOf(hold) is { } held)
+            return BackupsOf(held.Origin()).SkipWhile(backup => backup.Id != hold.Id);
 
-        var end = held.Hold?.Sequence ?? StoredBackup.TimeOf(held.Id)?.ToUnixTimeMilliseconds();
-        return Siblings(held).Where(backup => backup.Manifest!.Sequence < end);
+        // A witness is later than the held backup, even if another backup has found the same drop again.
+        return BackupsOf(hold.Origin).Where(backup => backup.Manifest!.Sequence < hold.Sequence)
+            .Where(backup => backup.Manifest!.Holds.All(listed => listed.Id != hold.Id));
     }
 
     /// <summary>
     /// The backups between a held backup and the drop. The Job that found the drop didn't see them, because they were
     /// unreadable at that moment, or were still being stored.
     /// </summary>
-    private IEnumerable<StoredBackup> BetweenHoldAndDrop(StoredBackup held) => Siblings(held).Where(
-        backup => backup.Manifest!.Sequence >= held.Manifest?.Sequence
-            && backup.Manifest.Sequence < held.Hold?.Sequence);
+    private IEnumerable<StoredBackup> BetweenHoldAndDrop(BackupHold hold) => BackupsOf(hold.Origin).Where(
+        backup => backup.Manifest!.Sequence >= ManifestOf(hold)?.Sequence && backup.Manifest.Sequence < hold.Sequence);
 
-    /// <summary>The readable backups of the same deployment; of all deployments if that isn't known.</summary>
-    private IEnumerable<StoredBackup> Siblings(StoredBackup held)
-    {
-        var origin = OriginOf(held);
-        return _newestFirst.Where(
-            backup => backup.Manifest is { } manifest && (origin is null || manifest.Origin() == origin));
-    }
+    private BackupManifest? ManifestOf(BackupHold hold) => _folders.GetValueOrDefault(hold.Id)?.Manifest;
+
+    private IEnumerable<StoredBackup> BackupsOf(string origin) =>
+        _newestFirst.Where(backup => backup.Manifest!.Origin() == origin);
 }

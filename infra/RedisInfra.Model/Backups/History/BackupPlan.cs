@@ -4,6 +4,5 @@ namespace RedisInfra.Model.Backups.History;
 
 /// <summary>What a Job stores after it has taken the snapshots.</summary>
 /// <param name="Manifest">The manifest of the new backup.</param>
-/// <param name="Held">The earlier backups with their new holds, which must be stored first.</param>
 /// <param name="Report">The held backups afterwards.</param>
-public sealed record BackupPlan(BackupManifest Manifest, IReadOnlyList<StoredBackup> Held, HoldReport Report);
+public sealed record BackupPlan(BackupManifest Manifest, HoldReport Report);

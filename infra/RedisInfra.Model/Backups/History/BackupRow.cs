@@ -45,8 +45,9 @@ public sealed record BackupRow(
     public static List<BackupRow> From(IReadOnlyList<StoredBackup> stored, BackupSettings settings)
     {
         var holds = new BackupHolds(stored);
-        var drops = holds.Held.ToDictionary(backup => backup.Id, holds.Describe);
-        var shown = BackupOrder.NewestFirst(stored)
+        var drops = holds.Held.ToDictionary(hold => hold.Id, holds.Describe);
+        var deleted = drops.Keys.Select(id => new StoredBackup(id, Manifest: null));
+        var shown = BackupOrder.NewestFirst(stored.UnionBy(deleted, backup => backup.Id))
             .Where(backup => backup.Manifest is not null || backup.IsUnreadable || drops.ContainsKey(backup.Id));
         return [.. shown.Reverse().Select(backup => From(backup, settings, drops.GetValueOrDefault(backup.Id)))];
     }

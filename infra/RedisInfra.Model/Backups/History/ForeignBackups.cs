@@ -69,7 +69,7 @@ public static class ForeignBackups
     {
         var holds = new BackupHolds(stored);
         var origins = chosen.Select(backup => backup.Manifest?.Origin()).ToHashSet();
-        if (holds.Held.Find(backup => origins.Contains(holds.OriginOf(backup))) is { } held)
+        if (holds.Held.Find(hold => origins.Contains(hold.Origin)) is { } held)
             return $"backup {held.Id} is held after a drop of keys, and hasn't been released";
 
         var kept = holds.FindProtected();
@@ -81,8 +81,8 @@ public static class ForeignBackups
     private static string? FindMissingKeys(List<StoredBackup> chosen, StoredBackup tested)
     {
         var newest = chosen.Find(backup => backup.IsTrusted()) ?? chosen[0];
-        if (KeyDrops.Find(newest.Manifest!, tested.Manifest!, []) is { } hold)
-            return $"the tested backup {tested.Id} lacks keys of backup {newest.Id}, in which {hold.Drop}";
+        if (KeyDrops.Find(newest.Manifest!, tested.Manifest!, []) is { } drop)
+            return $"the tested backup {tested.Id} lacks keys of backup {newest.Id}, in which {drop}";
         return !HasKeys(tested) && chosen.Exists(HasKeys) ? $"the tested backup {tested.Id} has no keys" : null;
 
         static bool HasKeys(StoredBackup backup) => backup.Manifest!.Files.Any(file => file.Keys > 0);

@@ -19,11 +19,11 @@ public static class KeyDrops
     /// </summary>
     private const int Deviations = 3;
 
-    /// <summary>The hold for the earlier backup; null if there was no drop.</summary>
+    /// <summary>What has disappeared, for <see cref="BackupHold.Drop"/>; null if there was no drop.</summary>
     /// <param name="before">The manifest of the earlier backup.</param>
     /// <param name="after">The manifest of the new backup.</param>
     /// <param name="lookups">What has become of the samples of the earlier backup, as far as that is known.</param>
-    public static BackupHold? Find(BackupManifest before, BackupManifest after, IReadOnlyList<SampleLookup> lookups)
+    public static string? Find(BackupManifest before, BackupManifest after, IReadOnlyList<SampleLookup> lookups)
     {
         List<string> drops = [];
         foreach (var file in before.Files)
@@ -42,7 +42,7 @@ public static class KeyDrops
             }
         }
 
-        return drops is [] ? null : new(after.Sequence, after.Origin(), Amounts.Clauses(drops));
+        return drops is [] ? null : Amounts.Clauses(drops);
     }
 
     /// <summary>Whether over half of the keys are gone.</summary>

@@ -57,6 +57,19 @@ public sealed class StoredBackupTests
         }
     }
 
+    [Fact]
+    public void Parse_Release_OnlyCountsIfItIsSignedForThisFolder_AndNeverSpoilsTheBackup()
+    {
+        var json = BackupJson.Write(new BackupRelease([OtherId]));
+        var signed = s_signer.Sign($"{Id}/release.json", json);
+
+        foreach (var text in new[] { signed, json, signed[..^9], "", s_signer.Sign($"{OtherId}/release.json", json) })
+        {
+            var backup = StoredBackup.Parse(Id, [new("manifest.json", s_signed), new("release.json", text)], s_signer);
+            Assert.Equal((text == signed, true), (backup.Released.Contains(OtherId), backup.IsTrusted()));
+        }
+    }
+
     [Theory]
     [InlineData("[]")]
     [InlineData("[null]")]

@@ -3,6 +3,7 @@ using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Diagnostics;
+using static RedisInfra.Model.Tests.Backups.History.SimulatedTarget;
 
 namespace RedisInfra.Model.Tests.Backups.History;
 
@@ -29,7 +30,7 @@ public sealed class BackupHistoryTests
 
         Assert.Equal(good, Ids.First());
         Assert.Matches($"^RI7042 .* 2,019 keys .* before a drop, use {good}\\.", RefusalOfLatest());
-        _target.Release(_target.Read(_settings).ChooseToRelease(good).Single());
+        _target.Release(_settings, good);
         BackUp(0);
         Assert.DoesNotContain(good, Ids);
     }
@@ -64,18 +65,6 @@ public sealed class BackupHistoryTests
     }
 
     [Fact]
-    public void Drop_FolderOfTheHeldBackupBecomesUnreadable_IsStillReported()
-    {
-        var held = BackUp(1000);
-        BackUp(0);
-        _target.Find(held).IsFolderUnreadable = true;
-        BackUp(0);
-
-        Assert.Equal(held, _target.Read(_settings).Report(_now).Newest);
-        Assert.StartsWith("RI7042 ", RefusalOfLatest());
-    }
-
-    [Fact]
     public void Drop_DetectionIsOff_HoldsNothing()
     {
         _settings = _settings with { DropDetection = DropDetection.None };
@@ -89,8 +78,9 @@ public sealed class BackupHistoryTests
     {
         _settings = _settings with { Keep = new(Last: 9) };
         BackUp(1000);
-        _target.Find(BackUp(1000)).IsManifestUnreadable = true;
+        var unreadable = BackUp(1000);
         BackUp(1000);
+        _target.Find(unreadable).Manifest = ManifestState.Unreadable;
         Test(BackUp(0), hasPassed: true);
         BackUp(0);
         _target.BackUp(_settings with { ClusterIdentity = "drill" }, _now, [1], int.MaxValue);
@@ -114,7 +104,7 @@ public sealed class BackupHistoryTests
 
         var refusal = Assert.Throws<DiagnosticException>(() => _target.Read(_settings).ChooseToRelease(empty));
         Assert.Matches($"^RI7043 .*{held}", refusal.Message);
-        _target.Release(_target.Find(held).Backup);
+        _target.Release(_settings, held);
         Assert.Empty(_target.Read(_settings).ChooseToRelease(held));
     }
 
@@ -132,7 +122,7 @@ public sealed class BackupHistoryTests
 
         Assert.Equal(held, _target.Read(_settings).Report(_now).Newest);
         Assert.Matches($"^RI7042 .* before a drop, use {held}", RefusalOfLatest());
-        _target.Release(_target.Read(_settings).ChooseToRelease(id: null).Single(), "new");
+        _target.Release(_settings, _target.Read(_settings).ChooseToRelease(id: null).Single());
         BackUp(0);
         Assert.Empty(_target.Read(_settings).Held);
     }
@@ -168,7 +158,7 @@ public sealed class BackupHistoryTests
         Test(BackUp(1), hasPassed: true);
 
         Assert.Contains($"{held} is held", Refusal());
-        _target.Release(_target.Find(held).Backup, "new");
+        _target.Release(_settings, held);
         Assert.Contains("lacks keys", Refusal());
         Test(BackUp(1000), hasPassed: true);
         _target.DeleteLeft(_settings, "old");
@@ -177,29 +167,74 @@ public sealed class BackupHistoryTests
         string Refusal() => Assert.Throws<DiagnosticException>(() => _target.DeleteLeft(_settings, "old")).Message;
     }
 
-    [Fact]
-    public void LateHold_IsNotStoredYet_KeepsItsWitness_AndIsListed()
+    [Theory]
+    [InlineData("Unreadable", "is damaged")]
+    [InlineData("Replaced", "is damaged")]
+    [InlineData("Deleted", "is damaged")]
+    [InlineData(null, "was deleted")]
+    public void Drop_HeldBackupLosesManifestOrFolder_IsStillReported_AndTheOneBeforeStays(string? state, string fault)
     {
+        var tested = BackUp(1000);
+        Test(tested, hasPassed: true);
         var held = BackUp(1000);
-        _target.Find(held).IsManifestUnreadable = true;
-        var witness = BackUp(0);
         BackUp(0);
-        _target.Find(held).IsManifestUnreadable = false;
+        if (state is null)
+            _target.Delete(held);
+        else
+            _target.Find(held).Manifest = Enum.Parse<ManifestState>(state);
+        for (var hour = 0; hour < 30; hour++)
+            Test(BackUp(0), hasPassed: true);
 
-        Assert.DoesNotContain(witness, _target.Read(_settings).FindExpired(_now));
-        Assert.Contains("1,000 keys", BackupRow.From(_target.List(key: null), _settings)[0].Held);
+        Assert.Matches($"^RI7042 .*{held}: .* {fault}.* use {tested}", RefusalOfLatest());
+        Assert.Equal(held, BackupRow.From(_target.List(key: null), _settings).Single(row => row.Held is not null).Id);
+        Assert.Equal(state is not null, Ids.Contains(held));
+        _target.Release(_settings, held);
+        Assert.Empty(_target.Read(_settings).Held);
     }
 
     [Fact]
-    public void List_HoldIsUnreadable_OrHasNoManifest_ShowsIt()
+    public void Drop_ItsOnlyWitnessIsDeleted_IsFoundAgain()
     {
-        string[] held = [BackUp(1000), BackUp(400)];
-        BackUp(0);
-        _target.Find(held[0]).IsFolderUnreadable = true;
-        var stored = _target.List(key: null);
-        stored[1] = stored[1] with { Manifest = null };
+        var held = BackUp(1000);
+        _target.Delete(BackUp(0));
 
-        Assert.Equal(held, BackupRow.From(stored, _settings).Where(row => row.Held is not null).Select(row => row.Id));
+        Assert.Equal([held, BackUp(0)], Ids);
+        Assert.Equal(held, _target.Read(_settings).Held.Single().Id);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(-100)]
+    public void Append_PredecessorIsUnreadable_HoldsIt_AlsoIfTheClockHasGoneBack(int hours)
+    {
+        _settings = _settings with { Keep = new(Last: 2) };
+        BackUp(1);
+        _now = _now.AddHours(hours);
+        var unread = _target.Find(BackUp(1000));
+        unread.Manifest = ManifestState.Replaced;
+        BackUp(1);
+        unread.Manifest = ManifestState.Intact;
+        BackUp(1);
+        BackUp(1);
+
+        Assert.Contains(unread, _target.Entries);
+        Assert.Contains($"may have disappeared after backup {unread.Backup.Id}", RefusalOfLatest());
+    }
+
+    [Fact]
+    public void Drop_AgainAndAgain_KeepsManifestsSmall_AndEachHoldOpen()
+    {
+        List<string> held = [];
+        for (var drop = 0; drop < 40; drop++)
+        {
+            held.Add(BackUp(1000));
+            BackUp(0);
+        }
+
+        Assert.InRange(_target.Entries[^1].Backup.Manifest!.Holds.Count, 1, 17);
+        held.Skip(1).ToList().ForEach(id => _target.Release(_settings, id));
+        BackUp(0);
+        Assert.Equal([held[0], BackUp(0)], Ids);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class KeyDropsTests
     [Fact]
     public void Find_OneShardOfThreeIsEmptied_NamesIt() => Assert.Equal(
         "shard-2 had 674 keys without a TTL, of which none is left",
-        KeyDrops.Find(Cluster(s_three, 679, 666, 674), Cluster(s_three, 900, 900, 0), [])?.Drop);
+        KeyDrops.Find(Cluster(s_three, 679, 666, 674), Cluster(s_three, 900, 900, 0), []));
 
     [Fact]
     public void Find_SmallDatabaseIsEmptied_NamesIt()
@@ -31,7 +31,7 @@ public sealed class KeyDropsTests
         var after = Pool(null, 9000);
         var file = after.Files[0] with { PersistentKeys = new Dictionary<int, long> { [0] = 9000, [3] = 5 } };
 
-        Assert.StartsWith("database 3 of shard-0 had 5", KeyDrops.Find(after with { Files = [file] }, after, [])?.Drop);
+        Assert.StartsWith("database 3 of shard-0 had 5", KeyDrops.Find(after with { Files = [file] }, after, []));
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Diagnostics;
 using Entry = RedisInfra.Model.Tests.Backups.History.SimulatedTarget.Entry;
+using ManifestState = RedisInfra.Model.Tests.Backups.History.SimulatedTarget.ManifestState;
 
 namespace RedisInfra.Model.Tests.Backups.History;
 
@@ -20,7 +21,12 @@ public sealed class RetentionPropertyTests
         TestPasses,
         TestFails,
         ManifestUnreadable,
-        FolderUnreadable,
+        ManifestReplaced,
+        ManifestDeleted,
+        FolderDeleted,
+        SampleLost,
+        TestResultLost,
+        ReleaseLost,
         AllReadable,
         KeyChanges,
         ClockJumps,
@@ -28,6 +34,7 @@ public sealed class RetentionPropertyTests
         TargetFills,
         RulesChange,
         Release,
+        KilledRelease,
         DeletionFails,
         DeleteLeft,
     }
@@ -58,11 +65,11 @@ public sealed class RetentionPropertyTests
         /// <summary>The last backup before each drop that a later backup has recorded, until it is released.</summary>
         private readonly List<Entry> _beforeDrops = [];
 
-        /// <summary>For a backup that was unreadable at its drop, the backup that has recorded the drop.</summary>
-        private readonly Dictionary<Entry, Entry> _witnesses = [];
+        /// <summary>For each of these, the backups that were taken while the drop was known.</summary>
+        private readonly Dictionary<Entry, List<Entry>> _witnesses = [];
 
-        /// <summary>The backups whose keys a later Job found to be gone. No other backup may be held.</summary>
-        private readonly HashSet<Entry> _mayBeHeld = [];
+        /// <summary>The backups whose keys a later Job found gone, or couldn't check. No other may be held.</summary>
+        private readonly HashSet<string> _mayBeHeld = [];
 
         private BackupSettings _settings = new("shop/orders", BackupTopology.Twemproxy, [], "", "folder", new(Last: 1))
         {
@@ -101,30 +108,21 @@ public sealed class RetentionPropertyTests
                 case Event.TestPasses or Event.TestFails:
                     picked?.Backup = picked.Backup with { Test = new(_now, kind == Event.TestPasses, "") };
                     break;
-                case Event.DeletionFails:
-                    picked?.IsUndeletable = true;
-                    break;
                 case Event.DeleteLeft:
                     DeleteLeft(number % 3 == 0 ? "drill" : s_keys.Single(key => key != _settings.KeyFingerprint));
                     break;
-                case Event.ManifestUnreadable:
-                    picked?.IsManifestUnreadable = true;
-                    break;
-                // After a wrong clock, nothing says where in the order a folder belongs while it can't be read.
-                case Event.FolderUnreadable when !_hasClockJumped:
-                    picked?.IsFolderUnreadable = true;
-                    break;
-                case Event.AllReadable when !_hasClockJumped:
-                    foreach (var entry in entries)
-                        (entry.IsManifestUnreadable, entry.IsFolderUnreadable) = (false, false);
+                case Event.AllReadable:
+                    foreach (var entry in entries.Where(entry => entry.Manifest != ManifestState.Deleted))
+                        entry.Manifest = ManifestState.Intact;
                     break;
                 default:
                     Change(kind, number);
+                    Damage(kind, picked);
+                    // Nothing can know of a drop once all later backups are lost. The next backup finds it again.
+                    _beforeDrops.RemoveAll(last => !_witnesses[last].Any(IsReadable));
                     break;
             }
 
-            // Nothing can know of a drop if neither backup could be read in time.
-            _beforeDrops.RemoveAll(last => last.Backup.Hold is null && !_witnesses[last].IsReadable);
             CheckRestores();
         }
 
@@ -135,7 +133,30 @@ public sealed class RetentionPropertyTests
         private static bool Lacks(Entry earlier, long[] keys) =>
             earlier.Backup.Manifest!.Files.Zip(keys).Any(pair => pair.Second < pair.First.Keys / 2.0);
 
-        private static bool CanReadHold(Entry entry, string key) => entry.ReadWith(key).Hold is not null;
+        private bool IsReadable(Entry entry) => entry.IsReadable && _target.Entries.Contains(entry);
+
+        /// <summary>What somebody without the key, a lifecycle rule or a fault can do to a folder.</summary>
+        private void Damage(Event kind, Entry? entry)
+        {
+            if (entry is null or { Manifest: ManifestState.Deleted })
+                return;
+
+            entry.Manifest = kind switch
+            {
+                Event.ManifestUnreadable => ManifestState.Unreadable,
+                Event.ManifestReplaced => ManifestState.Replaced,
+                Event.ManifestDeleted => ManifestState.Deleted,
+                _ => entry.Manifest,
+            };
+            entry.IsUndeletable |= kind == Event.DeletionFails;
+            entry.IsSampleLost |= kind == Event.SampleLost;
+            if (kind == Event.TestResultLost)
+                entry.Backup = entry.Backup with { Test = null };
+            if (kind == Event.ReleaseLost)
+                entry.Backup = entry.Backup with { Released = [] };
+            if (kind == Event.FolderDeleted)
+                _target.Delete(entry.Backup.Id);
+        }
 
         private void Change(Event kind, int number)
         {
@@ -147,11 +168,13 @@ public sealed class RetentionPropertyTests
                 _target.Capacity = number % 2 == 0 ? _target.Entries.Count : int.MaxValue;
             if (kind == Event.RulesChange)
                 _settings = _settings with { Keep = new(1 + (number % 4), Daily: number % 3) };
-            if (kind == Event.Release && _target.Read(_settings).Held is [_, ..] held)
+            if (kind is Event.Release or Event.KilledRelease && _target.Read(_settings).Held is [_, ..] held)
             {
-                var released = held[number % held.Count];
-                _target.Release(released, _settings.KeyFingerprint);
-                _beforeDrops.Remove(_target.Find(released.Id));
+                var id = held[number % held.Count].Id;
+                _target.Release(_settings, id, steps: kind == Event.Release ? int.MaxValue : number % 3);
+                _beforeDrops.RemoveAll(last => last.Backup.Id == id);
+                if (kind == Event.Release)
+                    Assert.DoesNotContain(_target.Read(_settings).Held, hold => hold.Id == id);
             }
         }
 
@@ -166,66 +189,75 @@ public sealed class RetentionPropertyTests
                 Assert.Contains(EntriesOf(_settings), entry => entry.IsGood && entry.Backup.Test is not null);
         }
 
+        /// <summary>The backups of a deployment. A folder whose manifest was deleted is no backup.</summary>
         private List<Entry> EntriesOf(BackupSettings owner) =>
-            [.. _target.Entries.Where(entry => IsSame(entry.Owner, owner))];
+            [.. _target.Entries.Where(entry => IsSame(entry.Owner, owner) && entry.Manifest != ManifestState.Deleted)];
 
         private Entry? LastGoodUpTo(Entry last, Func<Entry, bool> isGood) =>
-            EntriesOf(last.Owner).TakeWhile(entry => entry != last).Append(last).LastOrDefault(isGood);
+            EntriesOf(last.Owner).LastOrDefault(entry => entry.Number <= last.Number && isGood(entry));
 
         private void BackUp(BackupSettings settings, long[] keys, int steps)
         {
             var own = EntriesOf(settings);
-            var others = _target.Entries.Except(own).ToList();
+            var backups = _target.Entries.Where(entry => entry.Manifest != ManifestState.Deleted).ToList();
             var needed = _beforeDrops.SelectMany(Needed).ToList();
-            var withSameName = _target.Entries.Where(entry => entry.Owner.Deployment == settings.Deployment).ToList();
-            _mayBeHeld.UnionWith(withSameName.Where(entry => Lacks(entry, keys)));
+            var withSameName = backups.FindAll(entry => entry.Owner.Deployment == settings.Deployment);
+            var suspects = withSameName.Where(entry => Lacks(entry, keys) || entry.IsSampleLost)
+                .Concat(backups.Where(entry => !entry.IsReadable));
+            _mayBeHeld.UnionWith(suspects.Select(entry => entry.Backup.Id));
 
             _target.BackUp(settings, _now + _clockError, keys, steps);
 
-            Assert.Empty(others.Concat(needed).Except(_target.Entries));
-            Assert.Empty(_target.Entries.Where(entry => entry.Backup.Hold is not null).Except(_mayBeHeld));
+            Assert.Empty(backups.Except(own).Concat(needed).Except(_target.Entries));
             var added = EntriesOf(settings).Except(own).SingleOrDefault();
             if (own.LastOrDefault(entry => entry.IsGood) is { } lastGood && added is null)
                 Assert.Contains(lastGood, _target.Entries);
             if (steps == int.MaxValue && _target.Capacity == int.MaxValue)
                 Assert.NotNull(added);
-            if (added is not null && own is [.., var previous] && Lacks(previous, keys))
-                RecordDrop(previous, added, own);
+            if (added is null)
+                return;
+
+            Assert.Empty(added.Backup.Manifest!.Holds.Select(hold => hold.Id).Except(_mayBeHeld));
+            if (own is [.., var previous] && MustBeHeld(previous, keys, withSameName))
+                RecordDrop(previous, own);
 
             // Only the clocks order the backups of different keys.
             var last = withSameName.FindLast(entry => entry.Owner.Origin() == settings.Origin());
             var hasRotated = last is { IsReadable: true } && !own.Contains(last) && !_hasClockJumped;
-            if (added is not null && hasRotated && Lacks(last!, keys))
-                RecordDrop(last!, added, EntriesOf(last!.Owner));
+            if (hasRotated && Lacks(last!, keys))
+                RecordDrop(last!, EntriesOf(last!.Owner));
+            foreach (var held in _beforeDrops.Where(held => held.Owner.Origin() == settings.Origin()))
+                _witnesses[held].Add(added);
         }
 
-        private void RecordDrop(Entry previous, Entry added, List<Entry> earlier)
+        private bool MustBeHeld(Entry previous, long[] keys, List<Entry> withSameName)
         {
             if (previous.IsReadable)
-            {
-                Assert.NotNull(previous.Backup.Hold);
-                Assert.Contains(earlier.LastOrDefault(entry => entry.IsGood) ?? previous, _target.Entries);
-            }
-            else if (previous.Backup.Hold is not null
-                || earlier.Any(entry => entry.Backup.Manifest!.Time > previous.Backup.Manifest!.Time))
-            {
-                // Only its clock says that an unreadable backup is the newest, and a release can't be revoked in it.
-                return;
-            }
+                return previous.IsSampleLost || Lacks(previous, keys);
 
-            _witnesses[previous] = added;
+            // Nothing shows that a folder is the newest one if only its own clock was behind.
+            var time = previous.Backup.Manifest!.Time;
+            return !withSameName.Select(entry => entry.Backup.Manifest!.Time)
+                .Any(other => other > time && other <= _now + _clockError);
+        }
+
+        private void RecordDrop(Entry previous, List<Entry> earlier)
+        {
+            Assert.Contains(earlier.LastOrDefault(entry => entry.IsGood) ?? previous, _target.Entries);
+            _witnesses.TryAdd(previous, []);
             if (!_beforeDrops.Contains(previous))
+            {
                 _beforeDrops.Add(previous);
+                _witnesses[previous].Clear();
+            }
         }
 
         /// <summary>The backups that must stay for a drop.</summary>
         private IEnumerable<Entry> Needed(Entry last)
         {
-            if (last.Backup.Hold is null)
-                return [last];
             var good = LastGoodUpTo(last, entry => entry.IsGood);
             var tested = LastGoodUpTo(last, entry => entry.IsGood && entry.Backup.Test?.HasPassed == true);
-            return new[] { last, good, tested }.OfType<Entry>();
+            return new[] { last, good, tested }.OfType<Entry>().Intersect(_target.Entries);
         }
 
         private void CheckRestores()
@@ -234,11 +266,11 @@ public sealed class RetentionPropertyTests
             {
                 if (LastGoodUpTo(last, entry => entry.IsGood) is { } good)
                     Assert.Equal(good.Backup.Id, Choose(good.Backup.Id, good.Owner));
-                foreach (var key in s_keys.Where(key => last.IsReadable || CanReadHold(last, key)))
+                foreach (var key in s_keys)
                 {
                     var reader = last.Owner with { KeyFingerprint = key };
-                    Assert.Contains(last.Backup.Id, _target.Read(reader).Held.Select(backup => backup.Id));
-                    Assert.Contains(Choose(RestoreRequest.Latest, reader), new[] { null, last.Backup.Id });
+                    Assert.Contains(last.Backup.Id, _target.Read(reader).Held.Select(hold => hold.Id));
+                    Assert.Null(Choose(RestoreRequest.Latest, reader));
                 }
             }
 

@@ -13,7 +13,19 @@ internal sealed class SimulatedTarget
     private readonly List<Entry> _entries = [];
     private int _taken;
 
-    /// <summary>How many backups fit. In a full folder, no hold can be written either.</summary>
+    internal enum ManifestState
+    {
+        Intact,
+
+        /// <summary>The manifest or its whole folder can't be read.</summary>
+        Unreadable,
+
+        /// <summary>It is truncated, or is the manifest of another backup.</summary>
+        Replaced,
+        Deleted,
+    }
+
+    /// <summary>How many backups fit.</summary>
     public int Capacity { get; set; } = int.MaxValue;
 
     /// <summary>The backups that exist, in the order in which they were really taken.</summary>
@@ -42,7 +54,9 @@ internal sealed class SimulatedTarget
             ClusterIdentity = settings.ClusterIdentity,
             KeyFingerprint = settings.KeyFingerprint,
         };
-        var plan = Read(settings).Append(taken, []);
+        var history = Read(settings);
+        var isSampleLost = history.Predecessor is { } predecessor && Find(predecessor.Id).IsSampleLost;
+        var plan = history.Append(taken, [], isSampleLost ? "sample.json is missing" : null);
         _ = Steps(settings, plan).Take(steps).ToList();
     }
 
@@ -50,11 +64,19 @@ internal sealed class SimulatedTarget
 
     public Entry Find(string id) => _entries.Single(entry => entry.Backup.Id == id);
 
-    public void Release(StoredBackup held, string? key = null)
+    /// <summary>Runs a Job that releases a backup, and is killed after so many writes.</summary>
+    public void Release(BackupSettings settings, string id, int steps = int.MaxValue)
     {
-        var hold = held.Hold ?? new(Sequence: 0, "", "");
-        Record(held with { Hold = hold with { Released = DateTimeOffset.UnixEpoch } }, key);
+        var history = Read(settings);
+        foreach (var (witness, release) in history.PlanRelease(history.ChooseToRelease(id)).Take(steps))
+        {
+            var entry = Find(witness);
+            entry.Backup = entry.Backup with { Released = release.Backups };
+            entry.ReleaseKey = settings.KeyFingerprint;
+        }
     }
+
+    public bool Delete(string id) => !Find(id).IsUndeletable && _entries.Remove(Find(id));
 
     /// <summary>Deletes the backups of an earlier key or another Kubernetes cluster, unless that is refused.</summary>
     public void DeleteLeft(BackupSettings settings, string origin) =>
@@ -71,10 +93,8 @@ internal sealed class SimulatedTarget
 
         if (_entries.Count >= Capacity)
             yield break;
-        foreach (var held in plan.Held)
-            yield return Record(held, settings.KeyFingerprint);
         var id = StoredBackup.NewId(plan.Manifest.Time, new Guid(++_taken << 8, 0, 0, new byte[8]));
-        _entries.Add(new(settings, new(id, plan.Manifest) { NamedFingerprint = settings.KeyFingerprint }));
+        _entries.Add(new(settings, new(id, plan.Manifest) { NamedFingerprint = settings.KeyFingerprint }, _taken));
         yield return true;
         foreach (var step in DeleteExpired(settings, plan.Manifest.Time))
             yield return step;
@@ -82,60 +102,49 @@ internal sealed class SimulatedTarget
 
     private IEnumerable<bool> DeleteExpired(BackupSettings settings, DateTimeOffset now)
     {
-        var history = Read(settings);
-        foreach (var id in history.FindExpired(now))
+        foreach (var id in Read(settings).FindExpired(now))
             yield return Delete(id);
-        foreach (var late in history.FindLateHolds())
-            yield return _entries.Count < Capacity && Record(late, settings.KeyFingerprint);
     }
 
-    private bool Delete(string id) => !Find(id).IsUndeletable && _entries.Remove(Find(id));
-
-    private bool Record(StoredBackup held, string? key)
+    internal sealed class Entry(BackupSettings owner, StoredBackup backup, int number)
     {
-        var entry = Find(held.Id);
-        (entry.Backup, entry.HoldKey) = (entry.Backup with { Hold = held.Hold }, key);
-        return true;
-    }
+        /// <summary>Its place in the order in which the backups were really taken.</summary>
+        public int Number => number;
 
-    internal sealed class Entry(BackupSettings owner, StoredBackup backup)
-    {
         public BackupSettings Owner => owner;
 
         public StoredBackup Backup { get; set; } = backup;
 
-        /// <summary>The key that has signed the hold.</summary>
-        public string? HoldKey { get; set; }
+        /// <summary>The key that has signed the release.</summary>
+        public string? ReleaseKey { get; set; }
 
         public bool IsUndeletable { get; set; }
 
-        public bool IsManifestUnreadable { get; set; }
+        public bool IsSampleLost { get; set; }
 
-        public bool IsFolderUnreadable { get; set; }
+        public ManifestState Manifest { get; set; }
 
-        public bool IsReadable => !IsManifestUnreadable && !IsFolderUnreadable;
+        public bool IsReadable => Manifest == ManifestState.Intact;
 
         public bool IsGood => IsReadable && Backup.Test?.HasPassed != false;
 
         public StoredBackup ReadWith(string? key)
         {
             var unreadable = new StoredBackup(Backup.Id, Manifest: null) { IsUnreadable = true };
-            if (IsFolderUnreadable)
-                return unreadable with { IsHoldUnreadable = true };
-
-            var verified = Backup.Hold is null || HoldKey == key
-                ? Backup
-                : Backup with { Hold = null, IsHoldUnreadable = true, IsUnreadable = true };
-            unreadable = unreadable with { Hold = verified.Hold, IsHoldUnreadable = verified.IsHoldUnreadable };
-            if (key == owner.KeyFingerprint)
-                return IsManifestUnreadable ? unreadable with { Test = Backup.Test } : verified;
-            return IsManifestUnreadable ? unreadable : unreadable with
+            return Manifest switch
             {
-                SignatureFault = SignatureFault.Wrong,
-                NamedFingerprint = owner.KeyFingerprint,
-                NamedDeployment = owner.Deployment,
-                NeedsOtherKey = true,
-                Unverified = Backup,
+                ManifestState.Deleted => new(Backup.Id, Manifest: null),
+                ManifestState.Unreadable => unreadable,
+                ManifestState.Replaced => unreadable with { SignatureFault = SignatureFault.Wrong },
+                _ when key == owner.KeyFingerprint => ReleaseKey == key ? Backup : Backup with { Released = [] },
+                _ => unreadable with
+                {
+                    SignatureFault = SignatureFault.Wrong,
+                    NamedFingerprint = owner.KeyFingerprint,
+                    NamedDeployment = owner.Deployment,
+                    NeedsOtherKey = true,
+                    Unverified = Backup,
+                },
             };
         }
     }
