@@ -14,6 +14,7 @@ namespace RedisInfra.Components;
 internal sealed class BackupPod
 {
     private const string RestoreVolume = "restore";
+    private const string RestoreSourceVolume = "restore-source";
     private const string RunVolume = "run";
     private const string ScratchVolume = BackupLayout.ScratchVolume;
     private const string TargetVolume = "target";
@@ -91,7 +92,12 @@ internal sealed class BackupPod
         pod.RestartPolicy = "Never";
         pod.Volumes = Volumes(command, size);
         if (command == BackupLayout.RunCommand)
-            pod.Volumes.Add(RestoreRecord(source));
+        {
+            var restore = _scope.ChildName(RestoreJob.RoleOf(source.Pool));
+            pod.Volumes.Add(SecretOfRestore(RestoreVolume, restore));
+            pod.Volumes.Add(SecretOfRestore(RestoreSourceVolume, RestoredBackup.SecretOf(restore)));
+        }
+
         pod.InitContainers.Add(Rclone());
         pod.Containers.Add(Agent(command, settings));
         if (alias is not null)
@@ -146,6 +152,21 @@ internal sealed class BackupPod
         new VolumeMountArgs { Name = ScratchVolume, MountPath = BackupLayout.Scratch },
     ];
 
+    /// <summary>
+    /// These Secrets tell a backup whether a restore is unfinished, and which backup it needs. They are mounted even if
+    /// no restore is declared, because an update only changes the CronJobs after its restore has finished.
+    /// </summary>
+    private static VolumeArgs SecretOfRestore(string volume, string secret) => new()
+    {
+        Name = volume,
+        Secret = new SecretVolumeSourceArgs
+        {
+            SecretName = secret,
+            DefaultMode = PodCredentials.ReadableByGroup,
+            Optional = true,
+        },
+    };
+
     /// <summary>Only the CA is mounted: the same Secret may also have the private key of the server.</summary>
     private static VolumeArgs CaOfTarget(Input<string> secret) => new()
     {
@@ -178,6 +199,8 @@ internal sealed class BackupPod
         {
             mounts.Add(
                 new VolumeMountArgs { Name = RestoreVolume, MountPath = UnfinishedRestore.Folder, ReadOnly = true });
+            mounts.Add(
+                new VolumeMountArgs { Name = RestoreSourceVolume, MountPath = RestoredBackup.Folder, ReadOnly = true });
         }
 
         if (_args.EncryptionSecret is not null)
@@ -279,21 +302,6 @@ internal sealed class BackupPod
 
         return volumes;
     }
-
-    /// <summary>
-    /// The record tells a backup whether a restore is unfinished. It is mounted even if no restore is declared, because
-    /// an update only changes the CronJobs after its restore has finished.
-    /// </summary>
-    private VolumeArgs RestoreRecord(BackupSource source) => new()
-    {
-        Name = RestoreVolume,
-        Secret = new SecretVolumeSourceArgs
-        {
-            SecretName = _scope.ChildName(RestoreJob.RoleOf(source.Pool)),
-            DefaultMode = PodCredentials.ReadableByGroup,
-            Optional = true,
-        },
-    };
 
     private VolumeArgs Scratch(string command, Output<JobSize> size)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Pulumi;
+using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
@@ -35,6 +36,8 @@ internal sealed class RestoreJob
         _source = source;
         _pod = new BackupPod(scope, args, args.From, RoleOf(source.Pool));
         _settings = CreateSettings(ring);
+        if (args.Backup is { } id and not RestoreRequest.Latest)
+            DeclareSource(id);
 
         var spec = Output.Tuple(Spec, Output.All(_pod.Needs))
             .Apply(pair => pair.Item1 with { Needs = pair.Item2, Pvcs = source.Pvcs });
@@ -95,6 +98,19 @@ internal sealed class RestoreJob
     {
         var directive = config.FirstOrDefault(entry => entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase));
         return int.TryParse(directive.Value, out var number) ? number : null;
+    }
+
+    /// <summary>Declares the Secret that keeps retention from deleting the backup.</summary>
+    private void DeclareSource(string id)
+    {
+        var name = RestoredBackup.SecretOf(_pod.Name);
+        var args = new SecretArgs
+        {
+            Metadata = _scope.Meta(name, _pod.Labels),
+            Type = "Opaque",
+            StringData = { [RestoredBackup.Entry] = id },
+        };
+        _ = new Secret(name, args, _scope.Child());
     }
 
     private Output<BackupSettings> CreateSettings(string? ring)

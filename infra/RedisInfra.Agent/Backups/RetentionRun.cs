@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Agent.BackupCommand;
@@ -51,7 +52,7 @@ internal static class RetentionRun
             ?? throw new DiagnosticException(BackupErrors.NoUsableBackup.At(
                 settings.Place, $"Backup {id} can't be deleted: there is no such backup.",
                 remedy: "Find its id with redisinfra backup list."));
-        var history = new BackupHistory(settings, stored);
+        var history = new BackupHistory(settings, stored) { Restored = ReadRestored() };
         var protection = history.FindProtection(backup, Now);
         if (protection is not null && !isForced)
         {
@@ -83,7 +84,7 @@ internal static class RetentionRun
     public static async Task<(List<string> Deleted, RetentionReport? Left)> DeleteExpiredAsync(
         BackupSettings settings, IReadOnlyList<StoredBackup> stored, BackupStore store, string? taken = null)
     {
-        var history = new BackupHistory(settings, stored);
+        var history = new BackupHistory(settings, stored) { Restored = ReadRestored() };
         var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
         var (deleted, failure) = await DeleteEachAsync(store, expired, "no rule keeps");
         var undeleted = expired.Count - deleted.Count;
@@ -141,6 +142,10 @@ internal static class RetentionRun
                 ?? new(BackupErrors.TargetUnusable.At("backup", $"{exception.Message.TrimEnd('.')}."));
         }
     }
+
+    /// <summary>This is read just before a deletion, because a restore may have been declared during the Job.</summary>
+    private static List<string> ReadRestored() =>
+        [.. RestoredBackup.Paths.Select(path => JobPod.Files.Read(JobPod.PathOf(path))).OfType<string>()];
 
     private static Task RecordReleaseAsync(BackupSettings settings, BackupStore store, IReadOnlyList<string> ids) =>
         WriteWithRoomAsync(settings, store, async () =>

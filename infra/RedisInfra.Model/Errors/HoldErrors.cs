@@ -32,7 +32,7 @@ public static class HoldErrors
     public static readonly DiagnosticDescriptor BackupProtected = new(
         "RI7044",
         Text: "A backup isn't deleted, because it is held, is the newest usable or tested backup, belongs to another "
-            + "deployment, or may still be being stored.",
+            + "deployment, is used by the declared restore, or may still be being stored.",
         Cause: "",
         Remedy: "Choose another backup, or see docs/how-to/backups.md#delete-a-backup.");
 

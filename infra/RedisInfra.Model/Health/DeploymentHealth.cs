@@ -28,7 +28,9 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var gaps = observation.Gaps.Where(gap => !gap.IsNotServed).Select(Describe);
         var restores = observation.UnfinishedRestores.Select(
             restore => new Finding(HealthLevel.Failing, UnfinishedRestore.Finding(restore.Name, restore.Summary)));
-        List<Finding> findings = [.. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
+        var waiting = observation.WaitingRestores.Select(
+            restore => new Finding(HealthLevel.AtRisk, UnfinishedRestore.NotBegun(restore)));
+        List<Finding> findings = [.. waiting, .. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
         if (!observation.Knows(Kinds.Pod))
             return Combine(findings);
 

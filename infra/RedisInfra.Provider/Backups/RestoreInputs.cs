@@ -13,8 +13,6 @@ namespace RedisInfra.Provider.Backups;
 /// <summary>A declared restore, and the Kubernetes objects that its DataImportCheck and its DataImport share.</summary>
 internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 {
-    private const string Entry = "record";
-
     public string Id => $"{Kubernetes.Namespace}/{Spec.Name}";
 
     public RestoreSpec Spec => inputs.Spec;
@@ -52,12 +50,13 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
     public async Task<RestoreRecord?> ReadRecordAsync(
         IKubernetesObjects objects, CancellationToken cancellationToken) =>
-        BackupJson.Read<RestoreRecord>((await objects.GetAsync(RecordRef, cancellationToken)).SecretText(Entry) ?? "");
+        RestoreRecord.From(await objects.GetAsync(RecordRef, cancellationToken));
 
     public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken cancellationToken)
     {
         var data = ObjectFacts.SecretData(
-            KeyValuePair.Create(Entry, BackupJson.Write(record)),
+            KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
+            KeyValuePair.Create(RestoredBackup.Entry, record.IsFinished ? "" : record.Plan.Id ?? ""),
             KeyValuePair.Create(UnfinishedRestore.Entry, record.Unfinished() ?? ""));
         return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
     }

@@ -1,4 +1,7 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups;
+using RedisInfra.Model.Backups.Format;
 
 namespace RedisInfra.Provider.Backups;
 
@@ -10,6 +13,9 @@ namespace RedisInfra.Provider.Backups;
 /// <param name="Plan">The plan that the check made for this request.</param>
 internal sealed record RestoreRecord(string Request, RestorePlan Plan)
 {
+    /// <summary>Its entry in the Secret.</summary>
+    public const string Entry = "record";
+
     /// <summary>Whether a Job may have written keys.</summary>
     public bool HasBegun { get; init; }
 
@@ -20,6 +26,10 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan)
     /// finished; null if there is none.
     /// </summary>
     public string? Interrupted { get; init; }
+
+    /// <summary>The record in a Secret; null if there is none.</summary>
+    public static RestoreRecord? From(JsonObject? secret) =>
+        BackupJson.Read<RestoreRecord>(secret.SecretText(Entry) ?? "");
 
     /// <summary>The summary of the restore of which the servers may have only a part; null if there is none.</summary>
     public string? Unfinished()

@@ -14,6 +14,7 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -74,6 +75,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
             Backups = [.. Backups(declaration)],
             UnfinishedRestores = [.. UnfinishedRestores(declaration)],
+            WaitingRestores =
+                [.. RestoreNames(declaration).Where(name => observation.Knows(Kinds.Secret, name) && IsWaiting(name))],
             BackupKeys = [.. declaration.OfKind(Kinds.CronJob).Select(KeyOf).OfType<ObservedBackupKey>().Distinct()],
         };
 
@@ -135,6 +138,17 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             if (_found.GetValueOrDefault((Kinds.Secret, name)).SecretText(UnfinishedRestore.Entry) is [_, ..] summary)
                 yield return (name, summary);
         }
+    }
+
+    /// <summary>After a failed check, there is no record, or only the record of an earlier restore.</summary>
+    private bool IsWaiting(string restore)
+    {
+        var record = RestoreRecord.From(_found.GetValueOrDefault((Kinds.Secret, restore)));
+        if (record is not { IsFinished: true })
+            return record?.Unfinished() is null;
+
+        var source = _found.GetValueOrDefault((Kinds.Secret, RestoredBackup.SecretOf(restore)));
+        return source.SecretText(RestoredBackup.Entry) is { } declared && declared != record.Plan.Id;
     }
 
     private ImmutableArray<Gap> SortedGaps() => [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")];

@@ -33,6 +33,13 @@ public sealed class RestoreFromVolumeTests : BackupLab
         Assert.Equal("newer", await Project.RedisAsync("orders-0", "-n 3 GET k1"));
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
+        // Retention reads the same mounted id as this command.
+        (await Project.RunAsync("backup", "delete", "--backup", $"{id}", "--yes")).Failed("RI7044", "declared restore");
+
+        // This is what a failed check leaves.
+        await Project.KubectlAsync("patch", "secret", "orders-restore", "-p", """{ "data": { "record": null } }""");
+        (await Project.RunAsync("status")).ExitedWith(3, "RI7033 orders-restore");
+
         // This is what an interrupted restore leaves in its record.
         await Project.KubectlAsync(
             "patch", "secret", "orders-restore", "-p", """{ "stringData": { "unfinished": "backup one" } }""");

@@ -89,10 +89,14 @@ internal sealed class BackupPod : IAsyncDisposable
     }
 
     /// <summary>Mounts the record of a restore; with an empty summary, that restore has finished.</summary>
-    public void RecordUnfinishedRestore(string summary)
+    public void RecordUnfinishedRestore(string summary) =>
+        MountFile($"{UnfinishedRestore.Folder}/{UnfinishedRestore.Entry}", summary);
+
+    /// <summary>Mounts an entry of a Secret.</summary>
+    public void MountFile(string path, string text)
     {
-        var folder = Directory.CreateDirectory(_pod.PathOf(UnfinishedRestore.Folder));
-        File.WriteAllText(Path.Combine(folder.FullName, UnfinishedRestore.Entry), summary);
+        Directory.CreateDirectory(Path.GetDirectoryName(_pod.PathOf(path))!);
+        File.WriteAllText(_pod.PathOf(path), text);
     }
 
     /// <summary>Serves its folder as a bucket, which becomes its target.</summary>

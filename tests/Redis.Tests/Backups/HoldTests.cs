@@ -3,6 +3,7 @@ using System.Text;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.History;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Backups.Format.BackupTopology;
 using static RedisInfra.Model.Backups.Jobs.BackupLayout;
@@ -130,6 +131,26 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
         await pod.BackUpAsync();
 
         Assert.Equal(0, pod.Report.Held);
+    }
+
+    [Fact]
+    public async Task Backup_RestoreNeedsOlderBackups_KeepsThemUntilItIsRemoved()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+        List<string> needed = [];
+        foreach (var path in RestoredBackup.Paths)
+        {
+            needed.Add(await pod.BackUpAsync());
+            pod.MountFile(path, needed[^1]);
+        }
+
+        Assert.Equal([.. needed, await pod.BackUpAsync()], pod.Ids);
+        await pod.FailsAsync($"{DeleteCommand} {needed[0]}", "RI7044 .* restore");
+        foreach (var path in RestoredBackup.Paths)
+            pod.MountFile(path, "");
+        Assert.Equal([await pod.BackUpAsync()], pod.Ids);
     }
 
     [Fact]

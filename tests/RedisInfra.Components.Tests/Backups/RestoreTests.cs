@@ -132,6 +132,19 @@ public sealed class RestoreTests
             JsonSerializer.SerializeToNode(inputs["job"])!["template"]!["spec"]!;
     }
 
+    [Fact]
+    public async Task Restore_OfAnId_TellsTheJobsOfBackupsToKeepIt()
+    {
+        const string Id = "20261227T120000Z-3f9a1c";
+        var restore = new RedisRestoreArgs { From = s_s3, Backup = Id };
+
+        var run = await ClusterRun.OfAsync(
+            () => _ = new RedisCluster("cache", new() { Restore = restore, Backups = ArgsTests.Usual() }));
+
+        Assert.Contains(Id, JsonSerializer.Serialize(run.Mocks.InputsOf("cache-restore-source")));
+        Assert.Contains("cache-restore-source", JsonSerializer.Serialize(run.Mocks.InputsOf("cache-backup-check")));
+    }
+
     private static void Declare(string topology, ComponentResourceOptions? options)
     {
         var (restore, backups, other) = (Usual(), ArgsTests.Usual(), Usual());

@@ -39,7 +39,7 @@ public sealed record BackupManifest(
     /// </summary>
     public IReadOnlyList<BackupHold> Holds { get; init; } = [];
 
-    /// <summary>The SHA-256 of the file with its <see cref="KeySample"/>; null if no names were sampled.</summary>
+    /// <summary>The SHA-256 of the file with its sample of key names; null if no names were sampled.</summary>
     public string? SampleSha256 { get; init; }
 
     /// <summary>The identity of the deployment's Kubernetes cluster (ADR 0021).</summary>

@@ -15,6 +15,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// </summary>
     private const int MaxRepeatedHolds = 16;
 
+    /// <summary>The ids of the backups that a restore needs.</summary>
+    public IReadOnlyList<string> Restored { get; init; } = [];
+
     /// <summary>The backups of this deployment, newest first.</summary>
     public IReadOnlyList<StoredBackup> Own { get; } = BackupOrder.NewestFirst(stored.Where(settings.IsOwn));
 
@@ -84,9 +87,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     public HoldReport Report(DateTimeOffset time) => Holds.Report(Held, time);
 
     /// <summary>
-    /// The folders that no rule keeps. These always stay: the backups from before a drop, the newest backup that has
-    /// passed a test, backups of other deployments, and backups that can't be read. A backup whose test has failed or
-    /// can't be read displaces no other backup.
+    /// The folders that no rule keeps. These always stay: the backups from before a drop, the backup of a restore, the
+    /// newest backup that has passed a test, backups of other deployments, and backups that can't be read. A backup
+    /// whose test has failed or can't be read displaces no other backup.
     /// </summary>
     public IReadOnlyList<string> FindExpired(DateTimeOffset now)
     {
@@ -94,6 +97,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         var kept = Holds.FindProtected();
         kept.UnionWith(settings.Keep.Choose(Own).Concat(settings.Keep.Choose(trusted)).Select(backup => backup.Id));
         kept.UnionWith(FindNewestWitnesses());
+        kept.UnionWith(Restored);
         if (NewestTested is { } tested)
             kept.Add(tested.Id);
 
@@ -110,6 +114,8 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     {
         if (Holds.FindProtected().Contains(backup.Id))
             return "it is kept because keys have disappeared since it was taken";
+        if (Restored.Contains(backup.Id))
+            return "the declared restore uses it";
         if (backup.NeedsOtherKey)
             return $"it was taken with {BackupKey.Describe(backup.NamedFingerprint!)}, and may be intact";
         if (backup.Manifest is not { } manifest)

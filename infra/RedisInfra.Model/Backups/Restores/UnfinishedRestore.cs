@@ -24,6 +24,13 @@ public static class UnfinishedRestore
     public static Diagnostic Finding(string where, string summary) => BackupErrors.RestoreUnfinished.At(
         where, $"The restore of {summary} hasn't finished, so keys may be missing, and no backup is taken.");
 
+    /// <summary>The finding of <c>status</c> for a declared restore that hasn't written a key.</summary>
+    /// <param name="where">The restore.</param>
+    public static Diagnostic NotBegun(string where) => BackupErrors.RestoreUnfinished.At(
+        where, "The declared restore hasn't written any key, so keys may be missing.",
+        cause: "It was refused or has failed, or the update hasn't reached it.",
+        remedy: "Run redisinfra up, which runs the restore or says why it can't. To give it up, remove restore first.");
+
     /// <summary>
     /// The finding for an update whose backup was refused. Usually it is a warning, because only an update can finish
     /// the restore or give it up. A change that moves keys must wait: clients may have written keys that no backup has.
