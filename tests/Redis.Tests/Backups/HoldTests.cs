@@ -22,12 +22,12 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
     [Theory]
     [InlineData(Cluster, 3)]
     [InlineData(Twemproxy, 3)]
-    [InlineData(Sentinel, 1)]
+    [InlineData(BackupTopology.Sentinel, 1)]
     [InlineData(Standalone, 1)]
     public async Task Backup_OneShardWasFlushed_HoldsItsPredecessorUntilItIsReleased(
         BackupTopology topology, int shards)
     {
-        var replicas = topology == Sentinel ? 1 : 0;
+        var replicas = topology == BackupTopology.Sentinel ? 1 : 0;
         await using var servers = await BackedUpServers.StartAsync(topology, shards, replicas, Token);
         await using var pod = new BackupPod(servers, Token);
         pod.Settings = pod.Settings with { Keep = new(Last: 1) };

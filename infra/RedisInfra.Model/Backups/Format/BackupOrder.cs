@@ -27,8 +27,9 @@ public static class BackupOrder
     /// <summary>The <see cref="BackupManifest.Sequence"/> of a new backup with the given time.</summary>
     internal static long NextSequence(IReadOnlyList<StoredBackup> stored, DateTimeOffset time)
     {
-        // A manifest that can't be read at the moment may have taken the time in its id, or the next number.
-        var unknown = stored.Where(backup => backup.MayBecomeReadable())
+        // A manifest that can't be read at the moment may have taken the time in its id, or the next number. That
+        // includes a damaged manifest, which somebody may put back.
+        var unknown = stored.Where(backup => backup is { Manifest: null, IsUnreadable: true, Unverified: null })
             .Select(backup => StoredBackup.TimeOf(backup.Id)?.ToUnixTimeMilliseconds() + MillisecondsPerId).ToList();
         var highest = stored.Select(backup => backup.Manifest?.Sequence)
             .Concat(unknown).Where(sequence => sequence < MaxSequence).Max();

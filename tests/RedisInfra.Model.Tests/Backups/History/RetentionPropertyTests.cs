@@ -112,7 +112,7 @@ public sealed class RetentionPropertyTests
                     DeleteLeft(number % 3 == 0 ? "drill" : s_keys.Single(key => key != _settings.KeyFingerprint));
                     break;
                 case Event.AllReadable:
-                    foreach (var entry in entries.Where(entry => entry.Manifest != ManifestState.Deleted))
+                    foreach (var entry in entries.Where(CanComeBack))
                         entry.Manifest = ManifestState.Intact;
                     break;
                 default:
@@ -134,6 +134,19 @@ public sealed class RetentionPropertyTests
             earlier.Backup.Manifest!.Files.Zip(keys).Any(pair => pair.Second < pair.First.Keys / 2.0);
 
         private bool IsReadable(Entry entry) => entry.IsReadable && _target.Entries.Contains(entry);
+
+        /// <summary>
+        /// A backup whose clock was behind has counted on from other backups. While it is unreadable, and after these
+        /// are gone, nothing shows its number, so later backups may get lower numbers.
+        /// </summary>
+        private bool CanComeBack(Entry entry)
+        {
+            var manifest = entry.Backup.Manifest!;
+            var wasBehind = manifest.Sequence > manifest.Time.ToUnixTimeMilliseconds();
+            var isOutOfOrder = EntriesOf(entry.Owner).Any(
+                later => later.Number > entry.Number && later.Backup.Manifest!.Sequence <= manifest.Sequence);
+            return entry.Manifest != ManifestState.Deleted && !(wasBehind && isOutOfOrder);
+        }
 
         /// <summary>What somebody without the key, a lifecycle rule or a fault can do to a folder.</summary>
         private void Damage(Event kind, Entry? entry)
