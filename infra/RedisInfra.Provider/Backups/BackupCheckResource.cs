@@ -195,9 +195,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var declared = inputs.Job.With(settings);
         if (!inputs.Spec.BeforeChanges)
             return null;
-        var cronJob = await objects.GetAsync(
-            new(BackupJob.ApiVersion, "CronJob", declared.Namespace, declared.Name, ""), cancellationToken);
-        var deployed = cronJob is null ? null : BackupJob.From(cronJob);
+        var deployed = await objects.FindJobOfCronJobAsync(declared.Namespace, declared.Name, cancellationToken);
         if (deployed?.ReadSettings() is { } running)
         {
             var risks = settings.RisksAfter(running);

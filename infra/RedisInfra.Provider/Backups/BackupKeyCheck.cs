@@ -41,10 +41,8 @@ internal sealed record BackupKeyCheck(string? Found, string? Declared, string? U
             found = KeySecrets.FingerprintOf(secret);
         }
 
-        var cronJob = await objects.GetAsync(
-            new(BackupJob.ApiVersion, "CronJob", job.Namespace, job.Name, ""), cancellationToken);
-        var deployed = cronJob is null ? null : BackupJob.From(cronJob).ReadSettings();
-        return new(found, backups.Spec.KeyFingerprint, deployed?.RequiredFingerprint ?? recorded);
+        var deployed = await objects.FindJobOfCronJobAsync(job.Namespace, job.Name, cancellationToken);
+        return new(found, backups.Spec.KeyFingerprint, deployed?.ReadSettings()?.RequiredFingerprint ?? recorded);
     }
 
     /// <summary>The refusal of a changed key; otherwise null. A missing key is reported with the Job's needs.</summary>

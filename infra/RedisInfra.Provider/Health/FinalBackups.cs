@@ -4,6 +4,7 @@ using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;
@@ -96,10 +97,9 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
         Urn urn, KubernetesSettings kubernetes, FinalBackup backup, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(kubernetes, cancellationToken);
-        var cronJob = await objects.GetAsync(
-            new(BackupJob.ApiVersion, "CronJob", kubernetes.Namespace, backup.CronJob, ""), cancellationToken);
+        var deployed = await objects.FindJobOfCronJobAsync(kubernetes.Namespace, backup.CronJob, cancellationToken);
         // A Job without an owner is deleted when it ends, so its pod doesn't hold on to the PVC of an NFS export.
-        var job = cronJob is null ? null : BackupJob.From(cronJob) with { Owner = null };
+        var job = deployed is null ? null : deployed with { Owner = null };
         if (job?.ReadSettings() is not { } settings)
             throw new IOException($"CronJob {backup.CronJob} is missing, or was edited");
 

@@ -1,0 +1,17 @@
+using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Provider.Shared;
+
+namespace RedisInfra.Provider.Backups;
+
+/// <summary>The Jobs that the CronJobs in the cluster start now. An update may be about to change them.</summary>
+internal static class DeployedJobs
+{
+    /// <summary>The Job of a CronJob; null if there is no such CronJob.</summary>
+    public static async Task<BackupJob?> FindJobOfCronJobAsync(
+        this IKubernetesObjects objects, string @namespace, string name, CancellationToken cancellationToken)
+    {
+        var cronJob = await objects.GetAsync(
+            new(BackupJob.ApiVersion, "CronJob", @namespace, name, ""), cancellationToken);
+        return cronJob is null ? null : BackupJob.From(cronJob);
+    }
+}
