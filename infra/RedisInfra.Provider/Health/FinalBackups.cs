@@ -1,5 +1,4 @@
 using Pulumi;
-using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
