@@ -40,7 +40,12 @@ internal static class RetentionRun
     public static async Task ReleaseAsync(BackupSettings settings, BackupStore store, string? id)
     {
         var held = new BackupHistory(settings, await store.ListAsync()).ChooseToRelease(id);
-        await RecordReleaseAsync(settings, store, held);
+        await WriteWithRoomAsync(settings, store, async () =>
+        {
+            // Each attempt lists the folders again, because making room may have deleted witnesses.
+            foreach (var (witness, release) in new BackupHistory(settings, await store.ListAsync()).PlanRelease(held))
+                await store.RecordReleaseAsync(witness, release);
+        });
         JobPod.Log.Write(LogLine.Done, held is [] ? "no backup is held" : $"released {Amounts.List(held)}");
     }
 
@@ -62,10 +67,13 @@ internal static class RetentionRun
         }
 
         await store.DeleteAsync(id);
-        // The release comes second, because it may need the room.
-        if (history.Held.Any(hold => hold.Id == id))
-            await RecordReleaseAsync(settings, store, [id]);
-        JobPod.Log.Write(LogLine.Done, $"deleted backup {id}{(protection is null ? "" : $", although {protection}")}");
+
+        // A hold outlives its backup, because it also keeps the good backups before that one.
+        var report = new BackupHistory(settings, [.. stored.Where(folder => folder.Id != id)]).Report(Now);
+        var although = protection is null ? "" : $", although {protection}";
+        JobPod.Log.Write(
+            LogLine.Done, $"deleted backup {id}{although}",
+            report.ToDiagnostic(settings.Place) is { } drop ? [drop] : []);
     }
 
     /// <param name="origin">The fingerprint of an earlier key, or the identity of another Kubernetes cluster.</param>
@@ -146,14 +154,6 @@ internal static class RetentionRun
     /// <summary>This is read just before a deletion, because a restore may have been declared during the Job.</summary>
     private static List<string> ReadRestored() =>
         [.. RestoredBackup.Paths.Select(path => JobPod.Files.Read(JobPod.PathOf(path))).OfType<string>()];
-
-    private static Task RecordReleaseAsync(BackupSettings settings, BackupStore store, IReadOnlyList<string> ids) =>
-        WriteWithRoomAsync(settings, store, async () =>
-        {
-            // Each attempt lists the folders again, because making room may have deleted witnesses.
-            foreach (var (witness, release) in new BackupHistory(settings, await store.ListAsync()).PlanRelease(ids))
-                await store.RecordReleaseAsync(witness, release);
-        });
 
     private static async Task<(List<string> Deleted, DiagnosticException? FirstFailure)> DeleteEachAsync(
         BackupStore store, List<string> ids, string logPrefix)

@@ -104,7 +104,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     /// <summary>Whether a command may have changed which backups are held.</summary>
     private static bool AffectsHolds(string[] command, LogLine result) => command switch
     {
-        [BackupLayout.ReleaseCommand, ..] or [BackupLayout.DeleteCommand, _, BackupLayout.Force] => true,
+        [BackupLayout.ReleaseCommand or BackupLayout.DeleteCommand, ..] => true,
         [BackupLayout.RunCommand] => result.Diagnostics.Any(finding => finding.Is(HoldErrors.KeysDropped)),
         _ => false,
     };

@@ -21,7 +21,8 @@ internal static class DeleteCommand
         };
         var force = new Option<bool>("--force")
         {
-            Description = "Also delete a backup that is held, is the newest one, or belongs to another deployment.",
+            Description = "Also delete a backup that is held, is the newest one, is used by the declared restore, or "
+                + "belongs to another deployment.",
         };
         Command delete = new("delete", "Delete a backup from the target.")
         {

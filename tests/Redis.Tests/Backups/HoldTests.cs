@@ -172,6 +172,26 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(pod.Folder));
     }
 
+    [Fact]
+    public async Task Delete_DamagedHeldBackup_KeepsTheHoldAndTheGoodBackupBeforeIt()
+    {
+        await using var servers = await BackedUpServers.StartAsync(Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
+        await servers.SendAsync(0, "SET a 1");
+        var good = await pod.BackUpAsync();
+        var held = await pod.BackUpAsync();
+        await servers.SendAsync(0, "FLUSHALL");
+        await pod.BackUpAsync();
+        await File.WriteAllTextAsync(pod.PathOf(held, BackupManifest.FileName), "{", Token);
+
+        var result = await pod.SucceedsAsync($"{DeleteCommand} {held} {Force}");
+
+        Assert.Matches($"\nRI7040 .* was deleted, so {good} is kept.*release --backup {held}", result);
+        pod.Settings = pod.Settings with { Keep = new(Last: 1) };
+        Assert.Equal([good, await pod.BackUpAsync()], pod.Ids);
+        Assert.Equal($"released {held}", await pod.SucceedsAsync($"{ReleaseCommand} {held}"));
+    }
+
     [Theory]
     [InlineData("damaged")]
     [InlineData("deleted")]
