@@ -52,6 +52,9 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
     /// <summary>The ids in its <see cref="BackupRelease"/>; empty if it has none that can be trusted.</summary>
     public IReadOnlyList<string> Released { get; init; } = [];
 
+    /// <summary>Whether its <see cref="BackupRelease"/> couldn't be read, so that its holds may have ended.</summary>
+    public bool IsReleaseUnknown { get; init; }
+
     /// <summary>
     /// What the files say if they name another key, or none, so that their signatures can't be checked; else null. It
     /// may be a reason to keep or to report a backup, but never to use one, or to let one expire.
@@ -95,6 +98,7 @@ public sealed record StoredBackup(string Id, BackupManifest? Manifest, RestoreTe
             NamedDeployment = unverified?.Deployment,
             NeedsOtherKey = namedFingerprint is not (null or BackupKey.None) && namedFingerprint != signer?.Fingerprint,
             Released = released ?? [],
+            IsReleaseUnknown = release?.ReadFailure is not null,
             IsUnreadable = reasons.Count > 0,
             UnreadableReason = reasons.FirstOrDefault(""),
             SignatureFault = Check(Find(BackupManifest.FileName)),

@@ -73,7 +73,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
             placed.Add(Doubt(unread, $"it couldn't be compared, because {unread.UnreadableReason}"));
 
         var open = placed.UnionBy(Held, hold => hold.Id).ToList();
-        var listed = open.Take(placed.Count + MaxRepeatedHolds);
+        // A copy would bring a released hold back for good. If the hold is open, retention keeps its newest witness.
+        var certainlyOpen = Held.Where(hold => Holds.WitnessesOf(hold.Id).Any(witness => !witness.IsReleaseUnknown));
+        var listed = placed.UnionBy(certainlyOpen, hold => hold.Id).Take(placed.Count + MaxRepeatedHolds);
         return new(manifest with { Holds = [.. listed] }, Holds.Report(open, manifest.Time));
 
         BackupHold Hold(StoredBackup backup, string why) => new(

@@ -70,6 +70,15 @@ public sealed class StoredBackupTests
         }
     }
 
+    [Fact]
+    public void Parse_ReleaseCannotBeRead_IsUnknown()
+    {
+        StoredFile[] files = [new("manifest.json", s_signed), new("release.json", "") { ReadFailure = "503" }];
+
+        Assert.True(StoredBackup.Parse(Id, files, s_signer).IsReleaseUnknown);
+        Assert.False(Parse(s_signed, null, s_signer).IsReleaseUnknown);
+    }
+
     [Theory]
     [InlineData("[]")]
     [InlineData("[null]")]

@@ -221,6 +221,25 @@ public sealed class BackupHistoryTests
         Assert.Contains($"may have disappeared after backup {unread.Backup.Id}", RefusalOfLatest());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Append_ReleaseCannotBeReadForAWhile_NeitherEndsNorRenewsTheHold(bool isReleased)
+    {
+        var held = BackUp(1000);
+        var witness = _target.Find(BackUp(0));
+        if (isReleased)
+            _target.Release(_settings, held);
+        var readable = witness.Backup;
+        witness.Backup = readable with { Released = [], IsReleaseUnknown = true };
+
+        Assert.Equal([held, readable.Id, BackUp(0)], Ids);
+        witness.Backup = readable;
+        BackUp(0);
+
+        Assert.Equal((!isReleased, !isReleased), (_target.Read(_settings).Held.Count > 0, Ids.Contains(held)));
+    }
+
     [Fact]
     public void Drop_AgainAndAgain_KeepsManifestsSmall_AndEachHoldOpen()
     {
