@@ -26,16 +26,24 @@ internal static class BackupRun
         var (taken, folder, sampled) = await TakeSnapshotsAsync(settings, earlierSamples);
         taken = taken with { SampleSha256 = await KeySampler.WriteAsync(folder, sampled.Samples.Items) };
 
-        var (manifest, report) = history.Append(taken, sampled.Lookups.Items, sampled.Lookups.Failure);
+        var (manifest, report, unrecordedDrop) = history.Append(taken, sampled.Lookups.Items, sampled.Lookups.Failure);
         var id = StoredBackup.NewId(manifest.Time, Guid.NewGuid());
         foreach (var hold in manifest.Holds.Where(hold => hold.Sequence == manifest.Sequence))
-            JobPod.Log.Write("hold", $"{hold.Id} is held, because {hold.Drop}");
+            JobPod.Log.Write("hold", $"{hold.Id} will be held, because {hold.Drop}");
 
         // If a later step fails, status still learns about the drop.
         LeaveReport(report);
         JobPod.Log.Write(
             "store", $"{Amounts.Count(manifest.Files.Count, "snapshot")} of one moment will be backup {id}");
-        await RetentionRun.WriteWithRoomAsync(settings, store, () => store.AddAsync(id, manifest, folder));
+        try
+        {
+            await RetentionRun.WriteWithRoomAsync(
+                settings, store, () => store.AddAsync(id, manifest, folder), pending: new(id, manifest));
+        }
+        catch (DiagnosticException failure) when (unrecordedDrop is not null)
+        {
+            throw failure.With([.. failure.Diagnostics, unrecordedDrop]);
+        }
 
         // The new backup is good, so the Job must not fail any more: it would be repeated, and fill the backup storage
         // even faster.

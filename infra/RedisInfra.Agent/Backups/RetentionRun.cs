@@ -88,11 +88,13 @@ internal static class RetentionRun
 
     /// <summary>Deletes what no rule keeps. A backup that can't be deleted doesn't keep the others.</summary>
     /// <param name="taken">The backup that this Job has just stored. It stays, even if others seem newer.</param>
+    /// <param name="pending">The backup that needs the room.</param>
     /// <returns>The ids of the deleted backups, and what is left.</returns>
     public static async Task<(List<string> Deleted, RetentionReport? Left)> DeleteExpiredAsync(
-        BackupSettings settings, IReadOnlyList<StoredBackup> stored, BackupStore store, string? taken = null)
+        BackupSettings settings, IReadOnlyList<StoredBackup> stored, BackupStore store, string? taken = null,
+        StoredBackup? pending = null)
     {
-        var history = new BackupHistory(settings, stored) { Restored = ReadRestored() };
+        var history = new BackupHistory(settings, stored) { Restored = ReadRestored(), Pending = pending };
         var expired = history.FindExpired(Now).Where(id => id != taken).ToList();
         var (deleted, failure) = await DeleteEachAsync(store, expired, "no rule keeps");
         var undeleted = expired.Count - deleted.Count;
@@ -104,7 +106,9 @@ internal static class RetentionRun
     /// deleted, and the write is tried again. Each kind of storage words that failure differently, so any failure
     /// counts: those backups would be deleted after a success, too.
     /// </summary>
-    public static async Task WriteWithRoomAsync(BackupSettings settings, BackupStore store, Func<Task> write)
+    /// <param name="pending">The backup that is written; null for any other file.</param>
+    public static async Task WriteWithRoomAsync(
+        BackupSettings settings, BackupStore store, Func<Task> write, StoredBackup? pending = null)
     {
         if (await TryAsync(write) is not { } failure)
             return;
@@ -116,8 +120,8 @@ internal static class RetentionRun
         {
             // Only a new listing may decide a deletion, because other Jobs may have held or deleted backups meanwhile.
             var stored = await store.ListAsync();
-            (deleted, left) = await DeleteExpiredAsync(settings, stored, store);
-            history = new(settings, [.. stored.ExceptBy(deleted, backup => backup.Id)]);
+            (deleted, left) = await DeleteExpiredAsync(settings, stored, store, pending: pending);
+            history = new(settings, [.. stored.ExceptBy(deleted, backup => backup.Id)]) { Pending = pending };
         });
         if (deleted is not [])
         {

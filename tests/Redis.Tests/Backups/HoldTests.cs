@@ -277,6 +277,12 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
             pod.Settings = pod.Settings with { Keep = new(Last: 1) };
             await pod.SucceedsAsync(CheckCommand);
             Assert.Equal([newest], pod.Ids);
+
+            await File.WriteAllBytesAsync(
+                $"{pod.Folder}/more", new byte[new DriveInfo(pod.Folder).AvailableFreeSpace], Token);
+            await servers.SendAsync(0, "FLUSHALL");
+            await pod.FailsAsync(RunCommand, $"RI7045 .* 1 held .*RI7040 .*{newest}", LogLine.Unreachable);
+            Assert.Equal([newest], pod.Ids);
         }
         finally
         {

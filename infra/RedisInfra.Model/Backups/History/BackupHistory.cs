@@ -18,6 +18,9 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
     /// <summary>The ids of the backups that a restore needs.</summary>
     public IReadOnlyList<string> Restored { get; init; } = [];
 
+    /// <summary>A backup that couldn't be stored yet. Its holds already count, but it displaces no backup.</summary>
+    public StoredBackup? Pending { get; init; }
+
     /// <summary>The backups of this deployment, newest first.</summary>
     public IReadOnlyList<StoredBackup> Own { get; } = BackupOrder.NewestFirst(stored.Where(settings.IsOwn));
 
@@ -76,7 +79,14 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         // A copy would bring a released hold back for good. If the hold is open, retention keeps its newest witness.
         var certainlyOpen = Held.Where(hold => Holds.WitnessesOf(hold.Id).Any(witness => !witness.IsReleaseUnknown));
         var listed = placed.UnionBy(certainlyOpen, hold => hold.Id).Take(placed.Count + MaxRepeatedHolds);
-        return new(manifest with { Holds = [.. listed] }, Holds.Report(open, manifest.Time));
+        return new(manifest with { Holds = [.. listed] }, Holds.Report(open, manifest.Time), DescribeUnrecorded());
+
+        Diagnostic? DescribeUnrecorded() => placed is []
+            ? null
+            : HoldErrors.KeysDropped.At(
+                settings.Place, Holds.Report(placed, manifest.Time).Text,
+                cause: "The hold is only recorded when a backup can be stored. Until then, the hourly check doesn't "
+                    + "report it. Retention keeps the last good backup meanwhile.");
 
         BackupHold Hold(StoredBackup backup, string why) => new(
             backup.Id, (backup.Manifest ?? manifest).Origin(), manifest.Sequence,
@@ -100,6 +110,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         kept.UnionWith(settings.Keep.Choose(Own).Concat(settings.Keep.Choose(trusted)).Select(backup => backup.Id));
         kept.UnionWith(FindNewestWitnesses());
         kept.UnionWith(Restored);
+        kept.UnionWith(WithPending()?.Holds.FindProtected() ?? []);
         if (NewestTested is { } tested)
             kept.Add(tested.Id);
 
@@ -184,7 +195,7 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         var unfinished = stored.Where(backup => backup is { Manifest: null, IsUnreadable: false })
             .Where(backup => MayBeWritten(backup, now)).Select(backup => backup.Id).ToList();
         var text = $"The folder has {Amounts.Count(Own.Count, "backup")} of this deployment in {Amounts.Bytes(bytes)}, "
-            + $"with {Held.Count} held after a drop of keys.";
+            + $"with {(WithPending() ?? this).Held.Count} held after a drop of keys.";
         if (unfinished is not [])
             text += $" These folders are unfinished, and are deleted after a day: {Amounts.List(unfinished)}.";
         return HoldErrors.NoRoom.At(
@@ -193,6 +204,10 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
 
     private static bool MayBeWritten(StoredBackup backup, DateTimeOffset now) =>
         now - StoredBackup.TimeOf(backup.Id) <= StoredBackup.LongestRun;
+
+    /// <summary>The history after the <see cref="Pending"/> backup is stored; null if there is none.</summary>
+    private BackupHistory? WithPending() =>
+        Pending is null ? null : new(settings, [.. stored.Where(backup => backup.Id != Pending.Id), Pending]);
 
     /// <summary>A deployment reports its own holds, and the holds on its predecessor in another cluster.</summary>
     private bool IsReported(BackupHold hold, BackupManifest witness)

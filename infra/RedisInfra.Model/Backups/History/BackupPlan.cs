@@ -1,8 +1,10 @@
 using RedisInfra.Model.Backups.Format;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Backups.History;
 
 /// <summary>What a Job stores after it has taken the snapshots.</summary>
 /// <param name="Manifest">The manifest of the new backup.</param>
 /// <param name="Report">The held backups afterwards.</param>
-public sealed record BackupPlan(BackupManifest Manifest, HoldReport Report);
+/// <param name="UnrecordedDrop">The finding in case the backup can't be stored; null if it places no hold.</param>
+public sealed record BackupPlan(BackupManifest Manifest, HoldReport Report, Diagnostic? UnrecordedDrop);

@@ -241,6 +241,25 @@ public sealed class BackupHistoryTests
     }
 
     [Fact]
+    public void Drop_ItsBackupCannotBeStored_IsNamed_AndMakingRoomKeepsWhatItWouldHold()
+    {
+        _settings = _settings with { Keep = new(Last: 9) };
+        var empty = _target.Find(BackUp(0)).Backup;
+        var held = BackUp(1000);
+        var unread = _target.Find(BackUp(1000));
+        _settings = _settings with { Keep = new(Last: 1) };
+        unread.Manifest = ManifestState.Unreadable;
+        var plan = _target.Read(_settings).Append(empty.Manifest! with { Time = _now.AddHours(1) }, []);
+        unread.Manifest = ManifestState.Intact;
+
+        var history = new BackupHistory(_settings, _target.List(key: null)) { Pending = new("new", plan.Manifest) };
+
+        Assert.Equal([empty.Id], history.FindExpired(_now));
+        Assert.Contains("with 2 held", history.DescribeUsage(_now).Text);
+        Assert.Matches($"^RI7040 .*after backup {held}: .*only recorded when", $"{plan.UnrecordedDrop}");
+    }
+
+    [Fact]
     public void Drop_AgainAndAgain_KeepsManifestsSmall_AndEachHoldOpen()
     {
         List<string> held = [];

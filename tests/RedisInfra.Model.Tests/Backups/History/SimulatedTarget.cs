@@ -87,7 +87,7 @@ internal sealed class SimulatedTarget
     {
         if (_entries.Count >= Capacity)
         {
-            foreach (var step in DeleteExpired(settings, plan.Manifest.Time))
+            foreach (var step in DeleteExpired(settings, plan.Manifest.Time, new("pending", plan.Manifest)))
                 yield return step;
         }
 
@@ -100,9 +100,10 @@ internal sealed class SimulatedTarget
             yield return step;
     }
 
-    private IEnumerable<bool> DeleteExpired(BackupSettings settings, DateTimeOffset now)
+    private IEnumerable<bool> DeleteExpired(BackupSettings settings, DateTimeOffset now, StoredBackup? pending = null)
     {
-        foreach (var id in Read(settings).FindExpired(now))
+        var history = new BackupHistory(settings, List(settings.KeyFingerprint)) { Pending = pending };
+        foreach (var id in history.FindExpired(now))
             yield return Delete(id);
     }
 
