@@ -36,8 +36,8 @@ internal sealed class RestoreJob
         _source = source;
         _pod = new BackupPod(scope, args, args.From, RoleOf(source.Pool));
         _settings = CreateSettings(ring);
-        if (args.Backup is { } id and not RestoreRequest.Latest)
-            DeclareSource(id);
+        scope.Inventory.AddRestore(_pod.Name);
+        DeclareSource();
 
         var spec = Output.Tuple(Spec, Output.All(_pod.Needs))
             .Apply(pair => pair.Item1 with { Needs = pair.Item2, Pvcs = source.Pvcs });
@@ -100,16 +100,19 @@ internal sealed class RestoreJob
         return int.TryParse(directive.Value, out var number) ? number : null;
     }
 
-    /// <summary>Declares the Secret that keeps retention from deleting the backup.</summary>
-    private void DeclareSource(string id)
+    /// <summary>Declares the Secret from which status and retention learn what should be restored.</summary>
+    private void DeclareSource()
     {
+        var request = _settings.Apply(settings => settings.Restore!.Describe(settings.Place));
         var name = RestoredBackup.SecretOf(_pod.Name);
         var args = new SecretArgs
         {
             Metadata = _scope.Meta(name, _pod.Labels),
             Type = "Opaque",
-            StringData = { [RestoredBackup.Entry] = id },
+            StringData = { [RestoredBackup.RequestEntry] = request },
         };
+        if (_args.Backup is { } id and not RestoreRequest.Latest)
+            args.StringData.Add(RestoredBackup.Entry, id);
         _ = new Secret(name, args, _scope.Child());
     }
 

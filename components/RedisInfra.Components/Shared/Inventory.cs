@@ -24,6 +24,7 @@ internal sealed class Inventory
 
     private readonly List<ResourceTransformationArgs> _children = [];
     private readonly List<DeclaredObject> _providerObjects = [];
+    private readonly List<string> _restores = [];
     private readonly Dictionary<string, int> _sizes = [];
     private readonly Dictionary<PodSpecArgs, Placement> _placements = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
@@ -54,6 +55,9 @@ internal sealed class Inventory
 
     /// <summary>Adds an object that a resource of our provider creates.</summary>
     public void Add(DeclaredObject declared) => _providerObjects.Add(declared);
+
+    /// <summary>Adds the name of a declared restore.</summary>
+    public void AddRestore(string name) => _restores.Add(name);
 
     /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>
     public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
@@ -94,7 +98,7 @@ internal sealed class Inventory
         }
 
         var sorted = objects.OrderBy(declared => $"{declared}", StringComparer.Ordinal);
-        return new Declaration([.. sorted]) { Redundancy = Redundancy };
+        return new Declaration([.. sorted]) { Redundancy = Redundancy, Restores = _restores is [] ? null : _restores };
     }
 
     private async Task<ImmutableArray<SchedulingArgs>> ReadSchedulingAsync()

@@ -62,6 +62,11 @@ public sealed record RestoreRequest
     /// <summary>The declared ring of a pool, as in <see cref="BackupManifest.Ring"/>; null for others.</summary>
     public string? Ring { get; init; }
 
+    /// <summary>Identifies the restore. A change of any other setting doesn't run the restore again.</summary>
+    /// <param name="place">The folder of the backups in messages.</param>
+    public string Describe(string place) =>
+        $"{Backup ?? string.Join(", ", Files.Order(StringComparer.Ordinal))} in {place} {Scope.Describe()}".TrimEnd();
+
     /// <summary>The directives in <see cref="Config"/> that decide how values are stored in memory.</summary>
     public IEnumerable<KeyValuePair<string, string>> Encodings() =>
         ConfigText.Settings(Config).Where(directive => s_encodings.Any(directive.Key.Contains));

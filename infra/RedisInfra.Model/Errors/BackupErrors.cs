@@ -117,8 +117,8 @@ public static class BackupErrors
 
     public static readonly DiagnosticDescriptor RestoreUnfinished = new(
         "RI7033",
-        Text: "A restore hasn't finished, so keys may be missing, and no backup is taken. If restore was just "
-            + "removed, this is a warning.",
+        Text: "A restore hasn't finished, so keys may be missing. Once it has begun to write, no backup is taken. "
+            + "If restore was just removed, this is a warning.",
         Cause: "",
         Remedy: "Running up with the same restore continues it. To give the restore up, and to back up the keys that "
             + "are there, remove restore and run up.");

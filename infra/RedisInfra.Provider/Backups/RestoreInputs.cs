@@ -25,10 +25,8 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public BackupSettings Settings => Spec.Settings;
 
-    /// <summary>Identifies the restore. A change of any other setting doesn't run the restore again.</summary>
-    public string Request =>
-        $"{Settings.Restore!.Backup ?? string.Join(", ", Settings.Restore.Files.Order(StringComparer.Ordinal))} in "
-        + $"{Settings.Place} {Settings.Restore.Scope.Describe()}".TrimEnd();
+    /// <summary>Identifies the restore: see <see cref="RestoreRequest.Describe"/>.</summary>
+    public string Request => Settings.Restore!.Describe(Settings.Place);
 
     public KubeObjectRef JobRef => new(BackupJob.ApiVersion, "Job", Job.Namespace, Job.Name, "");
 

@@ -51,13 +51,14 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         Pods = [.. All<V1Pod>().Where(pod => !pod.HasEnded())];
         var roster = new PodRoster(declaration, [.. Pods.Select(ObservedModels.FromPod)]);
         var secrets = MountedSecrets(declaration, roster);
+        var restores = declaration.Restores ?? [];
         var nodes = roster.All.Select(pod => pod.Node).OfType<string>().Distinct().ToList();
         var pvcs = roster.Declared.SelectMany(pod => pod.DataPvcs).Distinct().ToList();
         if (pvcs.Count > 0)
             await ListAsync(Kinds.Pvc, cancellationToken);
         var volumes = pvcs.Select(name => Find<V1PersistentVolumeClaim>(name)?.Spec?.VolumeName).OfType<string>();
         await Task.WhenAll(
-            GetAllAsync(Kinds.Secret, secrets.Union(RestoreNames(declaration))), GetAllAsync(Kinds.Node, nodes),
+            GetAllAsync(Kinds.Secret, secrets.Union(restores)), GetAllAsync(Kinds.Node, nodes),
             GetAllAsync(Kinds.Volume, volumes));
 
         observation = observation with { Gaps = SortedGaps() };
@@ -74,9 +75,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             ],
             Certificates = [.. secrets.Select(Find<V1Secret>).OfType<V1Secret>().SelectMany(ObservedModels.FromSecret)],
             Backups = [.. Backups(declaration)],
-            UnfinishedRestores = [.. UnfinishedRestores(declaration)],
-            WaitingRestores =
-                [.. RestoreNames(declaration).Where(name => observation.Knows(Kinds.Secret, name) && IsWaiting(name))],
+            UnfinishedRestores = [.. UnfinishedRestores(restores)],
+            WaitingRestores = [.. restores.Where(name => observation.Knows(Kinds.Secret, name) && IsWaiting(name))],
             BackupKeys = [.. declaration.OfKind(Kinds.CronJob).Select(KeyOf).OfType<ObservedBackupKey>().Distinct()],
         };
 
@@ -126,14 +126,9 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         return [Kinds.Pod, Kinds.EndpointSlice, .. declared, .. jobs];
     }
 
-    /// <summary>The Secret with the record of a restore has the name of the restore's ServiceAccount.</summary>
-    private static IEnumerable<string> RestoreNames(Declaration declaration) => declaration.OfKind(Kinds.ServiceAccount)
-        .Select(account => account.Name)
-        .Where(name => name.EndsWith($"-{UnfinishedRestore.Role}", StringComparison.Ordinal));
-
-    private IEnumerable<(string Name, string Summary)> UnfinishedRestores(Declaration declaration)
+    private IEnumerable<(string Name, string Summary)> UnfinishedRestores(IEnumerable<string> restores)
     {
-        foreach (var name in RestoreNames(declaration))
+        foreach (var name in restores)
         {
             if (_found.GetValueOrDefault((Kinds.Secret, name)).SecretText(UnfinishedRestore.Entry) is [_, ..] summary)
                 yield return (name, summary);
@@ -148,7 +143,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             return record?.Unfinished() is null;
 
         var source = _found.GetValueOrDefault((Kinds.Secret, RestoredBackup.SecretOf(restore)));
-        return source.SecretText(RestoredBackup.Entry) is { } declared && declared != record.Plan.Id;
+        return source.SecretText(RestoredBackup.RequestEntry) is { } declared && declared != record.Request;
     }
 
     private ImmutableArray<Gap> SortedGaps() => [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")];

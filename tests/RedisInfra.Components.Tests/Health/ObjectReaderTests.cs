@@ -1,11 +1,17 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Text;
+using RedisInfra.Components.Tests.Backups;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Shared;
+using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Health;
 
 namespace RedisInfra.Components.Tests.Health;
@@ -67,6 +73,37 @@ public sealed class ObjectReaderTests
         Assert.Empty(observation.Gaps);
         Assert.Equal(observation.Pods.Length, volumes);
         Assert.True(otherKinds.Count <= Concurrently.Limit, string.Join(' ', otherKinds));
+    }
+
+    [Fact]
+    public async Task Read_NameEndsInRestore_FindsNoRestore()
+    {
+        var run = await ClusterRun.OfAsync(() => _ = new RedisCluster("drill-restore", new()));
+
+        Assert.Empty((await ReadAsync(new DeployedVariant(run))).WaitingRestores);
+    }
+
+    [Theory]
+    [InlineData("latest", 0, false)]
+    [InlineData("latest", 1, true)]
+    [InlineData("20261227T120000Z-3f9a1c", 0, true)]
+    public async Task Read_RestoreHasFinished_WaitsIfAnotherOneIsDeclared(string backup, int shard, bool isWaiting)
+    {
+        var finished = await DeployAsync("latest", 0);
+        var check = finished.Mocks.Requests.Single(request => request.Name == "cache-restore-check");
+        var settings = SpecJson.Read<RestoreSpec>(FakeKubernetes.ToJson(check.Inputs)["spec"]).Settings;
+        var record = new RestoreRecord(settings.Restore!.Describe(settings.Place), new("", default, 0) { Id = backup });
+        var json = Encoding.UTF8.GetBytes(BackupJson.Write(record with { IsFinished = true }));
+        var deployed = new DeployedVariant(await DeployAsync(backup, shard));
+        deployed.Api.Create(
+            Kinds.Secret, "cache-restore", new { data = new { record = Convert.ToBase64String(json) } });
+
+        Assert.Equal(isWaiting, (await ReadAsync(deployed)).WaitingRestores.Contains("cache-restore"));
+
+        static Task<ClusterRun> DeployAsync(string backup, int shard) => ClusterRun.OfAsync(new RedisClusterArgs
+        {
+            Restore = new() { From = ArgsTests.Usual().To, Backup = backup, Shards = [shard] },
+        });
     }
 
     private static async Task<DeploymentHealth> EvaluateAsync(string variant, Func<string, bool> isForbidden)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Health.Declared;
@@ -11,6 +12,10 @@ public sealed record Declaration(ImmutableArray<DeclaredObject> Objects)
 
     /// <summary>Which pods stand in for each other. Without it, their placement isn't judged.</summary>
     public Redundancy? Redundancy { get; init; }
+
+    /// <summary>The name of each declared restore, which its record has, too; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Restores { get; init; }
 
     /// <summary>The StatefulSets and Deployments.</summary>
     public IEnumerable<DeclaredObject> Workloads =>
