@@ -281,7 +281,7 @@ public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
             await File.WriteAllBytesAsync(
                 $"{pod.Folder}/more", new byte[new DriveInfo(pod.Folder).AvailableFreeSpace], Token);
             await servers.SendAsync(0, "FLUSHALL");
-            await pod.FailsAsync(RunCommand, $"RI7045 .* 1 held .*RI7040 .*{newest}", LogLine.Unreachable);
+            await pod.FailsAsync(RunCommand, $"RI7002 .*RI7045 .* 1 held .*RI7040 .*{newest}", LogLine.Unreachable);
             Assert.Equal([newest], pod.Ids);
         }
         finally
