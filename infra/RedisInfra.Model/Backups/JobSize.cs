@@ -15,6 +15,7 @@ public sealed record JobSize(TimeSpan Deadline, long DiskRequest, long DiskLimit
     public const string DiskResource = "ephemeral-storage";
 
     private const long Mebibyte = 1 << 20;
+    private const long Gibibyte = 1 << 30;
 
     /// <summary>The size of the PVC for the snapshots; null if they are on the disk of the node.</summary>
     public long? PvcBytes { get; init; }
@@ -25,7 +26,12 @@ public sealed record JobSize(TimeSpan Deadline, long DiskRequest, long DiskLimit
     /// <summary>
     /// The bytes as a Kubernetes quantity. It is exact, because a declared limit may be all that a quota allows.
     /// </summary>
-    public static string QuantityOf(long bytes) => bytes % Mebibyte == 0 ? $"{bytes / Mebibyte}Mi" : $"{bytes}";
+    public static string QuantityOf(long bytes) => bytes switch
+    {
+        _ when bytes % Gibibyte == 0 => $"{bytes / Gibibyte}Gi",
+        _ when bytes % Mebibyte == 0 => $"{bytes / Mebibyte}Mi",
+        _ => $"{bytes}",
+    };
 
     /// <summary>An estimate as a Kubernetes quantity, rounded up to whole MiB.</summary>
     public static string RoundedQuantityOf(long bytes) => $"{(bytes + Mebibyte - 1) / Mebibyte}Mi";
