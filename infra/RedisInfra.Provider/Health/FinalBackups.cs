@@ -3,7 +3,6 @@ using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;

@@ -14,7 +14,6 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

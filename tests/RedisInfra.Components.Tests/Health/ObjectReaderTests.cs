@@ -11,8 +11,8 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Shared;
-using RedisInfra.Provider.Backups;
 using RedisInfra.Provider.Health;
+using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Components.Tests.Health;
 

@@ -3,13 +3,13 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
 
-namespace RedisInfra.Provider.Backups;
+namespace RedisInfra.Provider.Shared;
 
 /// <summary>
 /// The progress of a restore. It is stored in Kubernetes, because the Pulumi state doesn't record a killed update. It
 /// is a Secret, because it decides what the Job runs and which servers it may fill.
 /// </summary>
-/// <param name="Request">What was declared: see <see cref="RestoreInputs.Request"/>.</param>
+/// <param name="Request">What was declared: see <see cref="RestoreRequest.Describe"/>.</param>
 /// <param name="Plan">The plan that the check made for this request.</param>
 internal sealed record RestoreRecord(string Request, RestorePlan Plan)
 {

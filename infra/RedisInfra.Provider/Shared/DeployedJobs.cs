@@ -1,7 +1,6 @@
 using RedisInfra.Kubernetes.Backups;
-using RedisInfra.Provider.Shared;
 
-namespace RedisInfra.Provider.Backups;
+namespace RedisInfra.Provider.Shared;
 
 /// <summary>The Jobs that the CronJobs in the cluster start now. An update may be about to change them.</summary>
 internal static class DeployedJobs
