@@ -143,7 +143,8 @@ internal sealed class RestoreRun(
             if (verdict.Failure() is { } failure)
                 throw new DiagnosticException(failure);
             await target.DeleteMarkerAsync();
-            return string.Join("; ", verdict.Summarize(_origin).Concat(_libraries.Summarize()));
+            var movedSlots = verdict.SummarizeMovedSlots(source.Files.All, target.AllMasters);
+            return string.Join("; ", verdict.Summarize(_origin).Concat(movedSlots).Concat(_libraries.Summarize()));
         }
         finally
         {

@@ -28,7 +28,9 @@ internal sealed class RestoreTarget(BackupSettings settings, Func<BackupServer, 
     private static readonly string[] s_flushCommands = ["flushall", "flushdb", "swapdb"];
 
     private readonly List<RespConnection> _connections = [];
-    private List<ServerReading> _allMasters = [];
+
+    /// <summary>The masters of all shards, also outside of the restore's scope.</summary>
+    public List<ServerReading> AllMasters { get; private set; } = [];
 
     /// <summary>The masters of the shards in the restore's scope. No other master gets a write.</summary>
     public List<(ServerReading Reading, KeyServer Server, KeyWriter Writer)> Masters { get; } = [];
@@ -48,9 +50,9 @@ internal sealed class RestoreTarget(BackupSettings settings, Func<BackupServer, 
 
     public async Task ConnectAsync()
     {
-        _allMasters = await ReadMastersAsync();
-        var masters = _allMasters.FindAll(IsFilled);
-        Route = KeyRouters.Create(_allMasters, masters, settings.Restore!.Ring);
+        AllMasters = await ReadMastersAsync();
+        var masters = AllMasters.FindAll(IsFilled);
+        Route = KeyRouters.Create(AllMasters, masters, settings.Restore!.Ring);
         foreach (var master in masters)
         {
             var connection = await RespConnection.ConnectAsync(
@@ -69,8 +71,8 @@ internal sealed class RestoreTarget(BackupSettings settings, Func<BackupServer, 
     /// <summary>Whether a file may have keys for these masters. Other files aren't even downloaded.</summary>
     /// <param name="ring">As <see cref="BackupManifest.Ring"/>.</param>
     public bool MayNeed(BackupFile file, string? ring) =>
-        Masters.Count == _allMasters.Count
-        || Masters.Exists(master => KeyRouters.MayRoute(file, ring, master.Reading, _allMasters));
+        Masters.Count == AllMasters.Count
+        || Masters.Exists(master => KeyRouters.MayRoute(file, ring, master.Reading, AllMasters));
 
     /// <summary>Sends a command to all masters at once. Errors are among the replies.</summary>
     public async Task<IEnumerable<RespValue>> SendAsync(RespCommand command)

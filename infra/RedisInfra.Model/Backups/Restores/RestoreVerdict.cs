@@ -1,3 +1,5 @@
+using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Backups.Snapshots;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -62,5 +64,31 @@ public sealed class RestoreVerdict(BackupSettings settings, RestoreRoom room, IR
         var evicted = masters.Sum(master => master.Evicted);
         var restored = $"restored {Amounts.Count(added + existing, "key")} from {origin}";
         return [restored, .. details, .. room.Summarize([.. masters.Select(master => master.After)], evicted)];
+    }
+
+    /// <summary>
+    /// The clause that names the shards outside of the scope which now have slots of the filled shards; none if there
+    /// are no such shards. Keys that were lost before their slots moved are still missing there.
+    /// </summary>
+    /// <param name="files">The files of the restore. Only the files of a cluster's backup name their slots.</param>
+    /// <param name="allMasters">The masters of all shards.</param>
+    public IReadOnlyList<string> SummarizeMovedSlots(
+        IReadOnlyList<BackupFile> files, IReadOnlyList<ServerReading> allMasters)
+    {
+        var scope = settings.Restore!.Scope;
+        var ownFiles = files.Where(file => file.Slots is not null && scope.HasShard(settings, file.Shard)).ToList();
+        var names = settings.ShardNames();
+        var newOwners = allMasters
+            .Where(master => master.Node is not null && !scope.HasShard(settings, master.Server.Shard))
+            .Where(master => ownFiles.Exists(file => KeyRouters.MayRoute(file, ring: null, master, allMasters)))
+            .Select(master => names.IndexOf(master.Server.Shard)).ToList();
+        if (newOwners.Count == 0)
+            return [];
+
+        var filled = new RestoreScope { Shards = scope.Shards }.Describe();
+        var others = new RestoreScope { Shards = newOwners }.Describe();
+        var clause = $"slots have moved from {filled} to {others} since the backup, and their keys weren't restored: "
+            + $"if the keys were lost before the slots moved, add {others} to restore.shards, and run up again";
+        return [clause];
     }
 }

@@ -2,6 +2,7 @@ using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Backups.Snapshots;
+using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Tests.Backups.Restores;
 
@@ -67,6 +68,34 @@ public sealed class RestoreVerdictTests
 
         Assert.Contains("library mine", Assert.Single(LibraryVersions.Check("here", libraries, [])).Text);
         Assert.Empty(LibraryVersions.Check("here", libraries, ["mine"]));
+    }
+
+    [Theory]
+    [InlineData(new[] { 1 }, "from shard 1 to shard 2 .* add shard 2 to restore.shards")]
+    [InlineData(new[] { 0, 1 }, "from shards 0, 1 to shard 2 ")]
+    [InlineData(new[] { 1, 2 }, "^$")]
+    [InlineData(new[] { 2 }, "^$")]
+    [InlineData(new int[0], "^$")]
+    public void SlotsHaveMovedSinceTheBackup_TheirNewShardIsNamed_UnlessItIsFilled(int[] shards, string expected)
+    {
+        BackupFile[] files = [FileOf("a", "0-8191"), FileOf("b", "8192-16383")];
+        ServerReading[] masters = [Master("a", "0-5460"), Master("b", "10923-16383"), Master("c", "5461-10922")];
+        var settings = Settings(new() { Scope = new() { Shards = shards } }) with
+        {
+            Servers = [.. masters.Select(master => master.Server)],
+        };
+
+        var clauses = new RestoreVerdict(settings, new(settings, "id", []), []).SummarizeMovedSlots(files, masters);
+
+        Assert.Matches(expected, string.Concat(clauses));
+
+        static BackupFile FileOf(string shard, string slots) => new(shard, 1, "", 1) { Shard = shard, Slots = slots };
+
+        static ServerReading Master(string shard, string slots) => new(new(shard, shard, 1), "")
+        {
+            Node = ClusterNodesText.ParseLine(
+                $"{new string('a', 40)} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected {slots}"),
+        };
     }
 
     private static ServerReading Reading(int keys, int evicted) =>
