@@ -60,9 +60,13 @@ internal static class PreviewEffects
             // A new deployment has no data that could move, unless it imports some.
             var isNewAndEmpty = preview.StepOf(message.Urn) is { Op: "create", Type: not DataImportCheck };
             if (effect.Kind != EffectKind.Data || !isNewAndEmpty)
-                yield return new PreviewEffect(effect.Kind, preview.DeploymentOf(message), effect.Text);
+                yield return new PreviewEffect(effect.Kind, preview.DeploymentOf(message), TextOf(effect, message));
         }
     }
+
+    /// <summary>An unknown effect may only refer to its reasons, which are in the next lines of its message.</summary>
+    private static string TextOf(Effect effect, PreviewMessage message) =>
+        effect.Kind == EffectKind.Unknown ? string.Join(' ', message.Details.Prepend(effect.Text)) : effect.Text;
 
     /// <summary>Pods restart when the template of their workload changes.</summary>
     private static IEnumerable<PreviewEffect> RestartsIn(IEnumerable<PlannedStep> steps, ILookup<string, string> orders)

@@ -32,6 +32,11 @@ internal static class JobNeeds
     private static bool HasEntry(JsonObject secret, string key) =>
         secret.SecretTexts().Any(entry => entry.Key == key && entry.Value != "");
 
-    private static Diagnostic Missing(KubeObjectRef objectRef, string text) =>
-        KubernetesErrors.SettingDoesNotFit.At(objectRef.DisplayName, text, remedy: "Create it, or correct its name.");
+    private static Diagnostic Missing(KubeObjectRef objectRef, string text)
+    {
+        var remedy = objectRef.Kind == "PersistentVolumeClaim"
+            ? "If the PVC is for an NFS export, up creates it. Otherwise create it, or correct its name."
+            : "Create it, or correct its name.";
+        return KubernetesErrors.SettingDoesNotFit.At(objectRef.DisplayName, text, remedy: remedy);
+    }
 }
