@@ -57,6 +57,8 @@ internal static class BackupTable
     private static string FormatTest(BackupRow row) => row switch
     {
         { Test.HasPassed: false } => "[red]failed[/]",
+        { SignatureFault: not null, NeedsOtherKey: true } => "other key",
+        { SignatureFault: SignatureFault.Missing } => "[yellow]unsigned[/]",
         { Unreadable: not null } => "[yellow]unreadable[/]",
         { Test.HasPassed: true } => "[green]passed[/]",
         _ => "",

@@ -31,6 +31,9 @@ public sealed record BackupRow(
     /// <summary>The fingerprint of the key that it needs; null if it isn't encrypted, or if that isn't known.</summary>
     public string? KeyFingerprint { get; init; }
 
+    /// <summary>See <see cref="StoredBackup.NeedsOtherKey"/>. Such a backup may be intact.</summary>
+    public bool NeedsOtherKey { get; init; }
+
     /// <summary>The identity of the Kubernetes cluster that it is from; null if that isn't known.</summary>
     public string? ClusterIdentity { get; init; }
 
@@ -61,6 +64,7 @@ public sealed record BackupRow(
             Held = drop,
             Unreadable = backup.IsUnreadable ? backup.UnreadableReason : null,
             KeyFingerprint = backup.NamedFingerprint == BackupKey.None ? null : backup.NamedFingerprint,
+            NeedsOtherKey = backup.NeedsOtherKey,
             ClusterIdentity = backup.Manifest?.ClusterIdentity,
             ForeignBecause = ForeignBackups.ReasonFor(backup, settings),
         };
