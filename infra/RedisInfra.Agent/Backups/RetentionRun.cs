@@ -63,7 +63,7 @@ internal static class RetentionRun
         {
             throw new DiagnosticException(HoldErrors.BackupProtected.At(
                 settings.Place, $"Backup {id} wasn't deleted: {protection}.",
-                remedy: $"{DestructiveAdvice.DeleteProtectedBackup(id)}."));
+                remedy: new BackupHolds(stored).AdviseOnDeletion(id)));
         }
 
         await store.DeleteAsync(id);

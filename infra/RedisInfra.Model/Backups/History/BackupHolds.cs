@@ -67,6 +67,14 @@ public sealed class BackupHolds
         return [.. kept.Select(backup => backup.Id), .. Held.Select(hold => hold.Id)];
     }
 
+    /// <summary>The remedy for a protected backup that wasn't deleted. A held backup should be released.</summary>
+    public string AdviseOnDeletion(string id)
+    {
+        var force = $"{DestructiveAdvice.DeleteProtectedBackup(id)}.";
+        var isHeld = Held.Exists(hold => hold.Id == id);
+        return isHeld ? $"Release it instead. {DestructiveAdvice.ReleaseBackup(id)}. {force}" : force;
+    }
+
     /// <summary>Describes some drops.</summary>
     public HoldReport Report(IReadOnlyList<BackupHold> held, DateTimeOffset time)
     {
