@@ -29,7 +29,7 @@ public sealed record DeploymentHealth(ImmutableArray<Finding> Findings)
         var restores = observation.UnfinishedRestores.Select(
             restore => new Finding(HealthLevel.Failing, UnfinishedRestore.Finding(restore.Name, restore.Summary)));
         var waiting = observation.WaitingRestores.Select(
-            restore => new Finding(HealthLevel.AtRisk, UnfinishedRestore.NotBegun(restore)));
+            restore => new Finding(HealthLevel.AtRisk, UnfinishedRestore.Unconfirmed(restore)));
         List<Finding> findings = [.. waiting, .. ObjectRules.Check(declaration, observation), .. restores, .. gaps];
         if (!observation.Knows(Kinds.Pod))
             return Combine(findings);

@@ -14,7 +14,7 @@ internal sealed class JobSizeReview(EngineLog log, JobRoomCheck room)
     public static void RefuseSmallLimits(RestoreInputs inputs, RestoreRecord record)
     {
         var errors = FindingsOf(inputs, record.Plan).Where(finding => finding.Severity == Severity.Error).ToList();
-        if (errors.Count > 0 && !record.IsFinished)
+        if (errors.Count > 0 && record.NeedsJob())
             throw new DiagnosticException(errors);
     }
 
@@ -22,7 +22,7 @@ internal sealed class JobSizeReview(EngineLog log, JobRoomCheck room)
     public async Task ReviewAsync(
         Urn urn, RestoreInputs inputs, RestoreRecord record, CancellationToken cancellationToken)
     {
-        if (record.IsFinished)
+        if (!record.NeedsJob())
             return;
 
         var job = inputs.RestoreJobFor(record.Plan);

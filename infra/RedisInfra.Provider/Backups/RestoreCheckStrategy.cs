@@ -127,15 +127,40 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         var same = old?.Request == inputs.Request ? old : null;
         if (same is { HasBegun: true })
             return same;
+        if (await MayHaveFinishedAsync(objects, change, old, cancellationToken))
+            return new(inputs.Request, new(inputs.Request, TimeSpan.Zero, ServerMemory: 0)) { IsLost = true };
         var scope = inputs.Settings.Restore!.Scope;
         if (scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
             throw new DiagnosticException(unknown);
         if (!scope.IsPartial())
             await RefuseKeysAsync(objects, change, old, cancellationToken);
 
-        var job = same is null ? inputs.Job : inputs.JobFor(same.Plan);
+        var job = same is { IsLost: false } ? inputs.JobFor(same.Plan) : inputs.Job;
         var plan = await RunPlanAsync(objects, change, job, cancellationToken);
         return new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" }) { Interrupted = old?.Unfinished() };
+    }
+
+    /// <summary>
+    /// Whether the record was deleted, and the restore must not simply run again. A whole restore does run again if no
+    /// server has keys, as after the loss of the namespace.
+    /// </summary>
+    private async Task<bool> MayHaveFinishedAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        // Each check that has succeeded has left a record.
+        var isRecordLost = change.OldInputs?.Request == inputs.Request && old is null or { IsLost: true };
+        if (!isRecordLost)
+            return false;
+        // A finished restore leaves no Job.
+        if (await objects.GetAsync(inputs.JobRef, cancellationToken) is not null)
+            return false;
+        if (inputs.Settings.Restore!.Scope.IsPartial())
+            return true;
+
+        var (reports, _) = await QueryServersAsync(inputs, cancellationToken);
+        return reports.Any(server => InfoText.Parse(server.Report.Info).KeyCount > 0);
     }
 
     private async Task<RestorePlan> RunPlanAsync(
@@ -262,6 +287,15 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         if (record.IsFinished)
             return;
+        if (record.IsLost)
+        {
+            await log.WarnAsync(
+                urn,
+                "The record of the restore was deleted. This update doesn't run the restore, because it may have "
+                + "finished before. To repeat it, remove restore, run up, and declare it again.");
+            return;
+        }
+
         var summary = record.HasBegun
             ? $"the restore of {record.Plan.Summary} continues"
             : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}";

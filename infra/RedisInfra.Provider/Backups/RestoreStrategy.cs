@@ -33,7 +33,11 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
                 remedy: "Run up again for the whole deployment, and not only for some of its resources."));
         }
 
-        if (!record.IsFinished)
+        if (record.IsLost)
+        {
+            await ReplaceLostRecordAsync(objects, change, record, cancellationToken);
+        }
+        else if (!record.IsFinished)
         {
             await inputs.WriteAsync(objects, record with { HasBegun = true }, cancellationToken);
             var result = await CopyAsync(objects, change, record, cancellationToken);
@@ -42,6 +46,27 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         }
 
         await objects.DeleteAsync(inputs.JobRef, cancellationToken);
+    }
+
+    /// <summary>The Pulumi state only has this resource with the same request if the restore has finished.</summary>
+    private static async Task ReplaceLostRecordAsync(
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord lost,
+        CancellationToken cancellationToken)
+    {
+        var inputs = change.Inputs;
+        var record = lost with { IsLost = false };
+        if (change.OldInputs?.Request == inputs.Request)
+        {
+            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, cancellationToken);
+            return;
+        }
+
+        // This record stops backups. It belongs to no request, so the next check makes a new plan.
+        await inputs.WriteAsync(objects, record with { Request = "", Interrupted = inputs.Request }, cancellationToken);
+        throw new DiagnosticException(BackupErrors.RestoreUnfinished.At(
+            inputs.Id, "The record of the restore was deleted before an update saw it finish, so keys may be missing.",
+            remedy: "Run up again, which starts the restore again or says why it can't. To give the restore up, "
+                + "remove restore first."));
     }
 
     private async Task<string> CopyAsync(

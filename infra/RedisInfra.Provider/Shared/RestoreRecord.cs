@@ -22,6 +22,12 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan)
     public bool IsFinished { get; init; }
 
     /// <summary>
+    /// Whether this record stands in for one that was deleted. It has no plan, and only the DataImport can tell whether
+    /// the restore has finished.
+    /// </summary>
+    public bool IsLost { get; init; }
+
+    /// <summary>
     /// The summary of a restore that has failed after its first write, or that this restore has replaced before it
     /// finished; null if there is none.
     /// </summary>
@@ -30,6 +36,9 @@ internal sealed record RestoreRecord(string Request, RestorePlan Plan)
     /// <summary>The record in a Secret; null if there is none.</summary>
     public static RestoreRecord? From(JsonObject? secret) =>
         BackupJson.Read<RestoreRecord>(secret.SecretText(Entry) ?? "");
+
+    /// <summary>Whether the DataImport has to run a Job.</summary>
+    public bool NeedsJob() => !IsFinished && !IsLost;
 
     /// <summary>The summary of the restore of which the servers may have only a part; null if there is none.</summary>
     public string? Unfinished()

@@ -314,7 +314,7 @@ public sealed class RestoreTests
         Assert.DoesNotContain("New backups", Output);
     }
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs(
+    internal static ImmutableDictionary<string, PropertyValue> Inputs(
         BackupSettings settings, string? image = null, string? memory = null)
     {
         var variable = Map(("name", new(BackupLayout.Settings)), ("value", new(BackupJson.Line(settings))));

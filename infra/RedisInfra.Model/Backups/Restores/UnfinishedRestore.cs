@@ -24,12 +24,13 @@ public static class UnfinishedRestore
     public static Diagnostic Finding(string where, string summary) => BackupErrors.RestoreUnfinished.At(
         where, $"The restore of {summary} hasn't finished, so keys may be missing, and no backup is taken.");
 
-    /// <summary>The finding of <c>status</c> for a declared restore that hasn't written a key.</summary>
+    /// <summary>The finding of <c>status</c> for a declared restore of which no write is recorded.</summary>
     /// <param name="where">The restore.</param>
-    public static Diagnostic NotBegun(string where) => BackupErrors.RestoreUnfinished.At(
-        where, "The declared restore hasn't written any key, so keys may be missing.",
-        cause: "It was refused or has failed, or the update hasn't reached it.",
-        remedy: "Run redisinfra up, which runs the restore or says why it can't. To give it up, remove restore first.");
+    public static Diagnostic Unconfirmed(string where) => BackupErrors.RestoreUnfinished.At(
+        where, "There is no record that the declared restore has finished, so keys may be missing.",
+        cause: "It was refused or has failed, the update hasn't reached it, or the Secret with its record was deleted.",
+        remedy: "Run redisinfra preview, which says whether up would run the restore, and then run up. If the restore "
+            + "has finished, or to give it up, remove restore first.");
 
     /// <summary>
     /// The finding for an update whose backup was refused. Usually it is a warning, because only an update can finish

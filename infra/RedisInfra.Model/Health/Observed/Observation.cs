@@ -44,7 +44,7 @@ public sealed record Observation(DateTimeOffset Time)
     /// <summary>The declared restores that have begun and haven't finished, each with its summary.</summary>
     public ImmutableArray<(string Name, string Summary)> UnfinishedRestores { get; init; } = [];
 
-    /// <summary>The names of the declared restores that haven't written a key.</summary>
+    /// <summary>The names of the declared restores of which no write is recorded.</summary>
     public ImmutableArray<string> WaitingRestores { get; init; } = [];
 
     /// <summary>The keys of the declared CronJobs whose Secrets could be read.</summary>
