@@ -180,12 +180,21 @@ public sealed class BackupHistory(BackupSettings settings, IReadOnlyList<StoredB
         var withSameName = BackupOrder.NewestFirst(
             stored.Where(backup => backup.Manifest?.Deployment == settings.Deployment));
         var withKeys = withSameName.Find(backup => backup.Manifest!.Files.Any(file => file.Keys > 0));
-        return withKeys is null
-            ? null
-            : HoldErrors.EarlierBackups.At(
-                settings.Place,
-                $"The folder already has {Amounts.Count(withSameName.Count, "backup")} of {settings.Deployment}. The "
-                + $"newest backup with keys is {withKeys.Id}, with {withKeys.Manifest!.Contents()}.");
+        if (withKeys is null)
+            return null;
+
+        var count = $"The folder already has {Amounts.Count(withSameName.Count, "backup")} of {settings.Deployment}.";
+        var held = Holds.Find((_, witness) => witness.Deployment == settings.Deployment);
+        if (held is [])
+            return HoldErrors.EarlierBackups.At(settings.Place, $"{count} {Name("newest backup with keys", withKeys)}");
+
+        // The newest backup lacks the keys that have disappeared, so it must not look like the one to restore.
+        var drops = Holds.Report(held, default).Text;
+        var good = Holds.FindLastGood(held) is [var last, ..] ? Name("last good backup before a drop", last) : "";
+        return HoldErrors.EarlierBackups.At(settings.Place, $"{count} {drops} {good}".TrimEnd());
+
+        static string Name(string role, StoredBackup backup) =>
+            $"The {role} is {backup.Id}, with {backup.Manifest!.Contents()}.";
     }
 
     /// <summary>The finding for a write that has failed, although all expired backups are gone.</summary>

@@ -94,7 +94,7 @@ public sealed class BackupHolds
         if (held is [])
             return null;
 
-        var good = held.Select(LastGoodUpTo).OfType<StoredBackup>().Select(backup => backup.Id).Distinct().ToList();
+        var good = FindLastGood(held).ConvertAll(backup => backup.Id);
         var before = good is [] ? "" : $"For the keys from before a drop, use {Amounts.List(good)}. ";
         var after = newest.IsTrusted()
             ? $"For the keys as they were afterwards, use {newest.Id}."
@@ -103,6 +103,10 @@ public sealed class BackupHolds
             place, $"It isn't clear which backup latest means. {Report(held, default).Text}",
             remedy: $"Set the id of a backup. {before}{after}");
     }
+
+    /// <summary>The last good backup before each of some drops, as far as there is one.</summary>
+    public List<StoredBackup> FindLastGood(IEnumerable<BackupHold> held) =>
+        [.. held.Select(LastGoodUpTo).OfType<StoredBackup>().DistinctBy(backup => backup.Id)];
 
     /// <summary>The sentences about a drop.</summary>
     public string Describe(BackupHold hold)

@@ -290,6 +290,20 @@ public sealed class BackupHistoryTests
         BackupChoice Choose(string? id) => BackupChoice.Make(_settings, _target.List(key: null), id);
     }
 
+    [Fact]
+    public void EarlierBackups_AfterADrop_NamesTheBackupFromBeforeIt_UntilItIsReleased()
+    {
+        var held = BackUp(1000);
+        var after = BackUp(10);
+
+        Assert.Matches($"^RI7046 .*disappeared after .* before a drop is {held}, with 1,000 keys", Describe());
+        Assert.DoesNotContain(after, Describe());
+        _target.Release(_settings, held);
+        Assert.Contains($"The newest backup with keys is {after}, with 10 keys", Describe());
+
+        string Describe() => $"{_target.Read(_settings).DescribeEarlierBackups()}";
+    }
+
     private string BackUp(long keys)
     {
         _now = _now.AddHours(1);
