@@ -6,6 +6,7 @@ using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
@@ -19,7 +20,8 @@ namespace RedisInfra.Provider.Health;
 /// redisinfra:index:HealthCheck: comes after all other resources of a deployment, and fails the update if an object
 /// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
 /// It is deleted before all other resources, so a refusal of its deletion keeps all of them. For the same
-/// reason, it takes the backups before the deployment or one of its pools is deleted.
+/// reason, it takes the backups before the deployment or one of its pools is deleted. It also runs the first check for
+/// held backups, which needs the CronJobs.
 /// </summary>
 internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
@@ -29,6 +31,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
 
     private readonly FinalBackups _finalBackups = new(environment, log);
+    private readonly FirstHoldChecks _firstHoldChecks = new(environment, log);
 
     /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
     private readonly ConcurrentBag<(Urn Urn, KubeTarget Target)> _created = [];
@@ -37,10 +40,13 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<Declaration> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var health = await EvaluateAsync(inputs, cancellationToken);
+        var observation = await ObserveAsync(inputs, cancellationToken);
+        var health = await EvaluateAsync(inputs, observation, cancellationToken);
         var hasWork = health.Findings.Any(
             finding => finding.Action != UpAction.Warn || finding.Level == HealthLevel.Unknown);
-        yield return hasWork ? Drift.Work : Drift.None;
+        // A CronJob that this update has just created again is as declared, and changes no input of this resource.
+        var lacksHoldCheck = observation.FindHoldChecksWithoutResult().Any();
+        yield return hasWork || lacksHoldCheck ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken) =>
@@ -49,10 +55,12 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     protected override async Task RunAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
     {
         var wait = new Wait("the objects to be as declared", s_settleTimeout, s_pollInterval, environment.Time);
+        Observation observation;
         List<Finding> left;
         do
         {
-            var health = await EvaluateAsync(change.Inputs, cancellationToken);
+            observation = await ObserveAsync(change.Inputs, cancellationToken);
+            var health = await EvaluateAsync(change.Inputs, observation, cancellationToken);
             left = [.. health.Findings.Where(FailsTheUpdate)];
         }
         while (left.Count > 0 && await wait.TryPauseAsync(cancellationToken));
@@ -68,8 +76,11 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         if (hasNewGroups)
             await WarnOfSinglePointsAsync(change.Urn, change.Inputs, cancellationToken);
 
-        // The proxies no longer serve these pools, so their backups have the last writes.
         var kubernetes = change.Inputs.Kubernetes;
+        await _firstHoldChecks.RunAsync(
+            change.Urn, kubernetes, observation.FindHoldChecksWithoutResult(), cancellationToken);
+
+        // The proxies no longer serve these pools, so their backups have the last writes.
         await _finalBackups.TakeAsync(change.Urn, kubernetes, BackupsOfRemovedPools(change), cancellationToken);
         if (change.IsNew)
             _created.Add((change.Urn, kubernetes.Target));
@@ -136,10 +147,12 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             finding.Level != HealthLevel.Ok && finding.Message.Is(HealthErrors.SinglePointOfFailure);
     }
 
-    private async Task<DeploymentHealth> EvaluateAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken)
+    private Task<Observation> ObserveAsync(Inputs<Declaration> inputs, CancellationToken cancellationToken) =>
+        new DeploymentObserver(environment, inputs.Kubernetes).ObserveObjectsAsync(inputs.Spec, cancellationToken);
+
+    private async Task<DeploymentHealth> EvaluateAsync(
+        Inputs<Declaration> inputs, Observation observation, CancellationToken cancellationToken)
     {
-        var observer = new DeploymentObserver(environment, inputs.Kubernetes);
-        var observation = await observer.ObserveObjectsAsync(inputs.Spec, cancellationToken);
         var health = DeploymentHealth.Evaluate(inputs.Spec, observation);
         var unready = health.Findings.Where(finding => finding.Message.Is(HealthErrors.PodNotReady))
             .SelectMany(finding => finding.Subjects).ToHashSet();
@@ -147,6 +160,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             return health;
 
         // Only its agent knows whether a server waits because of damaged files.
+        var observer = new DeploymentObserver(environment, inputs.Kubernetes);
         var withAgents = await observer.ObserveWithAgentsAsync(inputs.Spec, cancellationToken);
         var failures = DeploymentHealth.Evaluate(inputs.Spec, withAgents).Findings
             .Where(finding => finding.Action == UpAction.Fail);

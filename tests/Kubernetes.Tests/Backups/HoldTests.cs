@@ -35,6 +35,11 @@ public sealed class HoldTests : BackupLab
         await Project.KubectlAsync("delete", "pods", "--field-selector=status.phase!=Running");
         (await Project.RunAsync("status")).ExitedWith(3, "RI704");
 
+        // New CronJobs have no Jobs that could tell, so up runs the check.
+        await Project.KubectlAsync("delete", "cronjob", "--all", "--cascade=foreground");
+        (await Project.RunAsync("up", "--yes")).Succeeded().Says("RI7040", good);
+        (await Project.RunAsync("status")).ExitedWith(3, "RI7040 orders-backup").Says(good);
+
         (await Project.RunAsync("backup", "release", "--backup", good)).Succeeded().Says("released");
         (await Project.RunAsync("status")).Succeeded();
         (await Project.RunAsync("backup", "delete", "--backup", good, "--yes")).Succeeded().Says("deleted");

@@ -30,6 +30,9 @@ public sealed record JobHistory(
     /// <summary>The newest report in the pods of the Jobs; null if they have none, or are gone.</summary>
     public HoldReport? Holds { get; init; }
 
+    /// <summary>Whether any Job is known to have ended.</summary>
+    public bool HasResult() => Holds is not null || (LastSuccess ?? LastFailure ?? LastFinishedSchedule) is not null;
+
     /// <summary>The finding for a schedule that starts no Jobs; null if it starts them.</summary>
     /// <param name="now">The time of the observation.</param>
     /// <param name="command">The backup command that does the work of these Jobs by hand.</param>

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Backups.History;
+using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 
 namespace RedisInfra.Model.Health.Observed;
@@ -61,6 +63,12 @@ public sealed record Observation(DateTimeOffset Time)
 
     /// <summary>The Jobs of a CronJob; null if it doesn't exist, or couldn't be read.</summary>
     public JobHistory? FindHistory(string cronJob) => Backups.FirstOrDefault(history => history.Name == cronJob);
+
+    /// <summary>The names of the CronJobs that check for held backups, and are known to have no result yet.</summary>
+    public IEnumerable<string> FindHoldChecksWithoutResult() => Knows(Kinds.Job)
+        ? Backups.Select(backups => FindHistory(BackupLayout.HoldCheckOf(backups.Name))).OfType<JobHistory>()
+            .Where(check => !check.HasResult()).Select(check => check.Name)
+        : [];
 
     /// <summary>Whether the named object could be read; without a name, whether the kind could be read.</summary>
     public bool Knows(string kind, string? name = null) =>
