@@ -48,7 +48,7 @@ public sealed record ServerSetup(
     public IReadOnlyList<ManualChange> Drift(ServerSetup now)
     {
         var users = Users.Keys.Union(now.Users.Keys)
-            .Where(name => Users.GetValueOrDefault(name) != now.Users.GetValueOrDefault(name))
+            .Where(name => ComparableRulesOf(name) != now.ComparableRulesOf(name))
             .Select(name => new ManualChange(IsUser: true, name));
         var settings = ChangedIn(now)
             .Select(setting => new ManualChange(IsUser: false, setting.Key, IsSafe(setting) ? null : setting.Value));
@@ -69,6 +69,20 @@ public sealed record ServerSetup(
 
     /// <summary>Describes the setup without any password.</summary>
     public override string ToString() => $"{Users.Count} users, {Settings.Count} settings";
+
+    /// <summary>
+    /// The line of a user, with its last grants sorted; null if there is no such user. Their order has no meaning, and
+    /// Redis 7.0 may list them in another order after the agent has created its own user again.
+    /// </summary>
+    private string? ComparableRulesOf(string user)
+    {
+        if (!Users.TryGetValue(user, out var line))
+            return null;
+
+        var words = line.Split(' ');
+        var firstGrant = Array.FindLastIndex(words, word => !word.StartsWith('+')) + 1;
+        return string.Join(' ', words.Take(firstGrant).Concat(words.Skip(firstGrant).Order(StringComparer.Ordinal)));
+    }
 
     private bool IsIgnored(string setting, ServerSetup now) => setting switch
     {
