@@ -27,6 +27,7 @@ internal static class Root
         root.Add(StatusCommand.Create(console));
         root.Add(new ConnectCommand(console).Create());
         root.Add(new InspectCommand(console, Environment.GetEnvironmentVariable).Create());
+        root.Add(new TakeoverCommands(console).Create());
         root.Add(new BackupCommands(console).Create());
         root.Add(RepairCommands.Create(console));
         root.Add(new FailoverCommand(console).Create());

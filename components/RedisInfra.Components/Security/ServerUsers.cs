@@ -18,6 +18,14 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
     /// </summary>
     private const string OpenRules = "~* &* +@all -@admin +role";
 
+    private const string AllRules = "~* &* +@all";
+
+    /// <summary>
+    /// What clients may do while a takeover is declared. The old pods know the password. If somebody starts them again,
+    /// they must neither replace their data with a copy of ours, nor make our master a replica.
+    /// </summary>
+    private const string TakeoverRules = $"{AllRules} -sync -psync -replicaof -slaveof";
+
     /// <summary>
     /// What clients may do at Sentinels without a password: only find the servers and follow failovers.
     /// </summary>
@@ -40,7 +48,8 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
         }
 
         var auth = RedisAuth.Create(scope, args.Password, secretName, labels);
-        return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared));
+        var rules = args.TakeOver is null ? AllRules : TakeoverRules;
+        return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared, rules: rules));
     }
 
     /// <summary>The lines of declared users, and of a default user that can't log in.</summary>
@@ -48,20 +57,22 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
     public static Output<string> LinesWithoutDefault(RedisUsers? declared) =>
         (declared?.Lines ?? Output.Create("")).Apply(lines => UserLines.Off(Default) + lines);
 
-    /// <summary>The lines of the default user, which may do everything, and of declared users.</summary>
+    /// <summary>The lines of the default user and of declared users.</summary>
     /// <param name="password">The password of the default user; empty if clients don't log in.</param>
     /// <param name="previous">A second password that is accepted; null if there is none.</param>
     /// <param name="declared">The declared users; null if there are none.</param>
     /// <param name="ofSentinels">Whether the lines are for Sentinels.</param>
+    /// <param name="rules">What the default user may do if it has a password.</param>
     public static Output<string> LinesOf(
-        Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false) =>
+        Output<string> password, Input<string>? previous, RedisUsers? declared, bool ofSentinels = false,
+        string rules = AllRules) =>
         Output.Tuple(password, Inputs.Text(previous), declared?.Lines ?? Output.Create("")).Apply(values =>
         {
             var (current, old, declaredLines) = values;
             var openRules = ofSentinels ? OpenSentinelRules : OpenRules;
             var defaultLine = current is ""
                 ? UserLines.Open(Default, openRules)
-                : UserLines.Format(Default, "~* &* +@all", current, old);
+                : UserLines.Format(Default, rules, current, old);
             return defaultLine + declaredLines;
         });
 }

@@ -121,6 +121,7 @@ internal sealed class TakeoverSteps
             Rehearse = source.Rehearse,
             WritersStopped = source.WritersStopped,
             AllowClientChanges = source.AllowClientChanges,
+            AllowDataLoss = _scope.AllowDataLoss ?? "",
             MaxPause = source.MaxPause,
             Target = values.Item2,
         });
@@ -145,6 +146,7 @@ internal sealed class TakeoverSteps
         return new TakeoverTarget
         {
             Name = _scope.Subject,
+            Deployment = _scope.Name,
             Topology = _destination.Topology,
             ReplicasPerShard = _destination.ReplicasPerShard,
             Memory = config.Budget.Data * _destination.Shards,

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;
 
@@ -8,6 +9,9 @@ namespace RedisInfra.Admin.Takeover;
 /// </summary>
 public interface ITakeoverSite
 {
+    /// <summary>Reads the pods and Services of the source's namespace.</summary>
+    Task<PodDirectory> SourcePodsAsync(CancellationToken cancellationToken);
+
     /// <summary>Reads how the source can be reached now.</summary>
     Task<ServerAccess> SourceAsync(CancellationToken cancellationToken);
 
@@ -30,7 +34,32 @@ public interface ITakeoverSite
     /// </summary>
     Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
-    /// <summary>Keeps an old StatefulSet from starting pods. It can be repeated.</summary>
-    /// <exception cref="IOException">The StatefulSet can't be changed.</exception>
-    Task HoldAsync(string statefulSet, CancellationToken cancellationToken);
+    /// <summary>Reads the Services that the switch will change, so that a rollback can restore them.</summary>
+    Task<IReadOnlyList<OldService>> ReadServicesAsync(CancellationToken cancellationToken);
+
+    /// <summary>Finds the switched Services that no longer lead to the target.</summary>
+    Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(TakeoverRecord record, CancellationToken cancellationToken);
+
+    /// <summary>Changes where the switched Services lead, and creates deleted ones. It can be repeated.</summary>
+    Task RouteAsync(TakeoverRecord record, ClientRoute route, CancellationToken cancellationToken);
+
+    /// <summary>Checks that an old workload may be stopped, and changes nothing.</summary>
+    /// <returns>The workload with its Helm release.</returns>
+    /// <exception cref="DiagnosticException">Kubernetes would refuse to stop the workload.</exception>
+    Task<OldWorkload> CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Keeps an old workload from starting pods, and stops its containers unless it keeps running. It can be repeated.
+    /// </summary>
+    /// <exception cref="IOException">The workload can't be changed, or its containers don't stop.</exception>
+    Task StopAsync(OldWorkload workload, CancellationToken cancellationToken);
+
+    /// <summary>Starts the old pods whose roles are recorded, and doesn't wait for them. It can be repeated.</summary>
+    Task StartAsync(TakeoverRecord record, CancellationToken cancellationToken);
+
+    /// <summary>Reverts all that is left of <see cref="StopAsync"/>. It can be repeated.</summary>
+    Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken);
+
+    /// <summary>The old workloads and the PVCs of old masters that no longer exist, each with its kind.</summary>
+    Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken);
 }

@@ -5,15 +5,21 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Model.Servers.WriteFence;
 using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>Controls the source's servers: stops writes, allows them again, or disconnects clients.</summary>
+/// <summary>
+/// Controls the servers that clients leave: stops writes, allows them again, or disconnects clients. These are the
+/// source's servers at the switch, and the target's servers in a rollback.
+/// </summary>
 internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsyncDisposable
 {
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_saveTimeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_saveInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
     /// The time for clients to reach the new Sentinels before they lose their connection to the old master.
@@ -50,7 +56,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
     public Task PauseAsync(IEnumerable<FoundServer> masters, TimeSpan duration, CancellationToken cancellationToken)
     {
         var pause = Create("CLIENT", "PAUSE", $"{(long)duration.TotalMilliseconds}", "WRITE");
-        return Task.WhenAll(masters.Select(master => ExecuteAsync(master.Location, [pause], cancellationToken)));
+        return Task.WhenAll(masters.Select(master => At(master.Location).ExecuteAsync(pause, cancellationToken)));
     }
 
     /// <summary>Fences servers, so that none of them takes writes as a master.</summary>
@@ -67,14 +73,69 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         return await FindFailuresAsync(fenced, server => TryLiftAsync(server, cancellationToken));
     }
 
-    /// <summary>Finds the masters that answer, had the fence, and take writes again.</summary>
-    public async Task<IReadOnlyList<OldServer>> FindWritableAsync(
+    /// <summary>Fences a server, whatever its role is.</summary>
+    public Task SetFenceAsync(OldServer server, CancellationToken cancellationToken) =>
+        At(server.Location).ExecuteAsync(SetCommands(fence), cancellationToken);
+
+    /// <summary>Lets the servers that have a writable config file store their settings there.</summary>
+    /// <returns>The servers that are unreachable.</returns>
+    public Task<List<OldServer>> RewriteConfigAsync(
+        IEnumerable<OldServer> servers, CancellationToken cancellationToken) =>
+        TrySendAsync(servers, _ => [Create("CONFIG", "REWRITE")], cancellationToken);
+
+    /// <summary>Finds the masters that had the fence and take writes again, and the servers that don't answer.
+    /// </summary>
+    public async Task<(List<OldServer> Writable, List<OldServer> Unreachable)> FindWritableAsync(
         IEnumerable<OldServer> servers, CancellationToken cancellationToken)
     {
         var fenced = servers.Where(server => server.Settings is not null).ToList();
-        var notWritable = await FindFailuresAsync(fenced, server => IsWritableAsync(server, cancellationToken));
-        return [.. fenced.Except(notWritable)];
+        var isWritable = new ConcurrentDictionary<OldServer, bool>();
+        var unreachable = await FindFailuresAsync(fenced, async server =>
+        {
+            isWritable[server] = await IsWritableAsync(server, cancellationToken);
+            return true;
+        });
+        return ([.. fenced.Where(isWritable.GetValueOrDefault)], unreachable);
     }
+
+    /// <summary>Counts the keys without an expiry time.</summary>
+    public async Task<long> CountPersistentKeysAsync(Installation source, CancellationToken cancellationToken)
+    {
+        var infos = await Task.WhenAll(
+            source.Masters.Select(master => At(master.Location).InfoAsync("keyspace", cancellationToken)));
+        return infos.Sum(info => info.PersistentKeyCount);
+    }
+
+    /// <summary>Makes sure that the files of fenced servers have all keys, also without persistence.</summary>
+    /// <returns>The servers for which that has failed.</returns>
+    public Task<List<OldServer>> SaveAsync(
+        IEnumerable<OldServer> servers, TimeProvider time, CancellationToken cancellationToken)
+    {
+        return FindFailuresAsync(servers, async old =>
+        {
+            var server = At(old.Location);
+            var info = await server.InfoAsync("persistence", cancellationToken);
+            if (info.Number("aof_enabled") == 1)
+                return info.Text("aof_last_write_status") == "ok";
+
+            // A save that is running may have begun before the last write.
+            var wait = new Wait($"{old.Location} to save its keys", s_saveTimeout, s_saveInterval, time);
+            await wait.UntilAsync(IsIdleAsync, cancellationToken);
+            await server.ExecuteAsync(Create("BGSAVE"), cancellationToken);
+            await wait.UntilAsync(IsIdleAsync, cancellationToken);
+            return info.Text("rdb_last_bgsave_status") == "ok";
+
+            async Task<bool> IsIdleAsync()
+            {
+                info = await server.InfoAsync("persistence", cancellationToken);
+                return info.Number("rdb_bgsave_in_progress") == 0;
+            }
+        });
+    }
+
+    /// <summary>The server at a location. It is connected when it gets its first command.</summary>
+    public KeyServer At(ServerLocation location) =>
+        new($"{location}", (commands, cancellationToken) => SendAsync(location, [.. commands], cancellationToken));
 
     /// <summary>Disconnects the clients of Sentinels. The Sentinels forget the master, so no failover starts.</summary>
     /// <returns>The Sentinels that are unreachable.</returns>
@@ -187,13 +248,16 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         // be lifted.
         if (settings == fence)
             settings = WriteFence.None;
-        var owner = access.Directory.OwnerOf(server.Location);
-        return new OldServer(server.Location, settings, server.Watches, owner, server.Marker)
+        var pod = access.Directory.Pod(server.Location);
+        var known = new OldServer(server.Location, settings, server.Watches, pod?.Owner?.Uid, server.Marker)
         {
-            Slots = server.Node?.Slots.ToString(),
             IsMaster = server.IsMaster,
             Hides = source.MasterName is not null && access.Directory.MayClose(server.Location),
+            Workload = pod?.Workload.Name,
+            PodUid = pod?.Uid,
+            Pvcs = pod?.Pvcs ?? [],
         };
+        return await OldServerReader.ReadAsync(At(server.Location), known, cancellationToken);
     }
 
     private async Task FenceServerAsync(FoundServer server, CancellationToken cancellationToken)
@@ -203,7 +267,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             throw new IOException($"another takeover has fenced {server.Location}");
 
         RespCommand[] commands = [.. SetCommands(fence), Create("INFO", "replication")];
-        var replies = await ExecuteAsync(server.Location, commands, cancellationToken);
+        var replies = await At(server.Location).ExecuteAsync(commands, cancellationToken);
         if (InfoText.Parse(replies[^1].Text).Text("role") != server.Info.Text("role"))
             throw new ChangedServersException($"{server.Location} has another role now");
     }
@@ -220,7 +284,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             commands.AddRange(Enumerable.Reverse(SetCommands(server.Settings!)));
         if (!IsForeignFence(settings))
             commands.Add(s_unpause);
-        await ExecuteAsync(server.Location, [.. commands], cancellationToken);
+        await At(server.Location).ExecuteAsync(commands, cancellationToken);
         return true;
     }
 
@@ -285,14 +349,6 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             await SendAsync(server.Location, commands(server), cancellationToken);
             return true;
         });
-    }
-
-    /// <exception cref="RedisErrorException">The first error among the replies.</exception>
-    private Task<RespValue[]> ExecuteAsync(
-        ServerLocation location, RespCommand[] commands, CancellationToken cancellationToken)
-    {
-        var server = new KeyServer($"{location}", (_, stop) => SendAsync(location, commands, stop));
-        return server.ExecuteAsync(commands, cancellationToken);
     }
 
     private async Task<RespValue[]> SendAsync(

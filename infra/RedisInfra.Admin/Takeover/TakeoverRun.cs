@@ -53,15 +53,13 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         return observation.Plan;
     }
 
-    /// <summary>Whether <see cref="RunAsync"/> has anything to do.</summary>
-    public async Task<bool> HasWorkAsync(CancellationToken cancellationToken)
+    /// <summary>Reads how far the takeover has come, and changes nothing.</summary>
+    public async Task<TakeoverProgress> ReadProgressAsync(CancellationToken cancellationToken)
     {
         var record = await _recovery.ReadAsync(cancellationToken);
-        if (record is not { Stage: TakeoverStage.Done })
-            return true;
-
-        var restarted = await _recovery.FindRestartedAsync(record, cancellationToken);
-        return restarted.Count > 0;
+        if (record is not { Stage: TakeoverStage.Switched or TakeoverStage.RestartingSource })
+            return new(request, record, new());
+        return new(request, record, await _recovery.Shutdown.ObserveAsync(record, cancellationToken));
     }
 
     /// <summary>Makes the source or the target writable again, if an earlier run has ended during the switch.</summary>
@@ -73,7 +71,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     /// Gives the takeover up: restores the source's settings, unless the switch has happened, and deletes the record.
     /// </summary>
     /// <exception cref="DiagnosticException">
-    /// The switch was interrupted and the target still exists, or a fence can't be lifted. The record is kept.
+    /// A switch or a rollback was interrupted, old pods are stopped, or a fence can't be lifted. The record stays.
     /// </exception>
     public Task ForgetAsync(CancellationToken cancellationToken) => _recovery.ForgetAsync(cancellationToken);
 
@@ -85,7 +83,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         for (var attempt = 1; ; attempt++)
         {
             var (record, message) = await _recovery.RunAsync(cancellationToken);
-            if (record is { Stage: TakeoverStage.Done })
+            if (record is { Stage: not TakeoverStage.Copying })
                 return message;
             try
             {
@@ -120,6 +118,12 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             ReadSourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), timeout, cancellationToken);
         var survey = await SourceSurveyor.ReadAsync(access, source, time, cancellationToken);
         var clients = await site.CheckClientsAsync(access, source, cancellationToken);
+        var stop = await _recovery.Shutdown.PlanAsync(access, source, clients.Switched, cancellationToken);
+        clients = clients with
+        {
+            Notes = [.. clients.Notes, .. stop.Notes],
+            Refusals = [.. clients.Refusals, .. stop.Refusals],
+        };
         var plan = new TakeoverPlanner(request, source, survey).Plan(clients, record?.Fence);
         var (targetAccess, target) = await _recovery.ReadTargetAsync(cancellationToken);
         var sourceIds = source.Servers.Select(server => server.Id).ToHashSet();
@@ -127,7 +131,7 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, ["it leads to this deployment itself"]));
         if (target.Keys > 0)
             plan = await PlanEmptyingAsync(plan, record, targetAccess, target, cancellationToken);
-        return new(plan, access, source, survey, clients);
+        return new(plan, access, source, survey, clients, stop.Workloads);
     }
 
     /// <summary>Adds to a plan what happens to the keys that the target already has.</summary>
@@ -174,10 +178,9 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             : new WriteFence(WriteFence.Closed, RandomNumberGenerator.GetInt32(1_000, 1_000_000_000));
         record = new(request.Source, TakeoverStage.Copying, fence, record?.Old ?? [])
         {
-            Advice = observation.Clients.Advice,
             Proxies = observation.Clients.Proxies,
             PoolPorts = observation.Clients.PoolPorts,
-            StatefulSets = observation.Clients.StatefulSets,
+            Workloads = observation.Workloads,
             TargetWrites = earlierWrites,
         };
         await site.WriteAsync(record, cancellationToken);
@@ -246,7 +249,11 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         var servers = await oldServers.ReadAsync(currentSource, cancellationToken);
         if (!isLive)
             servers = [.. servers.Select(server => server with { Settings = null })];
-        record = record with { Old = record.IncludeStillFenced(servers) };
+        record = record with
+        {
+            Old = record.IncludeStillFenced(servers),
+            Services = await site.ReadServicesAsync(cancellationToken),
+        };
         var writeStop = new TakeoverSwitch(site, request, oldServers, copy, time);
         try
         {
@@ -254,6 +261,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
                 await writeStop.StopWritesAsync(currentSource, record, cancellationToken);
             else
                 await writeStop.CheckStoppedAsync(cancellationToken);
+            var keys = await oldServers.CountPersistentKeysAsync(currentSource, cancellationToken);
+            record = record with { PersistentKeys = keys };
         }
         catch
         {
@@ -355,5 +364,6 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             + $"{DestructiveAdvice.EmptyServer("the masters of this deployment", Evidence.None)}.");
 
     private sealed record Observation(
-        TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients);
+        TakeoverPlan Plan, ServerAccess Access, Installation Source, SourceSurvey Survey, ClientFindings Clients,
+        IReadOnlyList<OldWorkload> Workloads);
 }

@@ -79,6 +79,10 @@ internal sealed class DeployedComponent
     public IReadOnlyList<TopologyLogin> ReadLogins() =>
         [.. _resources.Where(resource => resource.Type == TopologyType).Select(ReadLogin)];
 
+    /// <summary>The deployment's takeover; null if none is declared.</summary>
+    public DeployedTakeover? FindTakeover() =>
+        _resources.Select(part => DeployedTakeover.From(part, Location)).OfType<DeployedTakeover>().FirstOrDefault();
+
     private static bool IsComponent(StateResource resource) => s_componentTypes.Contains(resource.Type);
 
     private IEnumerable<StateResource> Below(StateResource parent) =>

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
@@ -51,7 +50,7 @@ internal sealed class FailoverCommand(IAnsiConsole console)
 
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
-        var deployed = Find(records, parsed.GetRequiredValue(_name));
+        var deployed = records.Find(parsed.GetRequiredValue(_name));
         var approval = new Approval(console, parsed.GetValue(_yes), nodesOff);
         try
         {
@@ -82,15 +81,5 @@ internal sealed class FailoverCommand(IAnsiConsole console)
             throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
                 "--node-is-off", "This option needs --lost.", remedy: "Add --lost, or leave the option out."));
         }
-    }
-
-    private static DeployedComponent Find(StackRecords records, string name)
-    {
-        if (records.Deployments.Where(deployment => deployment.Name == name).ToList() is [var only])
-            return only;
-        var names = Amounts.List(records.Deployments.Select(deployment => deployment.Name).DefaultIfEmpty("none"));
-        throw new DiagnosticException(PlacementErrors.UnknownDeployment.At(
-            name, $"The stack has no single deployment with this name. It has {names}.",
-            remedy: "Correct the name, or select another stack with --stack."));
     }
 }

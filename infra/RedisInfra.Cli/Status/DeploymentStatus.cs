@@ -25,7 +25,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         {
             var observation = await location.CreateObserver().ObserveAsync(
                 declaration, deployment.ReadLogins(), cancellationToken);
-            return From(deployment, declaration, observation);
+            var takeover = await CheckTakeoverAsync(deployment, cancellationToken);
+            return From(deployment, declaration, observation).With(takeover);
         }
         catch (DiagnosticException failure)
             when (!failure.Diagnostics.Any(finding => finding.Is(KubernetesErrors.OtherCluster)))
@@ -57,6 +58,30 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
             Findings = DeploymentHealth.Combine(unfinished.Concat(evaluated.Findings)).Findings,
         };
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration));
+    }
+
+    private static async Task<IReadOnlyList<Finding>> CheckTakeoverAsync(
+        DeployedComponent deployment, CancellationToken cancellationToken)
+    {
+        if (deployment.FindTakeover() is not { } takeover)
+            return [];
+        try
+        {
+            return (await takeover.ReadProgressAsync(cancellationToken)).Findings();
+        }
+        catch (IOException failure)
+        {
+            var text = $"The takeover couldn't be checked: {failure.Message.TrimEnd('.')}.";
+            return [new(HealthLevel.Unknown, HealthErrors.ObjectsUnchecked.At(deployment.Name, text))];
+        }
+    }
+
+    /// <summary>After a rollback, all other findings are its consequences, and nobody should repair them.</summary>
+    private DeploymentStatus With(IReadOnlyList<Finding> takeover)
+    {
+        var isRolledBack = takeover.Any(finding => finding.Message.Is(TakeoverErrors.RolledBack));
+        var findings = isRolledBack ? takeover : takeover.Concat(Health.Findings);
+        return this with { Health = Health with { Findings = DeploymentHealth.Combine(findings).Findings } };
     }
 
     private static DeploymentStatus Unknown(DeployedComponent deployment, IEnumerable<Diagnostic> reasons) => new(

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Cli.Deployed;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
 
@@ -35,6 +37,17 @@ internal sealed record StackRecords(IReadOnlyList<DeployedComponent> Deployments
 
         static (string, PodLocation) PreferWithIdentity(IEnumerable<(string Name, PodLocation Location)> entries) =>
             entries.MaxBy(entry => entry.Location.Identity is not null);
+    }
+
+    /// <exception cref="DiagnosticException">The stack has no single deployment with this name.</exception>
+    public DeployedComponent Find(string name)
+    {
+        if (Deployments.Where(deployment => deployment.Name == name).ToList() is [var only])
+            return only;
+        var names = Amounts.List(Deployments.Select(deployment => deployment.Name).DefaultIfEmpty("none"));
+        throw new DiagnosticException(PlacementErrors.UnknownDeployment.At(
+            name, $"The stack has no single deployment with this name. It has {names}.",
+            remedy: "Correct the name, or select another stack with --stack."));
     }
 
     /// <summary>The deployment and the location of each resource. A deployment has many such resources.</summary>

@@ -53,18 +53,23 @@ public static class SourceNamespace
         };
     }
 
-    internal static PodInfo ReadPod(V1Pod pod)
+    /// <summary>Reads what a takeover needs to know of a pod.</summary>
+    public static PodInfo ReadPod(V1Pod pod)
     {
         var containers = pod.Containers();
         var ips = (pod.Status?.PodIPs ?? []).Select(address => address.Ip).Append(pod.Status?.PodIP);
-        var ports = containers.SelectMany(container => container.Ports ?? [])
-            .Select(port => new ServicePort(port.Name ?? "", port.ContainerPort, ""));
+        var ports = containers.SelectMany(container => ReadContainer(container).Ports);
         var secretsInVariables = containers.SelectMany(container => container.Env ?? [])
             .Select(variable => variable.ValueFrom?.SecretKeyRef?.Name);
         var secretsInVolumes = pod.Volumes().Select(volume => volume.Secret?.SecretName);
         return new(pod.Name(), pod.Labels().OrEmpty())
         {
+            Uid = pod.Uid(),
             Owner = OwnerOf(pod.Metadata),
+            Containers = [.. containers.Select(ReadContainer)],
+            Pvcs = [.. pod.Pvcs()],
+            IsStopped = IsStopped(pod),
+            IsDown = (pod.Status?.ContainerStatuses ?? []).All(status => status.State?.Running is null),
             HasEnded = pod.HasEnded(),
             Ips = [.. ips.OfType<string>().Distinct()],
             Hostname = pod.Spec?.Hostname,
@@ -75,6 +80,18 @@ public static class SourceNamespace
             Secrets = [.. secretsInVariables.Concat(secretsInVolumes).OfType<string>()],
             AccessSecrets = PodAgent.AccessSecrets(pod),
         };
+    }
+
+    private static ContainerInfo ReadContainer(V1Container container) => new(
+        container.Image ?? "",
+        [.. (container.Ports ?? []).Select(port => new ServicePort(port.Name ?? "", port.ContainerPort, ""))],
+        [.. (container.VolumeMounts ?? []).Select(mount => mount.MountPath)]);
+
+    private static bool IsStopped(V1Pod pod)
+    {
+        var isGated = (pod.Spec?.SchedulingGates ?? []).Any(gate => gate.Name == OldWorkload.Gate);
+        var images = pod.Containers().Select(container => container.Image ?? "").DefaultIfEmpty("");
+        return isGated || images.All(image => image.EndsWith(OldWorkload.StoppedSuffix, StringComparison.Ordinal));
     }
 
     private static ObjectOwner? OwnerOf(V1ObjectMeta? metadata) =>

@@ -63,17 +63,6 @@ public static class DestructiveAdvice
         otherwise: $"It isn't known whether the data of {pod} survives a restart. Check that with INFO persistence "
             + $"and INFO replication: see {Guide}#delete-a-pod");
 
-    /// <summary>Advice for the servers that a takeover has replaced.</summary>
-    /// <param name="namespace">Their namespace.</param>
-    /// <param name="workloads">Their workloads, as kubectl names them: "statefulset/redis".</param>
-    /// <param name="evidence">What shows that the data of all pods of these workloads was copied.</param>
-    public static string DeleteOldServers(string @namespace, IReadOnlyList<string> workloads, Evidence evidence) =>
-        Choose(
-            evidence,
-            step: $"Run kubectl -n {@namespace} delete {string.Join(' ', workloads)}",
-            otherwise: $"It isn't known whether all data of {string.Join(", ", workloads)} was copied. Check each of "
-                + $"their pods: see {Guide}#remove-the-old-servers-of-a-takeover");
-
     /// <summary>Advice for a workload that has to be created again. It is always safe, because the pods stay.</summary>
     public static string RecreateWorkload(string kind, string name) =>
         $"Run kubectl delete {kind.ToLowerInvariant()} {name} --cascade=orphan, which keeps the pods and their PVCs. "
@@ -81,15 +70,6 @@ public static class DestructiveAdvice
 
     // Nothing that RedisInfra can see makes the following steps safe. So these methods take no evidence, and never name
     // the destructive step.
-
-    /// <summary>
-    /// Advice for the Helm release of replaced servers. The release may also contain the application.
-    /// </summary>
-    /// <param name="namespace">The namespace of the release.</param>
-    /// <param name="release">Its name.</param>
-    public static string ForgetHelmRelease(string @namespace, string release) =>
-        $"It isn't known whether the Helm release {release} contains more than Redis. Check that with helm -n "
-        + $"{@namespace} get manifest {release}: see {Guide}#retire-a-helm-release";
 
     /// <summary>Advice for keys of a slot on a member that doesn't own the slot, or isn't its only owner.</summary>
     /// <param name="member">The member, or a phrase for several.</param>

@@ -89,17 +89,15 @@ public static class TakeoverErrors
         "RI8018",
         Text: "An old server had lost its fence after the switch, and is fenced again.",
         Cause: "Clients that connect to its pod may have written there.",
-        Remedy: "Copy these writes to this deployment before you remove the old servers: see "
-            + "docs/how-to/delete-data.md#remove-the-old-servers-of-a-takeover.",
+        Remedy: "If you need these writes, save them before you finish the takeover: see "
+            + "docs/how-to/take-over.md#if-both-sides-have-writes.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor OldServerMayReturn = new(
         "RI8019",
-        Text: "An old server was unreachable at the switch, or an old StatefulSet couldn't be kept from starting "
-            + "pods.",
-        Cause: "An old server that starts again has no fence, and takes writes.",
-        Remedy: "Make sure that the old servers stay stopped, and remove them soon: see "
-            + "docs/how-to/delete-data.md#remove-the-old-servers-of-a-takeover.",
+        Text: "An old server is unreachable, or an old workload couldn't be stopped.",
+        Cause: "An old server that starts again may have no fence, and take writes.",
+        Remedy: "Correct the cause, and run up again: see docs/how-to/take-over.md#the-old-pods.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor FenceNotLifted = new(
@@ -117,4 +115,68 @@ public static class TakeoverErrors
         Remedy: "Restart these clients, with the address of this deployment or of one of its aliases: see "
             + "docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.",
         Severity.Warning);
+
+    public static readonly DiagnosticDescriptor NextStep = new(
+        "RI8030",
+        Text: "A takeover has steps left. The message names the next one.",
+        Cause: "",
+        Remedy: "See docs/how-to/take-over.md.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor OldPodsRun = new(
+        "RI8031",
+        Text: "Old pods run after the switch, or old servers take writes again.",
+        Cause: "Clients that know their addresses may write there, and old Sentinels may disturb failovers.",
+        Remedy: "Run `redisinfra up`, which fences and stops the old servers, and keeps their data.");
+
+    public static readonly DiagnosticDescriptor ServiceReverted = new(
+        "RI8032",
+        Text: "A Service was changed or deleted after the switch.",
+        Cause: "Helm, Argo CD and Flux do that as long as they render the old Redis. Clients may be unable to connect.",
+        Remedy: "Run `redisinfra up`, which repairs the Service. Then finish the takeover.");
+
+    public static readonly DiagnosticDescriptor CannotStop = new(
+        "RI8033",
+        Text: "Kubernetes refuses a change that stops an old workload after the switch.",
+        Cause: "",
+        Remedy: "Add the missing RBAC permission, or exempt the old pods from the admission policy: see "
+            + "docs/how-to/take-over.md#permissions.");
+
+    public static readonly DiagnosticDescriptor RemovedWithStoppedPods = new(
+        "RI8034",
+        Text: "A takeover is removed while its old pods are still stopped.",
+        Cause: "The takeover's record is kept, because only that record can make the old servers work again.",
+        Remedy: "End the takeover with `redisinfra takeover finish NAME` or `redisinfra takeover rollback NAME`. Then "
+            + "run the command again.");
+
+    public static readonly DiagnosticDescriptor RollbackImpossible = new(
+        "RI8035",
+        Text: "The old servers or their keys are gone, or the old servers don't start.",
+        Cause: "",
+        Remedy: "Nothing was changed. See docs/how-to/take-over.md#back-to-the-old-servers.");
+
+    public static readonly DiagnosticDescriptor RollbackInterrupted = new(
+        "RI8036",
+        Text: "The rollback has stopped half way, so clients may be unable to write.",
+        Cause: "",
+        Remedy: "Run `redisinfra takeover rollback NAME` again now.");
+
+    public static readonly DiagnosticDescriptor RolledBack = new(
+        "RI8037",
+        Text: "The takeover is rolled back: clients use the old servers, and the deployment is fenced.",
+        Cause: "",
+        Remedy: "Only the deployment has the writes since the switch. Save those that you need, and then take the "
+            + "deployment out of the stack: see docs/how-to/take-over.md#back-to-the-old-servers.");
+
+    public static readonly DiagnosticDescriptor RecordLost = new(
+        "RI8038",
+        Text: "The servers have taken over a source, but the Secret with the takeover's record is missing.",
+        Cause: "The old servers can neither be checked nor started without that record.",
+        Remedy: "See docs/how-to/take-over.md#a-lost-record.");
+
+    public static readonly DiagnosticDescriptor NoTakeover = new(
+        "RI8039",
+        Text: "The deployment has no takeover in the stack's state.",
+        Cause: "",
+        Remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients.");
 }

@@ -16,6 +16,9 @@ public sealed record Alias(string Namespace, string Name, ServiceInfo? Service, 
     /// <summary>Whether the Service needs no write.</summary>
     public bool IsUpToDate => Plan.IsDone && !IsEdited;
 
+    /// <summary>Whether the alias has the name of this Service.</summary>
+    public bool Is(OldService service) => service.Namespace == Namespace && service.Name == Name;
+
     /// <summary>"namespace/name".</summary>
     public override string ToString() => $"{Namespace}/{Name}";
 }

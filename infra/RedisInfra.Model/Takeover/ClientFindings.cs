@@ -12,15 +12,12 @@ public sealed record ClientFindings(
     /// <summary>Nothing to report.</summary>
     public static ClientFindings None { get; } = new([], [], []);
 
-    /// <inheritdoc cref="TakeoverRecord.Advice"/>
-    public string Advice { get; init; } = "";
-
     /// <inheritdoc cref="TakeoverRecord.Proxies"/>
     public IReadOnlyList<string> Proxies { get; init; } = [];
 
     /// <inheritdoc cref="TakeoverRecord.PoolPorts"/>
     public IReadOnlyList<int>? PoolPorts { get; init; }
 
-    /// <inheritdoc cref="TakeoverRecord.StatefulSets"/>
-    public IReadOnlyList<string> StatefulSets { get; init; } = [];
+    /// <summary>The names of the aliases in the source's namespace.</summary>
+    public IReadOnlyList<string> Switched { get; init; } = [];
 }

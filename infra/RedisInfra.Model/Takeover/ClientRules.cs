@@ -28,11 +28,9 @@ public sealed record ClientRules(
         if (isTls && Request.Target.HasOwnCa)
             changes.Add("they must trust a new CA, unless you set tls.secret or tls.issuer");
 
-        var sets = Directory.StatefulSetsOf(Source).ToList();
-        return new([.. Refusals(existing)], changes, [.. Notes(sets)])
+        return new([.. Refusals(existing)], changes, [.. Notes()])
         {
-            Advice = Advice(),
-            StatefulSets = sets,
+            Switched = [.. Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name)],
             Proxies = Source.Ring is null ? [] : [.. SwitchedServices.Where(LeadsOnlyToProxies).Select(FormatSelector)],
         };
     }
@@ -49,13 +47,11 @@ public sealed record ClientRules(
         }
     }
 
-    private IEnumerable<string> Notes(List<string> statefulSets)
+    private IEnumerable<string> Notes()
     {
         var aliased = Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name);
         foreach (var name in Directory.ServicesOf(Source).Except(aliased))
             yield return $"the Service {name} isn't in aliases, so its clients stay at the old servers";
-        foreach (var name in statefulSets)
-            yield return $"after the switch, the StatefulSet {name} keeps its pods, but starts none";
         if (SwitchedServices.Any(service => service.IsSynced))
             yield return "Argo CD or Flux manages a Service. Stop its sync first, or it reverts the Service";
     }
@@ -70,35 +66,6 @@ public sealed record ClientRules(
 
     private static string FormatSelector(ServiceInfo service) =>
         string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
-
-    private string Advice()
-    {
-        if ((Request.Deployment ?? Directory.DeploymentOf(Source.Masters[0].Location)) is { } old)
-        {
-            return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove it from "
-                + "the program, together with takeOver.";
-        }
-
-        if (Directory.Workloads(ServerLocations).ToList() is not [_, ..] workloads)
-            return "Stop the old servers when you no longer need their data. Then remove takeOver.";
-
-        // This is only shown after the switch, when the copy has been compared with the source.
-        var evidence = Directory.WorkloadsHaveOtherPods(ServerLocations)
-            ? Evidence.None
-            : Evidence.SeenCopy(Request.Target.Name);
-        return "An old server whose container restarts loses its fence, so remove them soon.\n"
-            + $"{DestructiveAdvice.DeleteOldServers(Directory.Namespace, workloads, evidence)}.\n"
-            + HelmAdvice()
-            + "Then remove takeOver, and keep aliases.";
-    }
-
-    private string HelmAdvice()
-    {
-        var release = SwitchedServices.Select(service => service.HelmRelease).OfType<string>().FirstOrDefault();
-        return release is null ? ""
-            : "Don't run helm uninstall or helm upgrade yet: they would delete or reset the Services. "
-                + $"{DestructiveAdvice.ForgetHelmRelease(Directory.Namespace, release)}.\n";
-    }
 
     /// <summary>A wrong name in aliases would take clients away from other servers, whose keys aren't copied.</summary>
     private string? LeadsElsewhere(string @namespace, ServiceInfo service)

@@ -18,14 +18,16 @@ public sealed record DivertedAlias(string Service, IReadOnlyList<string> Targets
     /// <summary>What the switch does, for the effects of a preview.</summary>
     public string Loss => $"all that clients have written to {Amounts.List(Targets)} through {Service}";
 
+    /// <param name="where">The deployment in messages.</param>
+    public Diagnostic Describe(string where) => TakeoverErrors.BothSidesWritable.At(
+        where, $"The Service {Service} leads to {Amounts.List(Targets)} instead of this deployment.");
+
     /// <summary>The refusal of the switch; null if it is allowed.</summary>
     /// <param name="where">The deployment in messages.</param>
     /// <param name="allowed">The argument AllowDataLoss.</param>
     public Diagnostic? Refusal(string where, string allowed)
     {
-        var finding = TakeoverErrors.BothSidesWritable.At(
-            where, $"The Service {Service} leads to {Amounts.List(Targets)} instead of this deployment.");
         var consent = new Consent(allowed, Consent.Next(Version, [Service]));
-        return consent.Refusal(new Risk(RiskKind.Loss, finding) { Loss = Loss });
+        return consent.Refusal(new Risk(RiskKind.Loss, Describe(where)) { Loss = Loss });
     }
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using RedisInfra.Model.Servers;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;
 
@@ -26,4 +28,31 @@ public sealed record OldServer(
     /// Whether the server only listens on 127.0.0.1 after the switch, so that its clients keep asking the Sentinels.
     /// </summary>
     public bool Hides { get; set; }
+
+    /// <summary>The name of the workload of the server's pod; null outside of Kubernetes.</summary>
+    public string? Workload { get; set; }
+
+    /// <summary>The UID of the server's pod; null outside of Kubernetes.</summary>
+    public string? PodUid { get; set; }
+
+    /// <summary>The names of the PVCs of the server's pod.</summary>
+    public IReadOnlyList<string> Pvcs { get; set; } = [];
+
+    /// <summary>The folder with the server's files; null for a Sentinel, and if the server blocks CONFIG.</summary>
+    public string? Folder { get; set; }
+
+    /// <summary>The address that a replica follows or a Sentinel monitors; null for a master.</summary>
+    public ServerLocation? Master { get; set; }
+
+    /// <summary>The settings that a rollback restores, apart from the fence.</summary>
+    public IReadOnlyDictionary<string, string> Config { get; set; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The rules of each ACL user. They contain hashes of passwords.</summary>
+    public IReadOnlyDictionary<string, string> Users { get; set; } = ImmutableDictionary<string, string>.Empty;
+
+    /// <summary>The locations of servers, for a message.</summary>
+    public static string Names(IEnumerable<OldServer> servers) =>
+        Amounts.List(servers.Select(server => $"{server.Location}"));
+
+    public bool IsIn(PodInfo pod) => Location.IsPod && Location.Host == pod.Name;
 }

@@ -54,47 +54,9 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
     /// </summary>
     public bool MayClose(ServerLocation location) => Pod(location) is { HasTcpLivenessProbe: false };
 
-    /// <summary>The UID of the workload that has the pod of a server; null if there is none.</summary>
-    public string? OwnerOf(ServerLocation location) => Pod(location)?.Owner?.Uid;
-
     /// <summary>The deployment of RedisInfra that has the pod of a server; null for other pods.</summary>
     public string? DeploymentOf(ServerLocation location) =>
         Pod(location) is { IsManagedByUs: true } pod ? pod.AppLabel("instance") : null;
-
-    /// <summary>The workloads of these servers, as kubectl names them.</summary>
-    public IEnumerable<string> Workloads(IEnumerable<ServerLocation> locations) =>
-        PodsAt(locations).Select(WorkloadOf).Distinct().Order(StringComparer.Ordinal);
-
-    /// <summary>Whether the workloads of these servers also have pods with none of these servers.</summary>
-    public bool WorkloadsHaveOtherPods(IEnumerable<ServerLocation> locations)
-    {
-        var pods = PodsAt(locations).ToList();
-        var owners = pods.Select(pod => pod.Owner?.Name).OfType<string>().ToList();
-        return Living.Except(pods).Any(pod => pod.Owner is { } owner && owners.Contains(owner.Name));
-    }
-
-    /// <summary>
-    /// The StatefulSets that RedisInfra doesn't manage, and that only run servers and Sentinels of an installation.
-    /// Other kinds of workloads are left out: their pods come back with new names, which no client knows.
-    /// </summary>
-    public IEnumerable<string> StatefulSetsOf(Installation source)
-    {
-        var locations = source.Servers.Select(server => server.Location)
-            .Concat(source.Unreachable.Select(server => server.Location)).ToHashSet();
-        var sentinels = source.Servers.Where(server => server.Watches is not null).Select(server => server.Location);
-        return Living.Where(pod => pod.Owner?.Kind == "StatefulSet")
-            .GroupBy(pod => pod.Owner!.Name)
-            .Where(set => set.All(pod => !pod.IsManagedByUs && RunsOnlySource(pod)))
-            .Select(set => set.Key);
-
-        bool RunsOnlySource(PodInfo pod)
-        {
-            // A pod with only a Sentinel may watch other masters, too.
-            var hasServer = locations.Except(sentinels).Any(location => location.IsPod && location.Host == pod.Name);
-            var clientPorts = pod.Ports.Where(port => port.Kind != PortKind.Other);
-            return hasServer && clientPorts.All(port => locations.Contains(new(pod.Name, port.Number, IsPod: true)));
-        }
-    }
 
     /// <summary>The Services for clients that lead to an installation, or to the port of its twemproxy pool.</summary>
     public IEnumerable<string> ServicesOf(Installation source) => Services
@@ -143,17 +105,6 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
             return null;
         var parts = instance[(deployment.Length + 1)..].Split('-');
         return parts is [var pool, var index] && index.All(char.IsDigit) ? pool : null;
-    }
-
-    private static string WorkloadOf(PodInfo pod)
-    {
-        if (pod.Owner is not { } owner)
-            return $"pod/{pod.Name}";
-
-        // The ReplicaSet of a Deployment is called "DEPLOYMENT-HASH".
-        if (owner.Kind == "ReplicaSet" && pod.Labels.TryGetValue("pod-template-hash", out var hash))
-            return $"deployment/{owner.Name[..^(hash.Length + 1)]}";
-        return $"{owner.Kind.ToLowerInvariant()}/{owner.Name}";
     }
 
     /// <summary>The number of the port that a Service targets; 0 if the pod has no port with that name.</summary>

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Takeover;
@@ -5,7 +6,30 @@ namespace RedisInfra.Model.Takeover;
 /// <summary>What a takeover needs to know of a pod.</summary>
 public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> Labels)
 {
+    public string? Uid { get; init; }
+
     public ObjectOwner? Owner { get; init; }
+
+    /// <summary>The kind and the name of the pod's workload. A pod without an owner is its own workload.</summary>
+    public (string Kind, string Name) Workload => Owner switch
+    {
+        null => (Kinds.Pod, Name),
+        // The ReplicaSet of a Deployment is called "DEPLOYMENT-HASH".
+        { Kind: Kinds.ReplicaSet } when Labels.TryGetValue("pod-template-hash", out var hash) =>
+            (Kinds.Deployment, Owner.Name.Replace($"-{hash}", "")),
+        _ => (Owner.Kind, Owner.Name),
+    };
+
+    public IReadOnlyList<ContainerInfo> Containers { get; init; } = [];
+
+    /// <summary>The names of the PVCs that the pod mounts.</summary>
+    public IReadOnlyList<string> Pvcs { get; init; } = [];
+
+    /// <summary>Whether a takeover keeps all containers from starting.</summary>
+    public bool IsStopped { get; init; }
+
+    /// <summary>Whether the kubelet reports no running container.</summary>
+    public bool IsDown { get; init; }
 
     /// <summary>Whether its containers have ended and won't be started again.</summary>
     public bool HasEnded { get; init; }
@@ -45,6 +69,11 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
 
     /// <summary>One such container isn't enough: a service mesh adds "istio-proxy" to server pods, too.</summary>
     private bool HasOnlyProxyContainers => ContainerNames.Count > 0 && ContainerNames.All(SoundsLikeProxy);
+
+    /// <summary>The container that listens at a port; null if that isn't known.</summary>
+    internal ContainerInfo? ContainerAt(int port) => Containers is [var only]
+        ? only
+        : Containers.FirstOrDefault(container => container.Ports.Any(declared => declared.Number == port));
 
     /// <summary>One of the recommended labels, app.kubernetes.io/NAME.</summary>
     internal string? AppLabel(string name) => Labels.GetValueOrDefault($"app.kubernetes.io/{name}");

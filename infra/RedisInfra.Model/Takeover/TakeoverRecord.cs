@@ -9,9 +9,6 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Old">The servers that may have this fence, and their Sentinels.</param>
 public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFence Fence, IReadOnlyList<OldServer> Old)
 {
-    /// <summary>How to remove the old installation, but not the Services that clients still use.</summary>
-    public string Advice { get; set; } = "";
-
     /// <summary>
     /// The write counters that the target's masters have as long as only the copy has written to them.
     /// </summary>
@@ -34,8 +31,27 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// </summary>
     public IReadOnlyList<int>? PoolPorts { get; set; }
 
-    /// <summary>The old StatefulSets that start no pods after the switch. A new pod would have no fence.</summary>
-    public IReadOnlyList<string> StatefulSets { get; set; } = [];
+    /// <summary>The workloads that run nothing but the source. They start no pods after the switch.</summary>
+    public IReadOnlyList<OldWorkload> Workloads { get; set; } = [];
+
+    /// <summary>The switched Services, as they were before.</summary>
+    public IReadOnlyList<OldService> Services { get; set; } = [];
+
+    /// <summary>The number of the source's keys without an expiry time, at the switch.</summary>
+    public long PersistentKeys { get; set; }
+
+    /// <summary>Whether an old master was seen to take writes after the switch, so that it may have newer keys.
+    /// </summary>
+    public bool WasWritableAgain { get; set; }
+
+    /// <summary>The servers of the target that a rollback may have fenced, as they were before.</summary>
+    public IReadOnlyList<OldServer> FencedTarget { get; set; } = [];
+
+    /// <summary>Whether the stored record is lost, and only the marker in the target shows the switch.</summary>
+    public bool IsFromMarker => Stage == TakeoverStage.Switched && Old.Count == 0;
+
+    /// <summary>Whether a rollback has made the source the valid side.</summary>
+    public bool IsSourceValidAgain => Stage is TakeoverStage.RollingBack or TakeoverStage.RolledBack;
 
     /// <summary>
     /// The next value of <see cref="Old"/>: the servers that were just found, and the servers whose fence an earlier
@@ -44,7 +60,7 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     public IReadOnlyList<OldServer> IncludeStillFenced(IReadOnlyList<OldServer> found)
     {
         var unreachable = Old.ExceptBy(found.Select(server => server.Location), server => server.Location);
-        return [.. found.Select(WithOriginalSettings), .. unreachable];
+        return [.. found.Select(WithOriginalSettings), .. unreachable.Select(server => server with { IsMaster = false })];
 
         OldServer WithOriginalSettings(OldServer server)
         {

@@ -43,6 +43,9 @@ public sealed record TakeoverRequest(string Namespace)
     /// <summary>Whether the user accepts that clients must change.</summary>
     public bool AllowClientChanges { get; set; }
 
+    /// <summary>The codes that allow switching a Service away from servers with newer writes.</summary>
+    public string AllowDataLoss { get; set; } = "";
+
     /// <summary>The longest time for which writers may wait.</summary>
     public TimeSpan MaxPause { get; set; } = UsualPause;
 

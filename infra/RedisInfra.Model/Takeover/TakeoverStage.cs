@@ -9,6 +9,21 @@ public enum TakeoverStage
     /// <summary>The target has all keys, and its keys are now the valid data. Nothing is ever copied again.</summary>
     Switching,
 
-    /// <summary>Clients use the target.</summary>
-    Done,
+    /// <summary>Clients use the target. The takeover can now be finished or rolled back.</summary>
+    Switched,
+
+    /// <summary>The old installation is being removed, so there is no way back.</summary>
+    Finishing,
+
+    /// <summary>The old installation is removed.</summary>
+    Finished,
+
+    /// <summary>The old servers start for a rollback. The target has the valid data, but may be fenced.</summary>
+    RestartingSource,
+
+    /// <summary>The old servers work, and their keys are the valid data again.</summary>
+    RollingBack,
+
+    /// <summary>Clients use the source again, and the target is fenced.</summary>
+    RolledBack,
 }

@@ -8,6 +8,9 @@ public sealed record TakeoverTarget
     /// <summary>The deployment's name in messages.</summary>
     public string Name { get; set; } = "";
 
+    /// <summary>The deployment's name in commands.</summary>
+    public string Deployment { get; set; } = "";
+
     /// <summary>The deployment's topology.</summary>
     public BackupTopology Topology { get; set; }
 

@@ -9,7 +9,8 @@ namespace RedisInfra.Provider.Shared;
 /// </summary>
 internal static class DeploymentLabels
 {
-    private const string Name = "redisinfra.io/deployment";
+    public const string Name = "redisinfra.io/deployment";
+
     private const string Namespace = "redisinfra.io/deployment-namespace";
 
     public static string Selector(KubernetesSettings settings) =>

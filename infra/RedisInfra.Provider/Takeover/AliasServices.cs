@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;
@@ -35,22 +36,24 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
                 "v1", "Service", serviceName.Namespace, serviceName.Name, cancellationToken);
             var isForeign = service is not null && !IsOurs(service);
             var existing = service is null ? null : SourceNamespace.ReadService(service);
-            var plan = new AliasPlan(routes, serviceName, existing, isForeign ? isTls : null, poolPorts);
+            var isEdited = service is not null && WrittenContent.IsEdited(service);
+            // The target ports of a Service that Helm has reverted no longer show whether its clients use TLS.
+            var plan = new AliasPlan(routes, serviceName, existing, isForeign || isEdited ? isTls : null, poolPorts);
             return new Alias(serviceName.Namespace, serviceName.Name, existing, isForeign, plan)
             {
                 Version = (string?)service?["metadata"]?["resourceVersion"],
-                IsEdited = service is not null && WrittenContent.IsEdited(service),
+                IsEdited = isEdited,
             };
         });
 
-    /// <summary>Finds out whether one of our Services leads to other servers; null if it doesn't.</summary>
+    /// <summary>Finds out whether a Service leads to other servers that may run; null if it doesn't.</summary>
     /// <param name="alias">The alias.</param>
     /// <param name="oldRoutes">The routes of the last update, to which the Service may still lead.</param>
     /// <param name="cancellationToken">Cancels the requests.</param>
     public async Task<DivertedAlias?> FindDiversionAsync(
         Alias alias, AliasRoutes? oldRoutes, CancellationToken cancellationToken)
     {
-        if (alias.IsForeign || alias.Service is not { } service || alias.IsUpToDate)
+        if (alias.Service is not { } service || alias.IsUpToDate)
             return null;
 
         AliasRoute?[] knownRoutes = [routes.Data, routes.Sentinels, oldRoutes?.Data, oldRoutes?.Sentinels];
@@ -76,8 +79,8 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             ["namespace"] = alias.Namespace,
             ["labels"] = DeploymentLabels.Common(kubernetes),
         };
-        foreach (var annotation in alias.Service is null ? [] : s_ownerAnnotations)
-            (metadata["annotations"] ??= new JsonObject())[annotation] = null;
+        if (alias.Service is not null)
+            metadata["annotations"] = OwnershipPatch();
         var service = new JsonObject { ["apiVersion"] = "v1", ["kind"] = "Service", ["metadata"] = metadata };
         var spec = alias.Plan.Spec();
         service["spec"] = spec;
@@ -105,6 +108,17 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
             if (!await wait.TryPauseAsync(cancellationToken))
                 throw new IOException($"the EndpointSlices of {alias} have [{string.Join(", ", pods)}]");
         }
+    }
+
+    /// <summary>Takes a Service away from its former owner, who then doesn't delete it.</summary>
+    private static JsonObject OwnershipPatch()
+    {
+        var annotations = new JsonObject();
+        foreach (var key in s_ownerAnnotations)
+            annotations[key] = null;
+        foreach (var (key, value) in KeepAnnotations.All)
+            annotations[key] = value;
+        return annotations;
     }
 
     /// <summary>
@@ -161,7 +175,8 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     {
         var selector = string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
         var pods = await client.ListAsync("v1", "Pod", @namespace, new KubeSelector(selector), cancellationToken);
-        return [.. pods.Items.Where(pod => !IsOwnPod(pod)).Select(pod => pod.Name()).Order(StringComparer.Ordinal)];
+        var foreign = pods.Items.Where(pod => !IsOwnPod(pod) && !SourceNamespace.ReadPod(pod.As<V1Pod>()).IsStopped);
+        return [.. foreign.Select(pod => pod.Name()).Order(StringComparer.Ordinal)];
 
         bool IsOwnPod(JsonObject pod) => @namespace == routes.Namespace
             && (DeploymentLabels.IsOf(pod, kubernetes) || ownRoutes.Any(route => Selects(route, pod)));

@@ -73,7 +73,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         CancellationToken cancellationToken)
     {
         var refusals = new List<Diagnostic>();
-        foreach (var alias in aliases)
+        foreach (var alias in aliases.Where(alias => !alias.IsForeign))
         {
             if (await services.FindDiversionAsync(alias, change.OldInputs?.Spec, cancellationToken) is not { } diverted)
                 continue;

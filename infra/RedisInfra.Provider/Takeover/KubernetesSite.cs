@@ -18,16 +18,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
 {
     private const string Entry = "record";
 
-    /// <summary>
-    /// The patch that freezes a StatefulSet of the source: running pods stay, and new pods are never scheduled.
-    /// </summary>
-    private const string HoldPatch = """
-        { "spec": {
-            "updateStrategy": { "type": "OnDelete", "rollingUpdate": null },
-            "template": { "spec": { "schedulingGates": [ { "name": "redisinfra.io/taken-over" } ] } } } }
-        """;
-
     private readonly AliasServices _aliases = new(client, inputs.Kubernetes, inputs.Routes);
+    private readonly OldWorkloads _workloads = new(client, inputs.Request.Namespace, time);
 
     /// <summary>
     /// The record's Secret as this run last read or wrote it; null if it didn't exist. Writes send its resourceVersion,
@@ -42,6 +34,11 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
     private bool IsTls => Request.Tls || Request.TlsSecret is not null;
 
     private KubeObjectRef SecretRef => Own.AddressOf("Secret", "takeover");
+
+    private SwitchedServices Services => new(client, _aliases, IsTls);
+
+    public Task<PodDirectory> SourcePodsAsync(CancellationToken cancellationToken) =>
+        CallApiAsync(() => client.DirectoryAsync(Request.Namespace, cancellationToken));
 
     public Task<ServerAccess> SourceAsync(CancellationToken cancellationToken) => CallApiAsync(async () =>
     {
@@ -137,22 +134,84 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         var hasSentinels = aliases.Any(alias => alias.Plan.HasSentinelClients);
         await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels), time, cancellationToken);
         foreach (var selector in record.Proxies)
-        {
-            // Restart the proxies by deleting their pods, which their workloads replace. The user must delete a pod
-            // that has no workload.
-            var proxies = await client.ListAsync(
-                "v1", "Pod", Request.Namespace, new KubeSelector(selector), cancellationToken);
-            await Concurrently.ForEachAsync(
-                proxies.Items.Where(pod => pod["metadata"]?["ownerReferences"] is not null),
-                pod => client.DeleteAsync(
-                    "v1", "Pod", Request.Namespace, pod.Name(), new() { GracePeriodSeconds = 1 }, cancellationToken));
-        }
+            await RestartProxiesAsync(Request.Namespace, selector, cancellationToken);
     }
 
-    public Task HoldAsync(string statefulSet, CancellationToken cancellationToken) =>
-        CallApiAsync(() => client.PatchAsync(
-            "apps/v1", "StatefulSet", Request.Namespace, statefulSet, JsonNode.Parse(HoldPatch)!.AsObject(), new(),
-            cancellationToken));
+    public Task<IReadOnlyList<OldService>> ReadServicesAsync(CancellationToken cancellationToken) =>
+        CallApiAsync(() => Services.ReadBeforeSwitchAsync(cancellationToken));
+
+    public Task<IReadOnlyList<ServiceDrift>> FindDriftAsync(
+        TakeoverRecord record, CancellationToken cancellationToken) =>
+        CallApiAsync(() => Services.FindDriftAsync(record, cancellationToken));
+
+    public Task RouteAsync(TakeoverRecord record, ClientRoute route, CancellationToken cancellationToken) =>
+        CallApiAsync(async () =>
+        {
+            await (route switch
+            {
+                ClientRoute.Target => Services.RouteToTargetAsync(record, cancellationToken),
+                ClientRoute.Nowhere => Services.RouteNowhereAsync(record, cancellationToken),
+                _ => ReturnToSourceAsync(record, cancellationToken),
+            });
+            await Task.Delay(TakeoverPlanner.WaitForNodes(hasSentinels: true), time, cancellationToken);
+        });
+
+    public Task<OldWorkload> CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+        CallApiAsync(async () =>
+        {
+            try
+            {
+                return await _workloads.CheckAsync(workload, cancellationToken);
+            }
+            catch (KubeException refusal) when ((int)refusal.Status is >= 400 and < 500)
+            {
+                throw new DiagnosticException(TakeoverErrors.CannotStop.At(
+                    Request.Target.Name,
+                    $"The {workload} couldn't be stopped after the switch: {refusal.Message.TrimEnd('.')}."));
+            }
+        });
+
+    public Task StopAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+        CallApiAsync(() => _workloads.StopAsync(workload, cancellationToken));
+
+    public Task StartAsync(TakeoverRecord record, CancellationToken cancellationToken) => CallApiAsync(async () =>
+    {
+        var later = new OldPods(record, await SourcePodsAsync(cancellationToken)).WithoutRole();
+        await Concurrently.ForEachAsync(
+            record.Workloads, workload => _workloads.StartAsync(workload, later, cancellationToken));
+    });
+
+    public Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+        CallApiAsync(() => _workloads.ReleaseAsync(workload, cancellationToken));
+
+    public Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken) =>
+        CallApiAsync(() => _workloads.FindMissingAsync(record, cancellationToken));
+
+    private async Task ReturnToSourceAsync(TakeoverRecord record, CancellationToken cancellationToken)
+    {
+        await Services.RouteToSourceAsync(record, cancellationToken);
+        var ownProxies = $"{DeploymentLabels.CommonSelector(Own)},app.kubernetes.io/name=twemproxy";
+        await RestartProxiesAsync(Own.Namespace, ownProxies, cancellationToken);
+    }
+
+    /// <summary>
+    /// Disconnects the clients of twemproxy by deleting its pods, which their workloads replace. The user must delete a
+    /// pod that has no workload.
+    /// </summary>
+    private async Task RestartProxiesAsync(string @namespace, string selector, CancellationToken cancellationToken)
+    {
+        var proxies = await client.ListAsync("v1", "Pod", @namespace, new KubeSelector(selector), cancellationToken);
+        await Concurrently.ForEachAsync(
+            proxies.Items.Where(pod => pod["metadata"]?["ownerReferences"] is not null),
+            pod => client.DeleteAsync(
+                "v1", "Pod", @namespace, pod.Name(), new() { GracePeriodSeconds = 1 }, cancellationToken));
+    }
+
+    private static async Task CallApiAsync(Func<Task> call) => await CallApiAsync(async () =>
+    {
+        await call();
+        return true;
+    });
 
     private static async Task<T> CallApiAsync<T>(Func<Task<T>> call)
     {
@@ -160,7 +219,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
         {
             return await call();
         }
-        catch (KubeException failure)
+        catch (Exception failure) when (failure is KubeException or TimeoutException)
         {
             throw new IOException(failure.Message, failure);
         }

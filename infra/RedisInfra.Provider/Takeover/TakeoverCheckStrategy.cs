@@ -56,8 +56,19 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
     {
         if (await run.PlanAsync(TimeSpan.Zero, cancellationToken) is { } plan)
             await ReportAsync(urn, plan);
-        else if (await run.HasWorkAsync(cancellationToken))
-            await log.InfoAsync(urn, EffectKind.Data, "finishes the switch, or fences an old server again");
+        else
+            await ReportAsync(urn, await run.ReadProgressAsync(cancellationToken));
+    }
+
+    private async Task ReportAsync(Urn urn, TakeoverProgress progress)
+    {
+        if (progress.Record is { IsSourceValidAgain: true })
+            throw new DiagnosticException(progress.DescribeRollback());
+        if (progress.Work is { } work)
+            await log.InfoAsync(urn, EffectKind.Data, work);
+        foreach (var diversion in progress.Source.Diversions)
+            await log.WarnAsync(urn, EffectKind.DataLoss, $"switching back leaves behind {diversion.Loss}");
+        progress.Source.RequireConsent(progress.Request);
     }
 
     private async Task ReportAsync(Urn urn, TakeoverPlan plan)

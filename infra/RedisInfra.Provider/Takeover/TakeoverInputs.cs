@@ -54,10 +54,10 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
     public async IAsyncEnumerable<Drift> WatchAsync(
         ProviderEnvironment environment, EngineLog log, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var hasWork = false;
+        TakeoverProgress? progress = null;
         await RunAsync(
-            environment, log, null, async (run, deadline) => hasWork = await run.HasWorkAsync(deadline),
+            environment, log, null, async (run, deadline) => progress = await run.ReadProgressAsync(deadline),
             cancellationToken);
-        yield return hasWork ? Drift.Work : Drift.None;
+        yield return progress?.Work is null ? Drift.None : Drift.Work;
     }
 }

@@ -55,5 +55,31 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     }
 
     /// <inheritdoc/>
-    public Task HoldAsync(string statefulSet, CancellationToken token) => Task.CompletedTask;
+    public async Task RouteAsync(TakeoverRecord record, ClientRoute route, CancellationToken token)
+    {
+        await Changing(record);
+        IsSwitched = route != ClientRoute.Source;
+    }
+
+    // Servers on loopback have neither Services nor workloads.
+    Task<PodDirectory> ITakeoverSite.SourcePodsAsync(CancellationToken token) => Task.FromResult(Source.Directory);
+
+    Task<IReadOnlyList<OldService>> ITakeoverSite.ReadServicesAsync(CancellationToken token) => None<OldService>();
+
+    Task<IReadOnlyList<ServiceDrift>> ITakeoverSite.FindDriftAsync(TakeoverRecord record, CancellationToken token) =>
+        None<ServiceDrift>();
+
+    Task<IReadOnlyList<string>> ITakeoverSite.FindMissingAsync(TakeoverRecord record, CancellationToken token) =>
+        None<string>();
+
+    Task<OldWorkload> ITakeoverSite.CheckStopAsync(OldWorkload workload, CancellationToken token) =>
+        Task.FromResult(workload);
+
+    Task ITakeoverSite.StopAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
+
+    Task ITakeoverSite.StartAsync(TakeoverRecord record, CancellationToken token) => Task.CompletedTask;
+
+    Task ITakeoverSite.ReleaseAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
+
+    private static Task<IReadOnlyList<T>> None<T>() => Task.FromResult<IReadOnlyList<T>>([]);
 }

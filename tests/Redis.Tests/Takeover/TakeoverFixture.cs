@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
@@ -39,5 +40,21 @@ public abstract class TakeoverFixture : IDisposable
         var place = new ServerLocation("127.0.0.1", servers[server].Port);
         await using var connection = await new ServerAccess().ConnectAsync(place, Token);
         return (await connection.ExecuteManyAsync([RespCommand.Create(command.Split(' '))], Token))[0];
+    }
+
+    /// <summary>Without the counters of a client, the note, and the few milliseconds that expiries gain.</summary>
+    private protected async Task<List<string>> DigestAsync(BackedUpServers servers, params int[] masters)
+    {
+        for (var shard = 0; shard < servers.Declared.Count; shard++)
+        {
+            await Xunit.Record.ExceptionAsync(() => servers.SendAsync(shard, "PING"));
+            await ReconnectedAsync(servers, "FUNCTION DELETE redisinfra_takeover", shard);
+        }
+
+        return
+        [
+            .. (await SampleData.DigestAsync(servers, masters)).Where(line => !line.Contains(" counter:"))
+                .Select(line => Regex.Replace(line, @" 40000000\d{5} ", " later ")),
+        ];
     }
 }

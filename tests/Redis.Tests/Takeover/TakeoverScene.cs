@@ -43,15 +43,9 @@ internal sealed class TakeoverScene : IDisposable
 
     public Action<string> Report { get; set; } = _ => { };
 
-    public TakeoverRun Run => new(Site, Request, TimeProvider.System)
-    {
-        Report = Report,
-        Warn = warning =>
-        {
-            Warnings.Add(warning);
-            return Task.CompletedTask;
-        },
-    };
+    public TakeoverRun Run => new(Site, Request, TimeProvider.System) { Report = Report, Warn = WarnAsync };
+
+    public TakeoverRollback Rollback => new(Site, Request, TimeProvider.System, Report, WarnAsync);
 
     public async Task<string> RefusalAsync() =>
         (await Assert.ThrowsAsync<DiagnosticException>(() => Run.RunAsync(_token))).Message;
@@ -67,7 +61,7 @@ internal sealed class TakeoverScene : IDisposable
 
     /// <summary>Runs it, but nothing reaches a server or the record after some steps of the switch.</summary>
     /// <returns>Whether it was killed.</returns>
-    public async Task<bool> KillAsync(int steps)
+    public async Task<bool> KillAsync(int steps, bool rollsBack = false)
     {
         var life = new Life(steps);
         Site.Source = Site.Target = new() { Hosts = life };
@@ -77,13 +71,20 @@ internal sealed class TakeoverScene : IDisposable
             life.Step();
             return Task.CompletedTask;
         };
-        var failure = await Xunit.Record.ExceptionAsync(() => Run.RunAsync(_token));
+        var failure = await Xunit.Record.ExceptionAsync(
+            () => rollsBack ? Rollback.RunAsync(_token) : Run.RunAsync(_token));
         (Site.Source, Site.Target, Site.Changing) = (new(), new(), _ => Task.CompletedTask);
         Assert.True(failure is null || life.IsOver, $"{failure}");
         return life.IsOver;
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    private Task WarnAsync(Diagnostic warning)
+    {
+        Warnings.Add(warning);
+        return Task.CompletedTask;
+    }
 
     private TakeoverRequest RequestOf(BackedUpServers servers, string name)
     {

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Redis.Tests.Backups;
 using Redis.Tests.Servers;
 using RedisInfra.Model.Backups.Format;
@@ -39,7 +38,7 @@ public sealed class TakeoverTests : TakeoverFixture
 
         Assert.Equal(before, await DigestAsync(desired));
         Assert.Equal(keys, (await ReconnectedAsync(old, "DBSIZE")).Integer);
-        Assert.False(await scene.Run.HasWorkAsync(Token));
+        Assert.Null((await scene.Run.ReadProgressAsync(Token)).Work);
     }
 
     /// <summary>It lacks commands of the digest, so a twin has the same keys. Its streams lack counters.</summary>
@@ -134,36 +133,9 @@ public sealed class TakeoverTests : TakeoverFixture
             await scene.Run.RunAsync(Token);
 
             await client.FinishAsync(Token);
-            Assert.Equal(TakeoverStage.Done, scene.Site.Record!.Stage);
+            Assert.Equal(TakeoverStage.Switched, scene.Site.Record!.Stage);
             Assert.Contains("min-replicas-to-write 99", await SettingsAsync(old));
         }
-    }
-
-    [NewerServersTheory]
-    [InlineData("8.6")]
-    public async Task OldCluster_WithThePrintedSlots_ServesItsKeysAgain(string version)
-    {
-        await using var old = await StartAsync(Cluster, version);
-        await using var desired = await StartAsync(Standalone);
-        using var scene = new TakeoverScene(old, desired, Token);
-        await SampleData.FillAsync(old);
-        var before = await DigestAsync(old);
-
-        var said = await scene.Run.RunAsync(Token);
-
-        for (var shard = 0; shard < old.Shards; shard++)
-        {
-            var range = Regex.Match(said!, $@":{old[shard].Port} (\d+)-(\d+)").Groups;
-            await ReconnectedAsync(old, $"CLUSTER ADDSLOTSRANGE {range[1]} {range[2]}", shard);
-        }
-
-        for (var shard = 0; shard < old.Shards; shard++)
-        {
-            while (!(await ReconnectedAsync(old, "CLUSTER INFO", shard)).Text.Contains("cluster_state:ok"))
-                await Task.Delay(20, Token);
-        }
-
-        Assert.Equal(before, await DigestAsync(old));
     }
 
     [Fact]
@@ -263,20 +235,4 @@ public sealed class TakeoverTests : TakeoverFixture
 
     private static CountingClient Client(TakeoverScene scene, BackedUpServers old, BackedUpServers desired) =>
         new(scene.Site, CountingClient.PortsOf(old), CountingClient.PortsOf(desired));
-
-    /// <summary>Without the counters of a client, the note, and the few milliseconds that expiries gain.</summary>
-    private async Task<List<string>> DigestAsync(BackedUpServers servers, params int[] masters)
-    {
-        for (var shard = 0; shard < servers.Declared.Count; shard++)
-        {
-            await Xunit.Record.ExceptionAsync(() => servers.SendAsync(shard, "PING"));
-            await ReconnectedAsync(servers, "FUNCTION DELETE redisinfra_takeover", shard);
-        }
-
-        return
-        [
-            .. (await SampleData.DigestAsync(servers, masters)).Where(line => !line.Contains(" counter:"))
-                .Select(line => Regex.Replace(line, @" 40000000\d{5} ", " later ")),
-        ];
-    }
 }

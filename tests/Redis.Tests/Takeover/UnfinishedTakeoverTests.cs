@@ -112,20 +112,16 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
     }
 
     [Theory]
-    [InlineData("off", false)]
-    [InlineData("-config", false)]
-    [InlineData("off", true)]
-    public async Task GivenUpWhileTheFenceCannotBeLifted_KeepsTheRecord_AndTheNextRunLiftsIt(
-        string rule, bool isTargetDestroyed)
+    [InlineData("off")]
+    [InlineData("-config")]
+    public async Task GivenUpWhileTheFenceCannotBeLifted_KeepsTheRecord_AndTheNextRunLiftsIt(string rule)
     {
         await using var old = await StartAsync(Standalone);
         await using var desired = await StartAsync(Standalone);
         using var scene = new TakeoverScene(old, desired, Token);
         await scene.Run.RunAsync(Token);
         await ReconnectedAsync(desired, "FUNCTION DELETE redisinfra_takeover");
-        var stage = isTargetDestroyed ? TakeoverStage.Switching : TakeoverStage.Copying;
-        scene.Site.Record = scene.Site.Record! with { Stage = stage };
-        scene.Site.IsDestroyed = isTargetDestroyed;
+        scene.Site.Record = scene.Site.Record! with { Stage = TakeoverStage.Copying };
         await ReconnectedAsync(old, $"ACL SETUSER limited on >secret +@all {rule}");
         scene.Site.Source = new() { Login = new("limited", "secret") };
 
@@ -140,11 +136,8 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         Assert.Equal(("", null), (await WriteAsync(old), scene.Site.Record));
     }
 
-    [Theory]
-    [InlineData(false, "NOREPLICAS", "RI8015")]
-    [InlineData(true, "", "RI8017")]
-    public async Task RemovedDuringTheSwitch_IsRefused_UnlessTheTargetIsGone(
-        bool isDestroyed, string error, string code)
+    [Fact]
+    public async Task DestroyedDuringTheSwitch_KeepsTheRecordUntilItIsRolledBack()
     {
         await using var old = await StartAsync(Standalone);
         var desired = await StartAsync(Standalone);
@@ -152,12 +145,14 @@ public sealed class UnfinishedTakeoverTests : TakeoverFixture
         await using (desired)
             await scene.Run.RunAsync(Token);
         scene.Site.Record = scene.Site.Record! with { Stage = TakeoverStage.Switching };
-        scene.Site.IsDestroyed = isDestroyed;
+        scene.Site.IsDestroyed = true;
 
-        var refusal = await Record.ExceptionAsync(() => scene.Run.ForgetAsync(Token));
+        var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => scene.Run.ForgetAsync(Token));
+        Assert.StartsWith("RI8015", refusal.Message);
+        await scene.Rollback.RunAsync(Token);
+        await scene.Run.ForgetAsync(Token);
 
-        Assert.Contains(code, refusal?.Message ?? Assert.Single(scene.Warnings).Code);
-        Assert.Equal((error, isDestroyed), (await WriteAsync(old), scene.Site.Record is null));
+        Assert.Equal(("", null), (await WriteAsync(old), scene.Site.Record));
     }
 
     private Task RestartAsync(BackedUpServers servers)

@@ -147,20 +147,6 @@ public class ServiceTests
         Assert.Equal([true, false, false], places.Select(directory.MayClose));
     }
 
-    [Theory]
-    [InlineData("old-0", "metrics", "old")]
-    [InlineData("old-0", "http", "")]
-    [InlineData("old-0 old-1", "metrics", "")]
-    public void StatefulSetsOf_OneWithOtherPortsOrOtherPods_IsLeftAlone(string names, string port, string sets)
-    {
-        List<PodInfo> pods = [.. names.Split(' ').Select(name => Pod(name, "old", ""))];
-        pods[0] = pods[0] with { Ports = [.. pods[0].Ports, new(port, 8080, "")] };
-
-        var found = new PodDirectory("shop", pods, []).StatefulSetsOf(new([TakeoverPlannerTests.Master("old-0")], []));
-
-        Assert.Equal(sets, string.Join(' ', found));
-    }
-
     [Fact]
     public void Check_AnAliasOfOtherServers_IsRefused_AndTheForgottenServiceIsNamed()
     {
@@ -173,36 +159,7 @@ public class ServiceTests
 
         Assert.Contains("it leads to other-0", Assert.Single(found.Refusals).Text);
         Assert.Contains("another password", Assert.Single(found.Changes));
-        Assert.Collection(
-            found.Notes, note => Assert.Contains("the Service old isn't in aliases", note),
-            note => Assert.Contains("the StatefulSet old keeps its pods", note));
-        Assert.Contains("kubectl -n shop delete statefulset/old. That is safe", found.Advice);
-    }
-
-    [Fact]
-    public void Check_TheWorkloadHasAPodThatWasNotCopied_DoesNotAdviseDeletingIt()
-    {
-        var directory = s_directory with { Pods = [.. s_directory.Pods, Pod("old-1", "old", "10.0.0.3")] };
-        var rules = new ClientRules(new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), directory, []);
-
-        var advice = rules.Check(knowsPassword: true, isTls: false).Advice;
-
-        Assert.Contains("It isn't known whether all data of statefulset/old was copied", advice);
-        Assert.DoesNotContain("kubectl", advice);
-    }
-
-    [Fact]
-    public void Check_AServiceOfAHelmRelease_DoesNotAdviseDeletingTheReleaseSecrets()
-    {
-        var service = Service(Redis) with { HelmRelease = "app" };
-        var rules = new ClientRules(
-            new("shop"), new([TakeoverPlannerTests.Master("old-0")], []), s_directory,
-            [new("shop", "old", service, IsForeign: true, Plan(service))]);
-
-        var advice = rules.Check(knowsPassword: true, isTls: false).Advice;
-
-        Assert.Contains("It isn't known whether the Helm release app contains more than Redis", advice);
-        Assert.DoesNotContain("secret", advice);
+        Assert.Contains("the Service old isn't in aliases", Assert.Single(found.Notes));
     }
 
     private static AliasPlan Plan(ServiceInfo service, bool? isTls = false) =>

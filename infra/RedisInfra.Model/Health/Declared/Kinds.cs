@@ -5,6 +5,7 @@ public static class Kinds
 {
     public const string StatefulSet = "StatefulSet";
     public const string Deployment = "Deployment";
+    public const string ReplicaSet = "ReplicaSet";
     public const string Service = "Service";
     public const string Secret = "Secret";
     public const string ServiceAccount = "ServiceAccount";
@@ -23,7 +24,7 @@ public static class Kinds
     /// <summary>The group and version in which a kind is read.</summary>
     public static string ApiVersionOf(string kind) => kind switch
     {
-        StatefulSet or Deployment => "apps/v1",
+        StatefulSet or Deployment or ReplicaSet => "apps/v1",
         CronJob or Job => "batch/v1",
         Budget => "policy/v1",
         EndpointSlice => "discovery.k8s.io/v1",

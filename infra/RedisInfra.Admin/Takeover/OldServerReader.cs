@@ -1,0 +1,50 @@
+using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.ClusterNodes;
+using RedisInfra.Redis.Copying;
+using static RedisInfra.Redis.Resp.RespCommand;
+
+namespace RedisInfra.Admin.Takeover;
+
+/// <summary>Reads the role and the settings that a rollback restores. What a server blocks is left out.</summary>
+internal static class OldServerReader
+{
+    /// <returns>The given record with the current values.</returns>
+    public static Task<OldServer> ReadAsync(KeyServer server, OldServer known, CancellationToken cancellationToken) =>
+        known.Watches is { } name
+            ? ReadSentinelAsync(server, known, name, cancellationToken)
+            : ReadServerAsync(server, known, cancellationToken);
+
+    private static async Task<OldServer> ReadSentinelAsync(
+        KeyServer server, OldServer known, string name, CancellationToken cancellationToken)
+    {
+        var replies = await server.SendAsync([Create("SENTINEL", "MASTER", name)], cancellationToken);
+        var master = replies[0];
+        return known with
+        {
+            Master = master.IsError ? null : new(master.Field("ip").Text, (int)master.Field("port").Integer),
+            Config = master.ToFields().IntersectBy(ServerRestorePlanner.SentinelSettings, field => field.Key)
+                .ToDictionary(),
+        };
+    }
+
+    private static async Task<OldServer> ReadServerAsync(
+        KeyServer server, OldServer known, CancellationToken cancellationToken)
+    {
+        var info = await server.InfoAsync("default", cancellationToken);
+        var replies = await server.SendAsync(
+            [Create("CONFIG", "GET", "*"), Create("ACL", "LIST"), Create("CLUSTER", "NODES")], cancellationToken);
+        var config = replies[0].ToFields();
+        // A line of ACL LIST is "user NAME RULES".
+        var users = replies[1].Items.Select(line => line.Text.Split(' ', 3));
+        var members = replies[2].IsError ? [] : ClusterNodesText.Parse(replies[2].Text);
+        var isReplica = info.Text("master_host") != "";
+        return known with
+        {
+            Master = isReplica ? new(info.Text("master_host"), (int)info.Number("master_port")) : null,
+            Slots = members.FirstOrDefault(member => member.IsMyself)?.Slots.ToString(),
+            Folder = config.GetValueOrDefault("dir"),
+            Config = config.IntersectBy(ServerRestorePlanner.ServerSettings, setting => setting.Key).ToDictionary(),
+            Users = users.ToDictionary(words => words[1], words => words[2]),
+        };
+    }
+}

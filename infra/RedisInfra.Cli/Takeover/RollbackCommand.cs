@@ -1,0 +1,87 @@
+using System.CommandLine;
+using RedisInfra.Admin.Takeover;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Placement;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Takeover;
+
+/// <summary><c>redisinfra takeover rollback NAME</c>: docs/how-to/take-over.md#back-to-the-old-servers.</summary>
+internal sealed class RollbackCommand(IAnsiConsole console, TakeoverCommands parent)
+{
+    private readonly Option<bool> _acceptDataLoss = new("--accept-data-loss")
+    {
+        Description = "Accept that the old servers lack all that clients have written since the switch.",
+    };
+
+    private readonly Option<bool> _yes = Approval.CreateYesOption();
+
+    private string _lastProgress = "";
+
+    public Command Create()
+    {
+        var command = new Command("rollback", "Start the old servers again, and give them their clients back.")
+        {
+            parent.Name, _acceptDataLoss, _yes,
+        };
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private static IEnumerable<string> DescribePlan(string name, TakeoverRecord record)
+    {
+        yield return $"Fence {name}. Clients can't write until the old servers have started and loaded their keys.";
+        foreach (var workload in record.Workloads)
+            yield return $"Start the {workload}.";
+        yield return $"Restore the roles and settings of {OldServer.Names(record.Old)}.";
+        foreach (var service in record.Services)
+            yield return $"Restore the Service {service.Namespace}/{service.Name}.";
+        yield return $"DATA LOSS: the old servers lack all that clients have written to {name} since the switch.";
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var (deployment, takeover) = await parent.FindAsync(parsed, cancellationToken);
+        await using var client = await takeover.Location.ConnectAsync(cancellationToken);
+        var rollback = new TakeoverRollback(
+            takeover.SiteIn(client), takeover.Request, TimeProvider.System, Report, WarnAsync);
+        var record = await rollback.CheckAsync(cancellationToken);
+        if (!record.IsSourceValidAgain)
+            await ConfirmAsync(parsed, deployment.Name, record, cancellationToken);
+
+        await rollback.RunAsync(cancellationToken);
+        console.WriteLine($"{TakeoverErrors.RolledBack.Text} {TakeoverErrors.RolledBack.Remedy}");
+        return ExitCodes.Done;
+    }
+
+    private async Task ConfirmAsync(
+        ParseResult parsed, string name, TakeoverRecord record, CancellationToken cancellationToken)
+    {
+        foreach (var line in DescribePlan(name, record))
+            console.WriteLine(line);
+        if (!parsed.GetValue(_acceptDataLoss))
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                name, "Nothing was changed, because a rollback leaves the newer writes behind.", cause: "",
+                remedy: "To accept that, add --accept-data-loss."));
+        }
+
+        await new Approval(console, parsed.GetValue(_yes), []).RequireYesAsync(name, "Roll back?", cancellationToken);
+    }
+
+    private void Report(string progress)
+    {
+        if (progress != _lastProgress)
+            console.WriteLine(progress);
+        _lastProgress = progress;
+    }
+
+    private Task WarnAsync(Diagnostic warning)
+    {
+        console.WriteLine($"warning: {warning}");
+        return Task.CompletedTask;
+    }
+}

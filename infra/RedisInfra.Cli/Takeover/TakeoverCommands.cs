@@ -1,0 +1,35 @@
+using System.CommandLine;
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Cli.Status;
+using RedisInfra.Model.Errors;
+using RedisInfra.Redis.Diagnostics;
+using Spectre.Console;
+
+namespace RedisInfra.Cli.Takeover;
+
+/// <summary><c>redisinfra takeover</c>: the two ways to end a takeover after its switch.</summary>
+internal sealed class TakeoverCommands(IAnsiConsole console)
+{
+    public Argument<string> Name { get; } = new("name") { Description = "The deployment that has takeOver." };
+
+    public Option<string?> Stack { get; } =
+        new("--stack", "-s") { Description = "The stack. Default: the selected one.", Recursive = true };
+
+    public Command Create() => new("takeover", "Finish a takeover after its switch, or go back to the old servers.")
+    {
+        Stack, new RollbackCommand(console, this).Create(),
+    };
+
+    /// <exception cref="DiagnosticException">The stack has no such deployment, or it has no takeover.</exception>
+    public async Task<(DeployedComponent Deployment, DeployedTakeover Takeover)> FindAsync(
+        ParseResult parsed, CancellationToken cancellationToken)
+    {
+        var records = await StateReader.ReadAsync(
+            console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
+        var deployment = records.Find(parsed.GetRequiredValue(Name));
+        var takeover = deployment.FindTakeover()
+            ?? throw new DiagnosticException(TakeoverErrors.NoTakeover.At(deployment.Name));
+        return (deployment, takeover);
+    }
+}

@@ -1,0 +1,82 @@
+using RedisInfra.Model.Health.Declared;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>What is left of a source after the switch.</summary>
+/// <param name="Directory">The pods of the source's namespace, as they are now.</param>
+public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
+{
+    /// <summary>The pods of all old workloads.</summary>
+    public IEnumerable<PodInfo> All => Record.Workloads.SelectMany(PodsOf);
+
+    /// <summary>The pods that should be stopped, but may run.</summary>
+    public IEnumerable<PodInfo> NotStopped =>
+        Record.Workloads.Where(workload => !workload.KeepsRunning).SelectMany(PodsOf).Where(pod => !pod.IsStopped);
+
+    /// <summary>The old servers in pods that aren't stopped. Nothing proves that a host is still the old one.</summary>
+    public IReadOnlyList<OldServer> RunningServers =>
+        [.. Servers.Where(server => Directory.Pod(server.Location) is { IsStopped: false })];
+
+    /// <summary>The old servers at their current locations, without those whose pods belong to others now.</summary>
+    public IReadOnlyList<OldServer> Servers => [.. Record.Old.Select(Relocate).Where(server => !IsReplaced(server))];
+
+    /// <summary>
+    /// The names of the pods whose servers were down at the switch. A rollback can't give them a role, so they only
+    /// start when they can find their master through the Services.
+    /// </summary>
+    public IReadOnlyList<string> WithoutRole()
+    {
+        var servers = Servers;
+        var ofServers = Record.Workloads.Where(workload => servers.Any(server => server.Workload == workload.Name));
+        var pods = ofServers.SelectMany(PodsOf).Where(pod => !servers.Any(server => server.IsIn(pod)));
+        return [.. pods.Select(pod => pod.Name)];
+    }
+
+    /// <summary>The reasons why the source can't serve its keys again, each as a clause.</summary>
+    /// <param name="missing">The recorded workloads and PVCs that no longer exist, each with its kind.</param>
+    public IEnumerable<string> RollbackObstacles(IEnumerable<string> missing)
+    {
+        foreach (var name in missing)
+            yield return $"the {name} no longer exists";
+
+        foreach (var master in Record.Old.Where(server => server is { IsMaster: true, Location.IsPod: true }))
+        {
+            var pod = Directory.Pod(Relocate(master).Location);
+            var isSamePod = pod is not null && pod.Uid == master.PodUid;
+            var workload = WorkloadOf(master);
+            // A successor that runs may have writes of its own, and the user may want to keep these.
+            var hasLostData = workload is { Pvcs: [] } && !isSamePod && pod is not { IsStopped: false };
+            if (hasLostData)
+                yield return $"the pod {master.Location.Host} was deleted, and had no PVC for its keys";
+            else if (workload is null && (pod is null || IsReplaced(master)))
+                yield return $"the pod {master.Location.Host} no longer exists";
+        }
+    }
+
+    private IEnumerable<PodInfo> PodsOf(OldWorkload workload) => Directory.Pods.Where(workload.Has);
+
+    private OldWorkload? WorkloadOf(OldServer server) =>
+        Record.Workloads.FirstOrDefault(workload => workload.Name == server.Workload);
+
+    private bool IsReplaced(OldServer server)
+    {
+        if (Directory.Pod(server.Location) is not { } pod)
+            return false;
+        return WorkloadOf(server) is { } workload ? !workload.Has(pod) : pod.Owner?.Uid != server.Owner;
+    }
+
+    /// <summary>The successor of a Deployment's pod has another name.</summary>
+    private OldServer Relocate(OldServer server)
+    {
+        if (WorkloadOf(server) is not { } workload || Directory.Pod(server.Location) is not null)
+            return server;
+
+        var recorded = Record.Old.Where(old => old.Workload == workload.Name).Select(old => old.Location.Host).ToList();
+        var current = PodsOf(workload).Select(pod => pod.Name).Order(StringComparer.Ordinal).ToList();
+        var successors = recorded.Except(current).Zip(current.Except(recorded)).ToDictionary();
+        var hasFixedName = workload.Kind != Kinds.Deployment;
+        if (hasFixedName || !successors.TryGetValue(server.Location.Host, out var successor))
+            return server;
+        return server with { Location = server.Location with { Host = successor } };
+    }
+}

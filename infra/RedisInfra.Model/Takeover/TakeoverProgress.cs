@@ -1,0 +1,121 @@
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>Says how far a takeover has come, what is wrong with it, and which step is next.</summary>
+/// <param name="Record">The takeover's record; null before the first copy, and after a rehearsal.</param>
+/// <param name="Source">What has happened to the source since the switch.</param>
+public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? Record, SourceState Source)
+{
+    /// <summary>What the user does after the switch, as sentences.</summary>
+    public string StepAfterSwitch
+    {
+        get
+        {
+            if (Request.Deployment is { } old)
+            {
+                return $"To remove {old}, make sure that an update has run with keepServices on it. Then remove {old} "
+                    + "from the program, together with takeOver.";
+            }
+
+            var step = $"When your applications work, run {FinishCommand}, which lists the old objects and removes "
+                + $"them. Until then, {RollbackCommand} goes back.";
+            var release = Record?.Workloads.Select(workload => workload.Release).OfType<string>().FirstOrDefault();
+            return release is null
+                ? step
+                : $"{step} Don't upgrade or uninstall the Helm release {release} while it renders Redis: Helm would "
+                    + "revert or remove the switched Services.";
+        }
+    }
+
+    /// <summary>What <c>up</c> still has to do, as a clause; null if nothing.</summary>
+    public string? Work => Record?.Stage switch
+    {
+        null or TakeoverStage.Copying => "copies the keys",
+        TakeoverStage.Switching => "finishes the interrupted switch",
+        TakeoverStage.Switched when Source.HasReturned => "fences and stops the old servers again",
+        TakeoverStage.Switched when Source.Services.Count > 0 =>
+            $"switches {Amounts.List(Source.Services.Select(drift => drift.Service))} to this deployment again",
+        TakeoverStage.RestartingSource => "reverts the interrupted rollback",
+        TakeoverStage.RollingBack or TakeoverStage.RolledBack => "refuses to go on",
+        _ => null,
+    };
+
+    private string Where => Request.Target.Name;
+
+    private string FinishCommand => $"`redisinfra takeover finish {Request.Target.Deployment}`";
+
+    private string RollbackCommand => $"`redisinfra takeover rollback {Request.Target.Deployment}`";
+
+    /// <summary>The findings for <c>status</c>. If nothing is wrong, the only one is the next step.</summary>
+    public IReadOnlyList<Finding> Findings() => Record?.Stage switch
+    {
+        null when Request.Rehearse => NextStep(
+            HealthLevel.Ok, "The takeover is only rehearsed, so clients still use the old servers.",
+            "To switch them, remove takeOver.rehearse, and run `redisinfra up`."),
+        null or TakeoverStage.Copying when Record is not { Old: [_, ..] } => NextStep(
+            HealthLevel.AtRisk, "The copy of the keys hasn't finished, so clients still use the old servers.",
+            "Unless an update is running, run `redisinfra up`."),
+        TakeoverStage.Copying or TakeoverStage.Switching =>
+            [new(HealthLevel.Failing, TakeoverErrors.SwitchInterrupted.At(Where))],
+        TakeoverStage.Switched => AfterSwitch(),
+        TakeoverStage.Finishing => NextStep(
+            HealthLevel.AtRisk, "The old installation is only partly removed.", $"Run {FinishCommand} again."),
+        TakeoverStage.Finished => NextStep(
+            HealthLevel.Ok, "The takeover is finished.", "Run `redisinfra up` without takeOver. Keep aliases."),
+        _ => [new(HealthLevel.Failing, DescribeRollback())],
+    };
+
+    /// <summary>What a rollback that has begun or ended means for the deployment.</summary>
+    public Diagnostic DescribeRollback() => Record?.Stage switch
+    {
+        TakeoverStage.RolledBack => TakeoverErrors.RolledBack.At(Where),
+        TakeoverStage.RollingBack =>
+            TakeoverErrors.RollbackInterrupted.At(Where, remedy: $"Run {RollbackCommand} again now."),
+        _ => TakeoverErrors.RollbackInterrupted.At(
+            Where, remedy: $"Run {RollbackCommand} again now, or `redisinfra up` to stay with this deployment."),
+    };
+
+    private Finding[] NextStep(HealthLevel level, string state, string step) =>
+        [new(level, TakeoverErrors.NextStep.At(Where, state, remedy: step))];
+
+    private Finding[] AfterSwitch()
+    {
+        Finding[] faults = [.. Faults()];
+        return faults.Length > 0 ? faults : NextStep(HealthLevel.Ok, "Clients use this deployment.", StepAfterSwitch);
+    }
+
+    private IEnumerable<Finding> Faults()
+    {
+        if (Record is { IsFromMarker: true })
+            yield return new(HealthLevel.Unknown, TakeoverErrors.RecordLost.At(Where));
+
+        foreach (var (service, diversion) in Source.Services)
+        {
+            var reverted = TakeoverErrors.ServiceReverted.At(
+                Where, $"The Service {service} was changed or deleted after the switch.");
+            yield return new(HealthLevel.Failing, diversion?.Describe(Where) ?? reverted);
+        }
+
+        if (Source.Writable.Count > 0)
+        {
+            var text = $"These old servers take writes again: {Names(Source.Writable)}.";
+            yield return new(HealthLevel.Failing, TakeoverErrors.OldPodsRun.At(Where, text));
+        }
+        else if (Source.NotStopped.Count > 0)
+        {
+            var text = $"These old pods aren't stopped: {Amounts.List(Source.NotStopped)}.";
+            yield return new(HealthLevel.Failing, TakeoverErrors.OldPodsRun.At(Where, text));
+        }
+        else if (Source.Unreachable.Count > 0)
+        {
+            var text = $"The fence of these old servers couldn't be checked: {Names(Source.Unreachable)}.";
+            yield return new(HealthLevel.Unknown, TakeoverErrors.OldServerMayReturn.At(Where, text));
+        }
+    }
+
+    private static string Names(IEnumerable<ServerLocation> servers) =>
+        Amounts.List(servers.Select(server => $"{server}"));
+}

@@ -1,0 +1,163 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Takeover;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Waiting;
+
+namespace RedisInfra.Provider.Takeover;
+
+/// <summary>Stops and starts the workloads of a source. <see cref="StopPatches"/> has the changes themselves.</summary>
+internal sealed class OldWorkloads(KubeClient client, string @namespace, TimeProvider time)
+{
+    /// <summary>The preStop hooks of charts often wait for a failover until their grace period ends.</summary>
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Sends the changes as dry runs, which RBAC and admission policies judge like real ones.</summary>
+    /// <returns>The workload with its Helm release.</returns>
+    public async Task<OldWorkload> CheckAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        var dryRun = new ApplyOptions { DryRun = true };
+        await KeepSecretsAsync(workload, dryRun, cancellationToken);
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner), dryRun, cancellationToken);
+        foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, null), dryRun, cancellationToken);
+
+        var found = await GetAsync(workload.Kind, workload.Name, cancellationToken);
+        return workload with { Release = found?.Metadata().Annotations.Find("meta.helm.sh/release-name") };
+    }
+
+    /// <exception cref="TimeoutException">A container doesn't stop, for example because its node is off.</exception>
+    public async Task StopAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        await KeepSecretsAsync(workload, new(), cancellationToken);
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner), new(), cancellationToken);
+
+        var revision = await ReadRevisionAsync(workload, cancellationToken);
+        foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, revision), new(), cancellationToken);
+        if (workload.KeepsRunning)
+            return;
+
+        var wait = new Wait("its containers to end", s_stopTimeout, s_pollInterval, time);
+        await wait.UntilAsync(AreAllDownAsync, cancellationToken);
+
+        async Task<bool> AreAllDownAsync() =>
+            (await ReadPodsAsync(workload, cancellationToken)).All(pod => Describe(pod).IsDown);
+    }
+
+    /// <param name="except">The names of the pods that stay stopped.</param>
+    public async Task StartAsync(
+        OldWorkload workload, IReadOnlyList<string> except, CancellationToken cancellationToken)
+    {
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.RemoveGate(owner), new(), cancellationToken);
+
+        var revision = await ReadRevisionAsync(workload, cancellationToken);
+        var pods = await ReadPodsAsync(workload, cancellationToken);
+        foreach (var pod in pods.ExceptBy(except, pod => pod.Name()))
+            await PatchAsync(Kinds.Pod, pod, StopPatches.StartPod(pod, revision), new(), cancellationToken);
+    }
+
+    /// <summary>Starts the remaining pods, lets rollouts resume, and gives the Secrets back to their owner.</summary>
+    public async Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        await StartAsync(workload, except: [], cancellationToken);
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.ResumeRollouts(owner), new(), cancellationToken);
+        foreach (var secret in await ReadSecretsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Secret, secret, KeepAnnotations.RemoveFrom(secret), new(), cancellationToken);
+    }
+
+    /// <summary>The workloads and PVCs of old masters that are deleted, each with its kind.</summary>
+    public async Task<IReadOnlyList<string>> FindMissingAsync(
+        TakeoverRecord record, CancellationToken cancellationToken)
+    {
+        var pvcs = record.Old.Where(server => server.IsMaster).SelectMany(master => master.Pvcs);
+        var needed = record.Workloads.Select(workload => (workload.Kind, workload.Name))
+            .Concat(pvcs.Select(pvc => (Kinds.Pvc, pvc)));
+        List<string> missing = [];
+        foreach (var (kind, name) in needed)
+        {
+            var found = await GetAsync(kind, name, cancellationToken);
+            if (found is null || found.Metadata().DeletionTimestamp is not null)
+                missing.Add($"{kind} {name}");
+        }
+
+        return missing;
+    }
+
+    private static PodInfo Describe(JsonObject pod) => SourceNamespace.ReadPod(pod.As<V1Pod>());
+
+    /// <summary>Applications and the stack may need these Secrets after the release has dropped Redis.</summary>
+    private async Task KeepSecretsAsync(OldWorkload workload, ApplyOptions options, CancellationToken cancellationToken)
+    {
+        foreach (var secret in await ReadSecretsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Secret, secret, KeepAnnotations.AddTo(secret), options, cancellationToken);
+    }
+
+    private async Task<List<JsonObject>> ReadSecretsAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        var secrets = await Concurrently.SelectAsync(
+            workload.Secrets, name => GetAsync(Kinds.Secret, name, cancellationToken));
+        return [.. secrets.OfType<JsonObject>()];
+    }
+
+    /// <summary>The objects that create the workload's pods. A Deployment comes before its ReplicaSets.</summary>
+    private async Task<List<(string Kind, JsonObject Owner)>> ReadOwnersAsync(
+        OldWorkload workload, CancellationToken cancellationToken)
+    {
+        var top = await GetAsync(workload.Kind, workload.Name, cancellationToken);
+        if (top is null || workload.Kind == Kinds.Pod)
+            return [];
+        if (workload.Kind == Kinds.StatefulSet)
+            return [(workload.Kind, top)];
+
+        var sets = await client.ListAsync("apps/v1", Kinds.ReplicaSet, @namespace, null, cancellationToken);
+        var owned = sets.Items.Where(set => set.As<V1ReplicaSet>().HasOwner(top.Uid()!));
+        return [(workload.Kind, top), .. owned.Select(set => (Kinds.ReplicaSet, set))];
+    }
+
+    private async Task<List<JsonObject>> ReadPodsAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        var pods = await client.ListAsync("v1", Kinds.Pod, @namespace, null, cancellationToken);
+        return [.. pods.Items.Where(pod => workload.Has(Describe(pod)))];
+    }
+
+    /// <summary>The revision of a StatefulSet's current template; null for other workloads.</summary>
+    private async Task<string?> ReadRevisionAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        if (workload.Kind != Kinds.StatefulSet)
+            return null;
+
+        var wait = new Wait("Kubernetes to notice the changed template", s_stopTimeout, s_pollInterval, time);
+        while (true)
+        {
+            var set = await client.GetAsync<V1StatefulSet>(@namespace, workload.Name, cancellationToken);
+            if (set is null || set.Status?.ObservedGeneration >= set.Generation())
+                return set?.Status.UpdateRevision;
+            await wait.PauseAsync(cancellationToken);
+        }
+    }
+
+    private Task<JsonObject?> GetAsync(string kind, string name, CancellationToken cancellationToken) =>
+        client.GetAsync(Kinds.ApiVersionOf(kind), kind, @namespace, name, cancellationToken);
+
+    private async Task PatchAsync(
+        string kind, JsonObject found, JsonObject patch, ApplyOptions options, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.PatchAsync(
+                Kinds.ApiVersionOf(kind), kind, @namespace, found.Name(), patch, options, cancellationToken);
+        }
+        catch (KubeException failure) when (failure.IsNotFound)
+        {
+            // An object that was deleted meanwhile needs no change.
+        }
+    }
+}

@@ -1,0 +1,129 @@
+using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Servers;
+using RedisInfra.Model.Takeover;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Model.Tests.Takeover;
+
+/// <summary>Which old pods a takeover stops, and what it says about them afterwards.</summary>
+public sealed class OldPodsTests
+{
+    private static readonly ContainerInfo s_redis = new("redis", [new("redis", 6379, "")], ["/data"]);
+
+    private static readonly OldServer s_master = new(new("old-0", 6379, IsPod: true), WriteFence.None)
+    {
+        IsMaster = true,
+        Folder = "/data",
+        Workload = "old",
+        PodUid = "first",
+    };
+
+    private static readonly TakeoverRequest s_request = new("shop") { Target = new() { Deployment = "orders" } };
+
+    [Theory]
+    [InlineData("old", "exporter", "metrics", true)]
+    [InlineData("old", "redis", null, true)]
+    [InlineData("shop-redis", "istio", "http-envoy-prom", true)]
+    [InlineData("worker", "application", null, false)]
+    [InlineData("web", "application", "http", false)]
+    [InlineData("shop-redis", "redis", "other-redis", false)]
+    public void Plan_PodWithASecondContainer_IsOnlyStoppedIfThatIsASidecar(
+        string workload, string image, string? port, bool isStopped)
+    {
+        var second = new ContainerInfo(image, port is null ? [] : [new(port, 8080, "")], []);
+        var pod = Pod("old-0") with { Owner = new("StatefulSet", workload), Containers = [s_redis, second] };
+
+        var planner = Planner(s_master, pod);
+
+        Assert.Equal(isStopped, planner.Plan() is [{ KeepsRunning: false }]);
+        Assert.Contains(isStopped ? "are stopped" : "may run more than the source", Assert.Single(planner.Notes()));
+    }
+
+    [Theory]
+    [InlineData("/data/redis", false)]
+    [InlineData("/database", true)]
+    [InlineData(null, true)]
+    public void Plan_MasterWhoseFolderIsOnNoVolume_KeepsRunning(string? folder, bool keepsRunning)
+    {
+        var workload = Assert.Single(Planner(s_master with { Folder = folder }, Pod("old-0")).Plan());
+
+        Assert.Equal(keepsRunning, workload.KeepsRunning);
+    }
+
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 1)]
+    public void Plan_WorkloadWithAPodOutsideTheSource_IsOnlyStoppedIfThatPodIsDown(bool isDown, int workloads) =>
+        Assert.Equal(workloads, Planner(s_master, Pod("old-0"), Pod("old-1") with { IsDown = isDown }).Plan().Count);
+
+    [Fact]
+    public void RunningServers_DeploymentWasCreatedAgain_AreInItsNewPods()
+    {
+        var pod = new PodInfo("old-abc-x", new Dictionary<string, string> { ["pod-template-hash"] = "abc" })
+        {
+            Owner = new("ReplicaSet", "old-abc"),
+        };
+
+        var pods = new OldPods(RecordOf(new("Deployment", "old")), new("shop", [pod], []));
+
+        Assert.Equal("old-abc-x", Assert.Single(pods.RunningServers).Location.Host);
+        Assert.Single(pods.NotStopped);
+    }
+
+    [Theory]
+    [InlineData("first", false, 0)]
+    [InlineData("second", true, 0)]
+    [InlineData("second", false, 1)]
+    public void RollbackObstacles_MasterWasReplaced_NeedsAPvc(string uid, bool hasPvc, int obstacles)
+    {
+        var record = RecordOf(new("StatefulSet", "old") { Pvcs = hasPvc ? ["data"] : [] });
+        var pods = new OldPods(record, new("shop", [Pod("old-0") with { Uid = uid, IsStopped = true }], []));
+
+        Assert.Equal(obstacles, pods.RollbackObstacles([]).Count());
+    }
+
+    [Theory]
+    [InlineData(TakeoverStage.Copying, HealthLevel.Failing, "Run up again now")]
+    [InlineData(TakeoverStage.Switching, HealthLevel.Failing, "Run up again now")]
+    [InlineData(TakeoverStage.Switched, HealthLevel.Ok, "takeover finish orders")]
+    [InlineData(TakeoverStage.Finishing, HealthLevel.AtRisk, "takeover finish orders")]
+    [InlineData(TakeoverStage.Finished, HealthLevel.Ok, "without takeOver")]
+    [InlineData(TakeoverStage.RestartingSource, HealthLevel.Failing, "takeover rollback orders")]
+    [InlineData(TakeoverStage.RollingBack, HealthLevel.Failing, "takeover rollback orders")]
+    [InlineData(TakeoverStage.RolledBack, HealthLevel.Failing, "out of the stack")]
+    public void Findings_AtEachStage_NameTheNextStep(TakeoverStage stage, HealthLevel level, string step)
+    {
+        var record = RecordOf(new("StatefulSet", "old")) with { Stage = stage };
+
+        var finding = Assert.Single(new TakeoverProgress(s_request, record, new()).Findings());
+
+        Assert.Equal(level, finding.Level);
+        Assert.Contains(step, finding.Message.Remedy);
+    }
+
+    [Fact]
+    public void Findings_SourceHasChangedOrIsUnknown_AreNeverOk_AndOnlyADiversionNeedsConsent()
+    {
+        var record = RecordOf(new("StatefulSet", "old"));
+        var diverted = new SourceState { Services = [new("shop/old", new("shop/old", ["old-0"], "1"))] };
+        SourceState[] others =
+        [
+            new() { NotStopped = ["old-0"] }, new() { Writable = [s_master.Location] },
+            new() { Unreachable = [s_master.Location] }, new() { Services = [new("shop/old", null)] },
+        ];
+
+        foreach (var state in others.Append(diverted))
+            Assert.NotEqual(HealthLevel.Ok, new TakeoverProgress(s_request, record, state).Findings().Single().Level);
+        Assert.All(others, state => state.RequireConsent(s_request));
+        Assert.Throws<DiagnosticException>(() => diverted.RequireConsent(s_request));
+    }
+
+    private static TakeoverRecord RecordOf(OldWorkload workload) =>
+        new("old", TakeoverStage.Switched, new(WriteFence.Closed, 1), [s_master]) { Workloads = [workload] };
+
+    private static StopPlanner Planner(OldServer master, params PodInfo[] pods) =>
+        new(new([TakeoverPlannerTests.Master("old-0")], []), [master], new("shop", pods, []), []);
+
+    private static PodInfo Pod(string name) =>
+        new(name, new Dictionary<string, string>()) { Owner = new("StatefulSet", "old"), Containers = [s_redis] };
+}
