@@ -61,6 +61,6 @@ public sealed class ClusterClientTests : TakeoverFixture
         await scene.Run.RunAsync(Token);
 
         Assert.Equal("RI8026", Assert.Single(scene.Warnings).Code);
-        Assert.False(await scene.Run.HasWorkAsync(Token));
+        Assert.Null((await scene.Run.ReadProgressAsync(Token)).Work);
     }
 }
