@@ -7,18 +7,12 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>An interrupted restore continues with the files that are left, unless finished keys may be lost.</summary>
-public sealed class ContinuedRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class ContinuedRestoreTests : BackupTest
 {
     private const string Continuing = "continuing with 1 of 3 files";
 
     /// <summary>With so little memory, the large string is rebuilt with APPEND.</summary>
     private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Theory]
     [InlineData(Cluster, 3)]

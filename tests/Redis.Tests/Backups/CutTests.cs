@@ -11,16 +11,10 @@ using static RedisInfra.Model.Backups.Format.BackupTopology;
 namespace Redis.Tests.Backups;
 
 /// <summary>A backup has all shards as they were at one moment, or it fails.</summary>
-public sealed class CutTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class CutTests : BackupTest
 {
     /// <summary>In a new cluster of three shards, each has one of them.</summary>
     private static readonly string[] s_counters = ["b", "c", "a"];
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Fact]
     [Trait("Category", "Soak")]

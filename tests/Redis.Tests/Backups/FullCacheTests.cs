@@ -15,16 +15,10 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A full server can be restored into itself. A smaller server needs consent to evict keys.</summary>
-public sealed class FullCacheTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class FullCacheTests : BackupTest
 {
     private const long MaxMemory = 12 << 20;
     private const string Valkey = "valkey-9.1.0";
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory(Valkey)]
     [InlineData(NewerServers.System, Standalone, 1, 0, "noeviction")]

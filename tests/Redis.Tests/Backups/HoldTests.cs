@@ -11,14 +11,8 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>The last backup before a drop of keys stays, and a full target is no dead end.</summary>
-public sealed class HoldTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class HoldTests : BackupTest
 {
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
-
     [Theory]
     [InlineData(Cluster, 3)]
     [InlineData(Twemproxy, 3)]

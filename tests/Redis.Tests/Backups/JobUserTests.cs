@@ -6,7 +6,7 @@ using RedisInfra.Redis.Resp;
 namespace Redis.Tests.Backups;
 
 /// <summary>The users of backups and restores may do no more than docs/explanation/security.md says.</summary>
-public sealed class JobUserTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class JobUserTests : BackupTest
 {
     private static readonly string[] s_forbiddenForBoth =
     [
@@ -16,16 +16,12 @@ public sealed class JobUserTests : IClassFixture<PrecompiledAgent>, IDisposable
         "MODULE LIST", "SHUTDOWN", "PUBLISH channel message",
     ];
 
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(2));
-
-    public void Dispose() => _deadline.Dispose();
-
     [Theory]
     [InlineData(BackupLayout.User, "SET key value", "DEL key", "FUNCTION LOAD x", "FUNCTION DELETE x", "BGSAVE")]
     [InlineData(BackupLayout.RestoreUser, "SYNC", "CLIENT PAUSE 1")]
     public async Task User_CommandsThatRevealPasswordsOrDestroy_AreForbidden(string user, params string[] more)
     {
-        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, _deadline.Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
 
         foreach (var command in s_forbiddenForBoth.Concat(more))
         {
@@ -39,8 +35,8 @@ public sealed class JobUserTests : IClassFixture<PrecompiledAgent>, IDisposable
     [InlineData(false)]
     public async Task Restore_WithoutReadingSettings_OnlySavesIfSnapshotsAreDeclared(bool hasSaveRules)
     {
-        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, _deadline.Token);
-        await using var pod = new BackupPod(servers, _deadline.Token);
+        await using var servers = await BackedUpServers.StartAsync(BackupTopology.Standalone, 1, 0, Token);
+        await using var pod = new BackupPod(servers, Token);
         await servers.SendAsync(0, "SET a 1");
         await pod.BackUpAsync();
         await servers.SendAsync(0, "DEL a");

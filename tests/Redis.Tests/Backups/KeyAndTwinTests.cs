@@ -6,16 +6,10 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A changed key stops backups, and retention leaves the backups of other keys and clusters alone.</summary>
-public sealed class KeyAndTwinTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class KeyAndTwinTests : BackupTest
 {
     private static readonly string s_old = new BackupSigner("old").Fingerprint;
     private static readonly string s_new = new BackupSigner("new").Fingerprint;
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Theory]
     [Trait("Category", "Soak")]

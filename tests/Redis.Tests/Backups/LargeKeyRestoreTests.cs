@@ -9,7 +9,7 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A key that a server can hold is restored, or refused by name before the first write.</summary>
-public sealed class LargeKeyRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class LargeKeyRestoreTests : BackupTest
 {
     private const int Mebibyte = 1 << 20;
 
@@ -22,12 +22,6 @@ public sealed class LargeKeyRestoreTests : IClassFixture<PrecompiledAgent>, IDis
         MaxMemory = 33 * Mebibyte,
         MemoryLimit = 128 * Mebibyte,
     };
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory]
     [InlineData(Standalone, 1, 0)]

@@ -11,15 +11,9 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>Restores into servers that have keys, functions and clients.</summary>
-public sealed class PartialRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class PartialRestoreTests : BackupTest
 {
     private const int Keys = 300;
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Theory]
     [InlineData(Cluster)]

@@ -7,19 +7,13 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A file that a server loads is restored. For any other file, the refusal says what is wrong.</summary>
-public sealed class PlainFileTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class PlainFileTests : BackupTest
 {
     private const string Valkey = "valkey-9.1.0";
 
     // The opcodes and types of rdb.h.
     private const byte ExpiresInSeconds = 0xFD, SelectDatabase = 0xFE, End = 0xFF;
     private const byte StringType = 0, ListType = 1, SortedSetType = 3, ModuleType = 7, ZipmapType = 9;
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory(Valkey)]
     [InlineData(NewerServers.System)]

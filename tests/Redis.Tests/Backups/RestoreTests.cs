@@ -10,18 +10,12 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A restore gives the same contents in any shape, or refuses before it writes.</summary>
-public sealed class RestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class RestoreTests : BackupTest
 {
     private const string Valkey = "valkey-9.1.0", Oldest = NewerServers.System;
 
     /// <summary>With so little memory, the large keys of the sample are rebuilt by commands.</summary>
     private static readonly RestoreRequest s_inPieces = new() { Backup = RestoreRequest.Latest, MaxMemory = 6 << 20 };
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory(Valkey)]
     [Trait("Category", "Default")]

@@ -11,15 +11,9 @@ namespace Redis.Tests.Backups;
 /// The agent can list the keys in the files of all supported servers. A restore would also succeed if it couldn't, but
 /// far more slowly, so other tests wouldn't notice.
 /// </summary>
-public sealed class SnapshotReaderTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class SnapshotReaderTests : BackupTest
 {
     private const string Valkey = "valkey-9.1.0";
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(5));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [NewerServersTheory(Valkey)]
     [InlineData(NewerServers.System, Standalone, "allkeys-lru")]

@@ -10,14 +10,8 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A stored backup is whole, and a test restore finds one that isn't any more.</summary>
-public sealed class StoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class StoreTests : BackupTest
 {
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
-
     [Theory]
     [Trait("Category", "Default")]
     [InlineData("yes", true)]

@@ -10,17 +10,11 @@ namespace Redis.Tests.Backups;
 
 /// <summary>Nothing else in the target, and no CA of its own, stands between a good backup and its restore.</summary>
 [SupportedOSPlatform("linux")]
-public sealed class TargetTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class TargetTests : BackupTest
 {
     private const UnixFileMode Usual = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     private static readonly DateTimeOffset s_longAgo = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Theory]
     [InlineData(null)]

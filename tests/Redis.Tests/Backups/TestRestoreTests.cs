@@ -9,15 +9,9 @@ using static RedisInfra.Model.Backups.Jobs.BackupLayout;
 namespace Redis.Tests.Backups;
 
 /// <summary>A test restore fails if a real one would, and only records what it knows about the backup.</summary>
-public sealed class TestRestoreTests : IClassFixture<PrecompiledAgent>, IDisposable
+public sealed class TestRestoreTests : BackupTest
 {
     private const string Valkey = "valkey-9.1.0";
-
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromMinutes(4));
-
-    private CancellationToken Token => _deadline.Token;
-
-    public void Dispose() => _deadline.Dispose();
 
     [Theory]
     [Trait("Category", "Soak")]
