@@ -31,7 +31,7 @@ internal sealed class JobSizeReview(EngineLog log, JobRoomCheck room)
         foreach (var warning in FindingsOf(inputs, record.Plan))
             await log.WarnAsync(urn, $"{warning}");
         // The pod of a restore that has begun may be using the room itself.
-        if (!record.HasBegun)
+        if (!record.HasBegun())
             await room.WarnAsync(urn, inputs.Kubernetes, job, demand, cancellationToken);
     }
 

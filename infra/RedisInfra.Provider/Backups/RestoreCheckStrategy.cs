@@ -59,7 +59,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         JobSizeReview.RefuseSmallLimits(inputs, record);
         var haveSettingsChanged = change.OldInputs is { } old
             && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
-        if (!record.HasBegun)
+        if (!record.HasBegun())
         {
             // Delete the Job of an earlier restore, so that its success isn't mistaken for the success of this restore.
             await objects.DeleteAsync(inputs.JobRef, cancellationToken);
@@ -125,19 +125,22 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         var inputs = change.Inputs;
         var same = old?.Request == inputs.Request ? old : null;
-        if (same is { HasBegun: true })
+        if (same is not null && same.HasBegun())
             return same;
         if (await MayHaveFinishedAsync(objects, change, old, cancellationToken))
-            return new(inputs.Request, new(inputs.Request, TimeSpan.Zero, ServerMemory: 0)) { IsLost = true };
+            return new(inputs.Request, new(inputs.Request, TimeSpan.Zero, ServerMemory: 0), RestoreStage.Lost);
         var scope = inputs.Settings.Restore!.Scope;
         if (scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
             throw new DiagnosticException(unknown);
         if (!scope.IsPartial())
             await RefuseKeysAsync(objects, change, old, cancellationToken);
 
-        var job = same is { IsLost: false } ? inputs.JobFor(same.Plan) : inputs.Job;
+        var job = same is { Stage: RestoreStage.Planned } ? inputs.JobFor(same.Plan) : inputs.Job;
         var plan = await RunPlanAsync(objects, change, job, cancellationToken);
-        return new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" }) { Interrupted = old?.Unfinished() };
+        return new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" }, RestoreStage.Planned)
+        {
+            Interrupted = old?.Unfinished(),
+        };
     }
 
     /// <summary>
@@ -150,7 +153,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     {
         var inputs = change.Inputs;
         // Each check that has succeeded has left a record.
-        var isRecordLost = change.OldInputs?.Request == inputs.Request && old is null or { IsLost: true };
+        var isRecordLost = change.OldInputs?.Request == inputs.Request && old is null or { Stage: RestoreStage.Lost };
         if (!isRecordLost)
             return false;
         // A finished restore leaves no Job.
@@ -285,9 +288,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     private async Task ReportAsync(Urn urn, RestoreRecord record)
     {
-        if (record.IsFinished)
+        if (record.Stage == RestoreStage.Finished)
             return;
-        if (record.IsLost)
+        if (record.Stage == RestoreStage.Lost)
         {
             await log.WarnAsync(
                 urn,
@@ -296,7 +299,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             return;
         }
 
-        var summary = record.HasBegun
+        var summary = record.HasBegun()
             ? $"the restore of {record.Plan.Summary} continues"
             : $"restores {record.Plan.Summary}, in about {Amounts.About(record.Plan.Time)}";
         await log.InfoAsync(urn, EffectKind.Data, summary);

@@ -52,9 +52,10 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken cancellationToken)
     {
+        var neededBackup = record.Stage == RestoreStage.Finished ? null : record.Plan.Id;
         var data = ObjectFacts.SecretData(
             KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
-            KeyValuePair.Create(RestoredBackup.Entry, record.IsFinished ? "" : record.Plan.Id ?? ""),
+            KeyValuePair.Create(RestoredBackup.Entry, neededBackup ?? ""),
             KeyValuePair.Create(UnfinishedRestore.Entry, record.Unfinished() ?? ""));
         return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
     }
@@ -65,6 +66,6 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
     {
         await using var objects = await environment.OpenObjects(Kubernetes, cancellationToken);
         var record = await ReadRecordAsync(objects, cancellationToken);
-        yield return record is { IsFinished: true } && record.Request == Request ? Drift.None : Drift.Work;
+        yield return record is { Stage: RestoreStage.Finished } && record.Request == Request ? Drift.None : Drift.Work;
     }
 }

@@ -26,22 +26,22 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         var inputs = change.Inputs;
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
         var record = await inputs.ReadRecordAsync(objects, cancellationToken);
-        if (record is null || record.Request != inputs.Request)
+        if (record is null or { Stage: RestoreStage.NeedsPlan } || record.Request != inputs.Request)
         {
             throw new DiagnosticException(BackupErrors.RestoreStopped.At(
                 inputs.RecordRef.DisplayName, $"The record of the restore has no plan for {inputs.Request}.",
                 remedy: "Run up again for the whole deployment, and not only for some of its resources."));
         }
 
-        if (record.IsLost)
+        if (record.Stage == RestoreStage.Lost)
         {
             await ReplaceLostRecordAsync(objects, change, record, cancellationToken);
         }
-        else if (!record.IsFinished)
+        else if (record.NeedsJob())
         {
-            await inputs.WriteAsync(objects, record with { HasBegun = true }, cancellationToken);
+            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Begun }, cancellationToken);
             var result = await CopyAsync(objects, change, record, cancellationToken);
-            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, cancellationToken);
+            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Finished }, cancellationToken);
             await log.InfoAsync(change.Urn, result);
         }
 
@@ -50,19 +50,19 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
 
     /// <summary>The Pulumi state only has this resource with the same request if the restore has finished.</summary>
     private static async Task ReplaceLostRecordAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord lost,
+        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        var record = lost with { IsLost = false };
         if (change.OldInputs?.Request == inputs.Request)
         {
-            await inputs.WriteAsync(objects, record with { HasBegun = true, IsFinished = true }, cancellationToken);
+            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Finished }, cancellationToken);
             return;
         }
 
-        // This record stops backups. It belongs to no request, so the next check makes a new plan.
-        await inputs.WriteAsync(objects, record with { Request = "", Interrupted = inputs.Request }, cancellationToken);
+        // The summary of an interrupted restore stops backups.
+        var unfinished = record with { Stage = RestoreStage.NeedsPlan, Interrupted = inputs.Request };
+        await inputs.WriteAsync(objects, unfinished, cancellationToken);
         throw new DiagnosticException(BackupErrors.RestoreUnfinished.At(
             inputs.Id, "The record of the restore was deleted before an update saw it finish, so keys may be missing.",
             remedy: "Run up again, which starts the restore again or says why it can't. To give the restore up, "
@@ -101,7 +101,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         if (failure.Has(BackupErrors.NothingRestored) || failure.Has(BackupErrors.ServersHaveKeys))
             return before;
         return failure.Has(BackupErrors.RestoreStopped)
-            ? before with { HasBegun = true, Interrupted = before.Plan.Summary }
+            ? before with { Stage = RestoreStage.Begun, Interrupted = before.Plan.Summary }
             : null;
     }
 }

@@ -138,7 +138,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     private bool IsWaiting(string restore)
     {
         var record = RestoreRecord.From(_found.GetValueOrDefault((Kinds.Secret, restore)));
-        if (record is not { IsFinished: true })
+        if (record is not { Stage: RestoreStage.Finished })
             return record?.Unfinished() is null;
 
         var source = _found.GetValueOrDefault((Kinds.Secret, RestoredBackup.SecretOf(restore)));

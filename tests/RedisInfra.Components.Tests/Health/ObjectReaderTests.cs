@@ -92,8 +92,9 @@ public sealed class ObjectReaderTests
         var finished = await DeployAsync("latest", 0);
         var check = finished.Mocks.Requests.Single(request => request.Name == "cache-restore-check");
         var settings = SpecJson.Read<RestoreSpec>(FakeKubernetes.ToJson(check.Inputs)["spec"]).Settings;
-        var record = new RestoreRecord(settings.Restore!.Describe(settings.Place), new("", default, 0) { Id = backup });
-        var json = Encoding.UTF8.GetBytes(BackupJson.Write(record with { IsFinished = true }));
+        var record = new RestoreRecord(
+            settings.Restore!.Describe(settings.Place), new("", default, 0) { Id = backup }, RestoreStage.Finished);
+        var json = Encoding.UTF8.GetBytes(BackupJson.Write(record));
         var deployed = new DeployedVariant(await DeployAsync(backup, shard));
         deployed.Api.Create(
             Kinds.Secret, "cache-restore", new { data = new { record = Convert.ToBase64String(json) } });

@@ -30,7 +30,7 @@ public sealed class LostRestoreRecordTests
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
 
-    private bool IsFinished => RestoreRecord.From(_cluster.Standing[Secret])!.IsFinished;
+    private bool IsFinished => RestoreRecord.From(_cluster.Standing[Secret])!.Stage == RestoreStage.Finished;
 
     [Theory]
     [InlineData(true, true)]
