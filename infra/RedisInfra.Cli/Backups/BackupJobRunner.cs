@@ -64,17 +64,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         // alerts.
         if (command is not [BackupLayout.RunCommand or BackupLayout.TestCommand])
             job = job with { Owner = null, Receive = download is null ? null : download.ReceiveAsync };
-        LogLine result;
-        try
-        {
-            result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
-        }
-        catch (DiagnosticException failure) when (job is { Owner: null, Receive: null } && IsExplainedRefusal(failure))
-        {
-            // The agent has said why it refuses, and its Job is already deleted, so the Job's failure says nothing new.
-            throw failure.With([.. failure.Diagnostics.SkipLast(1)]);
-        }
-
+        var result = await RunWithProgressAsync(parsed, client, job, command, download, cancellationToken);
         if (!AffectsHolds(command, result))
             return result;
         return result with { Reason = await record.CheckHoldsAsync(client, result.Reason, cancellationToken) };
@@ -110,11 +100,6 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
         var names = string.Join(", ", records.Select(record => record.Name));
         throw new DiagnosticException(BackupErrors.InvalidArgument.At("backup", text, remedy: $"Name one of {names}."));
     }
-
-    /// <summary>Whether the agent has refused with findings, which are followed by the failure of its Job.</summary>
-    private static bool IsExplainedRefusal(DiagnosticException failure) =>
-        failure is not UnreachableException && failure.Diagnostics is [_, .., var last]
-        && last.Is(BackupErrors.JobFailed);
 
     /// <summary>Whether a command may have changed which backups are held.</summary>
     private static bool AffectsHolds(string[] command, LogLine result) => command switch

@@ -173,6 +173,19 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         }
     }
 
+    /// <summary>
+    /// A failure of this Job with advice that the agent can't give, such as how an update goes on. The advice also
+    /// follows a refusal that the agent has explained.
+    /// </summary>
+    public DiagnosticException AddAdvice(DiagnosticException failure, string advice)
+    {
+        if (failure is UnreachableException || failure.Has(BackupErrors.JobFailed))
+            return failure.WithRemedy(BackupErrors.JobFailed, advice);
+
+        var consequence = BackupErrors.JobFailed.At($"{Namespace}/{Name}", "The Job has failed.", remedy: advice);
+        return failure.With([.. failure.Diagnostics, consequence]);
+    }
+
     private static JsonObject AgentIn(JsonNode spec) => spec.At("template", "spec", "containers").Items().First();
 
     private static JsonObject Named(JsonNode spec, string list, string name) =>
@@ -191,12 +204,15 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         AgentIn(spec)["env"].Items().FirstOrDefault(variable => variable["name"].Text() == BackupLayout.Settings);
 
     /// <summary>
-    /// The findings of the agent, followed by the failure of its Job. Only the agent can refuse: a Job that couldn't
-    /// run has found out nothing about the backups.
+    /// The findings of the agent, followed by the failure of its Job unless they explain a refusal fully. Only the
+    /// agent can refuse: a Job that couldn't run has found out nothing about the backups.
     /// </summary>
     internal static DiagnosticException Failure(JsonObject job, IEnumerable<string> reasons, LogLine? lastLine)
     {
         var details = string.Join("; ", reasons.Select(reason => reason.TrimEnd('.')));
+        if (details == "" && lastLine is { Decision: LogLine.Fail, Diagnostics.Count: > 0 })
+            return new DiagnosticException(lastLine.Diagnostics);
+
         var text = details == "" ? "The Job has failed." : $"The Job has failed: {details}.";
         List<Diagnostic> findings =
         [
@@ -212,10 +228,10 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         JsonObject job, string reasonOfKubernetes, IOException? tunnelFailure, LogLine? lastLine)
     {
         var hasFindings = lastLine is { Diagnostics.Count: > 0 };
-        string?[] reasons = [tunnelFailure?.Message, hasFindings ? null : reasonOfKubernetes];
-        var failure = Failure(job, reasons.OfType<string>(), lastLine);
-        // The agent has closed the tunnel because of its findings, so the tunnel's end says nothing new.
-        return hasFindings && tunnelFailure is EndOfStreamException ? failure.With(lastLine!.Diagnostics) : failure;
+        // If the agent has closed the tunnel because of its findings, the tunnel's end says nothing new.
+        var isClosedByAgent = hasFindings && tunnelFailure is EndOfStreamException;
+        string?[] reasons = [isClosedByAgent ? null : tunnelFailure?.Message, hasFindings ? null : reasonOfKubernetes];
+        return Failure(job, reasons.OfType<string>(), lastLine);
     }
 
     private static async Task<string?> FindPodAsync(

@@ -134,7 +134,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             }
             catch (DiagnosticException failure)
             {
-                throw failure.WithRemedy(BackupErrors.JobFailed, remedy);
+                throw job.AddAdvice(failure, remedy);
             }
         }
     }

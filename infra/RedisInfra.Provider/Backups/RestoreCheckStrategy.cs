@@ -237,7 +237,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         }
         catch (DiagnosticException failure) when (failure is not UnreachableException)
         {
-            return failure.Diagnostics.Where(finding => !finding.Is(BackupErrors.JobFailed));
+            return failure.Diagnostics;
         }
         catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, CancellationToken.None))
         {

@@ -88,8 +88,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
                 await inputs.WriteAsync(objects, changed, cancellationToken);
             if (failure.Has(BackupErrors.ServersHaveKeys) && record.Unfinished() is { } unfinished)
                 throw failure.With(OccupiedServers.AfterUnfinished(failure.Diagnostics, inputs.Id, unfinished));
-            throw failure.WithRemedy(
-                BackupErrors.JobFailed, "The Job stays until the next up, which continues the restore.");
+            throw job.AddAdvice(failure, "The Job stays until the next up, which continues the restore.");
         }
     }
 

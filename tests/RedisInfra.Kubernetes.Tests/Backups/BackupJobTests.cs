@@ -27,18 +27,15 @@ public sealed class BackupJobTests
     }
 
     [Fact]
-    public void Failure_AgentHasLoggedFindings_ReportsThemBesideThatOfTheJob()
+    public void Failure_AgentHasExplainedItsRefusal_ReportsOnlyItsFindings()
     {
         var job = JsonNode.Parse("""{"metadata":{"name":"restore","namespace":"prod"}}""")!.AsObject();
         var refusal = OccupiedServers.Refusal("prod/cache", "they have 3 keys");
         var logged = BackupJson.Line(new LogLine(LogLine.Fail, $"{refusal}") { Diagnostics = [refusal] });
 
-        var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged))
-            .WithRemedy(BackupErrors.JobFailed, "Try again.");
+        var failure = BackupJob.Failure(job, [], BackupJson.Read<LogLine>(logged));
 
-        Assert.Equal(
-            [refusal, BackupErrors.JobFailed.At("Job prod/restore", "The Job has failed.", remedy: "Try again.")],
-            failure.Diagnostics);
+        Assert.Equal([refusal], failure.Diagnostics);
     }
 
     [Theory]

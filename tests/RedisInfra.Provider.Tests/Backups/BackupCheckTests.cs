@@ -8,6 +8,7 @@ using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 using static RedisInfra.Provider.Tests.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
@@ -69,11 +70,15 @@ public sealed class BackupCheckTests
         Assert.Equal("", Commands);
     }
 
-    [Fact]
-    public async Task Update_BackupFails_StopsUnlessItIsSwitchedOff()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Update_BackupFails_StopsUnlessItIsSwitchedOff(bool isRefused)
     {
         AddCronJob();
-        _cluster.JobFailure = new(BackupErrors.JobFailed.At("Job"));
+        _cluster.JobFailure = isRefused
+            ? new DiagnosticException(BackupErrors.NoConsistentSnapshot.At("prod/cache"))
+            : new UnreachableException(BackupErrors.JobFailed.At("Job"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(
             () => UpdateAsync(Inputs(s_running), Inputs(s_changes["image"])));

@@ -62,11 +62,11 @@ public sealed class FirstHoldCheckTests
     public async Task Update_TheCheckFails_OnlyWarns()
     {
         var jobFailed = BackupErrors.JobFailed.At("Job");
-        _cluster.JobFailure = new([HoldErrors.KeysDropped.At("folder"), jobFailed]);
+        _cluster.JobFailure = new(HoldErrors.KeysDropped.At("folder"));
         await UpdateAsync();
         Assert.Matches("^RI7040 [^\n]*$", Output);
 
-        _cluster.JobFailure = new([HoldErrors.CheckFailed.At("folder"), jobFailed]);
+        _cluster.JobFailure = new(HoldErrors.CheckFailed.At("folder"));
         await UpdateAsync();
         Assert.Contains("couldn't check whether a backup is held (CronJob cache-backup-hold): see RI7041", Output);
 

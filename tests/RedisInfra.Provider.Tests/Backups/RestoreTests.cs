@@ -97,10 +97,9 @@ public sealed class RestoreTests
     public async Task Preview_ServersHaveKeys_IsRefusedWithOrWithoutTheComparison(bool canCompare)
     {
         AddKeys();
-        var jobFailed = BackupErrors.JobFailed.At("Job");
         _cluster.JobFailure = canCompare
-            ? new DiagnosticException(BackupErrors.KeysLookLost.At("prod/cache"), jobFailed)
-            : new UnreachableException(jobFailed);
+            ? new DiagnosticException(BackupErrors.KeysLookLost.At("prod/cache"))
+            : new UnreachableException(BackupErrors.JobFailed.At("Job"));
 
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
 
@@ -258,8 +257,7 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         AddKeys();
-        _cluster.JobFailure = new(
-            OccupiedServers.Refusal("prod/cache", "they have 3 keys"), BackupErrors.JobFailed.At("Job"));
+        _cluster.JobFailure = new(OccupiedServers.Refusal("prod/cache", "they have 3 keys"));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => RestoreAsync(s_latest));
         var preview = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview: true));
