@@ -37,27 +37,24 @@ internal sealed record DeployedBackups(string CronJob, string Target, PodLocatio
         await client.GetAsync(BackupJob.ApiVersion, "CronJob", null, cronJob, cancellationToken)
         ?? throw new DiagnosticException(Unreadable("it doesn't exist"));
 
-    /// <summary>Runs the check for held backups now, so that status and the alert don't wait for its schedule.
-    /// </summary>
+    /// <summary>Runs the <see cref="HoldCheck"/> after a command that may have changed the held backups.</summary>
     /// <param name="client">The Kubernetes cluster.</param>
     /// <param name="result">What the command has done, which stays true if the check can't run.</param>
     /// <param name="cancellationToken">Ends the check.</param>
     /// <returns>The result, followed by a note if the check couldn't run.</returns>
     public async Task<string> CheckHoldsAsync(KubeClient client, string result, CancellationToken cancellationToken)
     {
-        try
-        {
-            var job = BackupJob.From(await GetAsync(client, BackupLayout.HoldCheckOf(CronJob), cancellationToken));
-            await job.RunAsync(client, [BackupLayout.HoldCommand], _ => { }, cancellationToken);
+        var check = await HoldCheck.RunAsync(RunJobAsync, TimeProvider.System, cancellationToken);
+        if (check.Failure is not { } why)
             return result;
-        }
-        catch (DiagnosticException failure) when (failure.Diagnostics[0].Is(HoldErrors.KeysDropped))
+
+        var note = $"Status and alerts only learn this from the next check, because this check has failed: {why.Text}.";
+        return string.Join('\n', [result, note, .. why.Findings.Select(finding => $"{finding}")]);
+
+        async Task RunJobAsync(string command, CancellationToken deadline)
         {
-            return result;
-        }
-        catch (DiagnosticException failure)
-        {
-            return $"{result}\nStatus and alerts only learn this from the next check.\n{failure.Message}";
+            var job = BackupJob.From(await GetAsync(client, BackupLayout.HoldCheckOf(CronJob), deadline));
+            await job.RunAsync(client, [command], _ => { }, deadline);
         }
     }
 

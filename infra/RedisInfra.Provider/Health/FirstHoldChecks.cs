@@ -1,6 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Backups.Jobs;
-using RedisInfra.Model.Errors;
+using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -12,40 +11,29 @@ namespace RedisInfra.Provider.Health;
 /// </summary>
 internal sealed class FirstHoldChecks(ProviderEnvironment environment, EngineLog log)
 {
-    /// <summary>A pod that can't start must not delay the update until the deadline of its Job.</summary>
-    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
-
     public async Task RunAsync(
         Urn urn, KubernetesSettings kubernetes, IEnumerable<string> cronJobs, CancellationToken cancellationToken)
     {
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         foreach (var cronJob in cronJobs)
         {
-            try
-            {
-                await environment.TryAsync(
-                    s_timeout, deadline => RunJobAsync(urn, kubernetes, cronJob, deadline),
-                    why => WarnUncheckedAsync(urn, cronJob, why), linked.Token);
-            }
-            catch (DiagnosticException failure) when (failure.Diagnostics[0].Is(HoldErrors.KeysDropped))
-            {
-                await log.WarnAsync(urn, $"{failure.Diagnostics[0]}");
-            }
-            catch (DiagnosticException failure)
-            {
-                await WarnUncheckedAsync(urn, cronJob, FailureReason.From(failure));
-            }
+            var result = await HoldCheck.RunAsync(
+                (command, deadline) => RunJobAsync(urn, kubernetes, cronJob, command, deadline),
+                environment.Time, linked.Token);
+            if (result.Hold is { } hold)
+                await log.WarnAsync(urn, $"{hold}");
+            if (result.Failure is { } why)
+                await WarnUncheckedAsync(urn, cronJob, why);
         }
     }
 
-    /// <summary>The Job stays owned by its CronJob, so that its result counts.</summary>
     private async Task RunJobAsync(
-        Urn urn, KubernetesSettings kubernetes, string cronJob, CancellationToken cancellationToken)
+        Urn urn, KubernetesSettings kubernetes, string cronJob, string command, CancellationToken cancellationToken)
     {
         await using var objects = await environment.OpenObjects(kubernetes, cancellationToken);
         var job = await objects.FindJobOfCronJobAsync(kubernetes.Namespace, cronJob, cancellationToken)
             ?? throw new IOException($"CronJob {cronJob} is missing");
-        await objects.RunAsync(job, BackupLayout.HoldCommand, text => log.Progress(urn, text), cancellationToken);
+        await objects.RunAsync(job, command, text => log.Progress(urn, text), cancellationToken);
     }
 
     private Task WarnUncheckedAsync(Urn urn, string cronJob, FailureReason why) => log.UncheckedAsync(
