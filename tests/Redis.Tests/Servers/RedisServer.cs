@@ -6,11 +6,15 @@ namespace Redis.Tests.Servers;
 /// <summary>One server process in a folder of its own. Killed by its process id.</summary>
 public sealed class RedisServer : IDisposable
 {
+    /// <summary>The test runner only shows the first lines of a failure.</summary>
+    private const int QuotedLogLines = 16;
+
     private readonly string _program;
     private readonly string[] _arguments;
     private readonly Lock _lock = new();
     private Process _process;
     private bool _isKilled;
+    private bool _isKeptRunning;
 
     private RedisServer(string program, string folder, int port, string[] arguments)
     {
@@ -59,16 +63,18 @@ public sealed class RedisServer : IDisposable
             catch (SocketException)
             {
                 if (_process.HasExited)
-                {
-                    var text = $"the server at {Port} exited: {Log()}";
-                    throw text.Contains("Address already in use", StringComparison.Ordinal)
-                        ? new SurroundingsException(text)
-                        : new InvalidOperationException(text);
-                }
+                    throw DescribeExit();
 
                 await Task.Delay(10, cancellationToken);
             }
         }
+    }
+
+    /// <summary>The failure for a server that has ended although the test hasn't killed it; otherwise null.</summary>
+    public Exception? FindUnexpectedExit()
+    {
+        lock (_lock)
+            return _isKilled || _isKeptRunning || !_process.HasExited ? null : DescribeExit();
     }
 
     public void Kill()
@@ -89,6 +95,7 @@ public sealed class RedisServer : IDisposable
     /// </summary>
     public void KeepRunning()
     {
+        _isKeptRunning = true;
         _ = RunAsync(_process);
 
         // Not in a handler of Process.Exited: it runs inside of a lock that WaitForExit needs, too.
@@ -142,10 +149,22 @@ public sealed class RedisServer : IDisposable
             throw new InvalidOperationException($"no signal to {Port}");
     }
 
-    private string Log()
+    /// <summary>Also copies the log, because the server's folder is deleted at the end of the test.</summary>
+    private Exception DescribeExit()
     {
         var path = Path.Combine(Folder, "log");
-        return File.Exists(path) ? File.ReadAllText(path) : "no log";
+        var log = File.Exists(path) ? File.ReadAllLines(path) : [];
+        var copy = Path.Combine(Path.GetTempPath(), $"redisinfra-server-{Port}-{_process.Id}.log");
+        File.WriteAllLines(copy, log);
+
+        // A crash report names the cause before its stack trace, and then goes on for hundreds of lines.
+        var excerpt = log.TakeWhile(line => !line.Contains("STACK TRACE", StringComparison.Ordinal))
+            .TakeLast(QuotedLogLines);
+        var text = $"The server at port {Port} has ended unexpectedly with exit code {_process.ExitCode} "
+            + $"(128 + N means signal N). Its whole log is in {copy}.\n{string.Join('\n', excerpt)}";
+        return text.Contains("Address already in use", StringComparison.Ordinal)
+            ? new SurroundingsException(text)
+            : new InvalidOperationException(text);
     }
 
     private Process Launch(params string[] more)

@@ -128,12 +128,19 @@ public sealed class RedisServers : IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// Fails if a server has ended unexpectedly. That replaces the test's own failure, which usually only says that a
+    /// connection was refused.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
+        var exits = Servers.Select(server => server.FindUnexpectedExit()).OfType<Exception>().ToList();
         foreach (var server in Servers)
             server.Dispose();
         await Task.Yield();
         Directory.Delete(_folder, recursive: true);
+        if (exits.Count > 0)
+            throw exits is [var only] ? only : new AggregateException(exits);
     }
 
     private static string[] TlsArguments(int port, TestCertificates? tls) =>
