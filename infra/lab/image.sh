@@ -25,9 +25,9 @@ recipe() {
   case $name in
     registry.k8s.io/pause:3.4) echo pause ;;
     "$(default Redis)") if has_conda; then echo server redis $REDIS_VERSION; else echo debian_servers; fi ;;
-    "$(default Valkey)") echo server valkey $VALKEY_VERSION ;;
+    "$(default Valkey)" | docker.io/lab/valkey:default) echo server valkey $VALKEY_VERSION ;;
     "$(default Agent)") echo dotnet_runtime ;;
-    "$(default HaProxy)") echo haproxy $HAPROXY_VERSION ;;
+    "$(default HaProxy)" | docker.io/lab/haproxy:default) echo haproxy $HAPROXY_VERSION ;;
     "$(default RedisExporter)") echo exporter ;;
     "$(default Zookeeper)") echo zookeeper $ZOOKEEPER_VERSION ;;
     "$(default Rclone)") echo rclone $RCLONE_VERSION ;;

@@ -27,6 +27,8 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     public string Namespace => _namespace.Name;
 
+    public string Folder => _folder;
+
     public string StackFile => Path.Combine(_folder, $"Pulumi.{Stack}.yaml");
 
     public string StateFile => Path.Combine(_folder, "state/.pulumi/stacks/redis-infra", $"{Stack}.json");
@@ -133,9 +135,10 @@ internal sealed partial class CliProject : IAsyncDisposable
             StringComparison.Ordinal));
     }
 
+    /// <summary>Starts a command for this stack. The verb may include a subcommand.</summary>
     public CliRun Start(string verb, params string[] more)
     {
-        string[] words = [verb, "--cwd", _folder, "--stack", Stack, .. more];
+        string[] words = [.. verb.Split(' '), "--cwd", _folder, "--stack", Stack, .. more];
         return IsPlain
             ? new(
                 "sh", ["-c", "eval \"$(\"$0\" setup)\" && exec pulumi \"$@\"", CliRun.Launcher, .. words], Environment)

@@ -8,6 +8,9 @@ public static class Lab
     /// <summary>The oldest Redis that is supported. The lab also builds the default images.</summary>
     public const string OldRedisImage = "docker.io/lab/redis:7.0-debian12";
 
+    /// <summary>The default image of Valkey, under a name that doesn't change with its version.</summary>
+    public const string ValkeyImage = "docker.io/lab/valkey:default";
+
     /// <summary>twemproxy has no default image.</summary>
     public const string TwemproxyImage = "docker.io/lab/twemproxy:0.5-debian12";
 

@@ -4,7 +4,7 @@ using RedisInfra.Redis.Resp;
 namespace Kubernetes.Tests.Takeover;
 
 /// <summary>Keys of all types, and a digest that the servers compute with a script, not with DUMP.</summary>
-internal sealed class ManyKeys(CliProject project, string password)
+internal sealed class ManyKeys(CliProject project, ServerAccess access, int serverPort = 6379)
 {
     private const string Library = "#!lua name=shop\nredis.register_function('price', function() return 7 end)";
 
@@ -25,7 +25,7 @@ internal sealed class ManyKeys(CliProject project, string password)
 
     /// <summary>Sends all keys to each master. That of a cluster takes its own.</summary>
     public async Task FillAsync(string pods, int count) => await Task.WhenAll(
-        (await MastersAsync(pods)).Select(master => FillAsync(master, 6379, count, isProxy: false)));
+        (await MastersAsync(pods)).Select(master => FillAsync(master, serverPort, count, isProxy: false)));
 
     public async Task FillAsync(string host, int port, int count, bool isProxy)
     {
@@ -49,7 +49,7 @@ internal sealed class ManyKeys(CliProject project, string password)
         var (keys, sum, libraries) = (0L, 0L, new List<int>());
         foreach (var master in await MastersAsync(pods))
         {
-            await using var server = await ConnectAsync(master, 6379);
+            await using var server = await ConnectAsync(master, serverPort);
             libraries.Add((await server.ExecuteAsync(default, "FUNCTION", "LIST", "LIBRARYNAME", "shop")).Items.Count);
             for (var cursor = ""; cursor != "0";)
             {
@@ -78,7 +78,7 @@ internal sealed class ManyKeys(CliProject project, string password)
         var masters = new List<string>();
         foreach (var pod in await project.PodsAsync(pods))
         {
-            await using var server = await ConnectAsync(pod.Address, 6379);
+            await using var server = await ConnectAsync(pod.Address, serverPort);
             if ((await server.ExecuteAsync(default, "ROLE")).Items[0].Text == "master")
                 masters.Add(pod.Address);
         }
@@ -86,6 +86,5 @@ internal sealed class ManyKeys(CliProject project, string password)
         return masters;
     }
 
-    private Task<RespConnection> ConnectAsync(string host, int port) =>
-        new ServerAccess { Login = new(null, password) }.ConnectAsync(new(host, port), default);
+    private Task<RespConnection> ConnectAsync(string host, int port) => access.ConnectAsync(new(host, port), default);
 }

@@ -8,7 +8,7 @@ public abstract class OwnDeploymentLab(ITestOutputHelper output) : TakeoverLab(o
     protected const string Password = "the-password-of-the-clients";
     protected const int KeyCount = 50_000;
 
-    private protected ManyKeys Keys => new(Project, Password);
+    private protected ManyKeys Keys => new(Project, new() { Login = new(null, Password) });
 
     protected Task<(long Keys, long Sum, int Libraries)> DigestAsync(string deployment) =>
         Keys.DigestAsync(CliProject.MemberLabels(deployment));

@@ -44,7 +44,11 @@ public abstract class TakeoverLab(ITestOutputHelper output) : ProjectFixture
     {
         var result = await Project.RunAsync("up", "--yes");
         output.WriteLine(string.Join('\n', result.Output.Split('\n').Where(line => line.Contains("waited"))));
-        Assert.DoesNotContain(Charts.Password, result.Succeeded().Output + File.ReadAllText(Project.StateFile));
+        Assert.DoesNotContain(Chart.Password, result.Succeeded().Output);
+
+        // The folder of the state has the name of the project, which inspect may have chosen.
+        var states = Directory.GetFiles(Project.Folder, $"{CliProject.Stack}.json", SearchOption.AllDirectories);
+        Assert.DoesNotContain(Chart.Password, File.ReadAllText(Assert.Single(states)));
         return result;
     }
 }

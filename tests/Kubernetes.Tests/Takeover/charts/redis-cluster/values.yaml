@@ -1,0 +1,1 @@
+replicasPerShard: 0
