@@ -59,6 +59,7 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         var streams = await Task.WhenAll(planned.Select(shard => OpenStreamAsync(shard.Source)));
         var files = planned.Select((_, index) => DisposeLater(File.Create($"{folder}/shard-{index}.rdb"))).ToList();
 
+        await RefuseMovingSlotsAsync(planned);
         var catchUp = new Wait("the replicas to catch up", pause, s_catchUpInterval, TimeProvider.System);
         var first = await Task.WhenAll(planned.Select(shard => _servers[shard.Master.Server].PauseAndReadAsync(pause)));
         var time = TimeProvider.System.GetUtcNow();
@@ -106,6 +107,17 @@ internal sealed class SnapshotAttempt(BackupSettings settings, Func<BackupServer
         if (!SnapshotFormat.IsIntact(file))
             throw new IOException($"the snapshot of {shard.Source.Server} has a wrong checksum");
         return shard.Describe(Path.GetFileName(file.Name), file);
+    }
+
+    /// <summary>
+    /// A migration may have begun since the plan, and a pause at the end of an atomic migration crashes its source: see
+    /// docs/adr/0028-backups.md.
+    /// </summary>
+    private async Task RefuseMovingSlotsAsync(IEnumerable<SnapshotShard> planned)
+    {
+        var masters = await Task.WhenAll(planned.Select(shard => ReadAgainAsync(shard.Master)));
+        if (masters.FirstOrDefault(master => master.AreSlotsMoving) is { } moving)
+            throw new IOException($"slots move from or to {moving.Server}");
     }
 
     private async Task<SnapshotStream> OpenStreamAsync(ServerReading source) =>
