@@ -112,12 +112,14 @@ public abstract class ChartLab(ITestOutputHelper output, Chart chart) : Takeover
     protected async Task SwitchAndRollBackAsync()
     {
         var settings = await Old.SettingsAsync();
+        await StartClientsAsync();
         await SwitchAsync();
 
         (await Project.RunAsync("takeover rollback", "orders", "--accept-data-loss", "--yes")).Succeeded();
         foreach (var pod in await Project.PodsAsync(Ours))
             Assert.NotEqual("OK", await Old.AskAsync(pod.Address, "SET probe new"));
         await IsAsBeforeAsync();
+        await Task.WhenAll(Clients.Select(client => client.GoesOnAsync()));
 
         await Old.RestartAsync();
         await IsAsBeforeAsync();
