@@ -48,6 +48,13 @@ public static class StackFileErrors
         Cause: "",
         Remedy: "Set `passwordSecret.key` to one of the Secret's keys.");
 
+    public static readonly DiagnosticDescriptor PasswordSecretMissing = new(
+        "RI1141",
+        Text: "The Secret that `passwordSecret` names doesn't exist.",
+        Cause: "",
+        Remedy: "Create the Secret, or correct its name. A deployment that already runs still has the password in the "
+            + "Secret NAME-auth: set that password as `password`, and only then remove `passwordSecret`.");
+
     public static readonly DiagnosticDescriptor InputNotPlain = new(
         "RI1150",
         Text: "In another language than C#, an input that must be a plain value is unknown in the preview, or secret.",

@@ -12,7 +12,8 @@ public sealed class PasswordSecretTests(LabNamespace place) : IClassFixture<LabN
             """.ReplaceLineEndings(" ")));
         var (lost, refusal) = await stack.RunAsync("up", "--yes");
         Assert.True(lost != 0, refusal);
-        Assert.Contains($"'{place.Name}/shop' does not exist", refusal);
+        Assert.Contains("RI1141 redis-infra:redis.alone.passwordSecret: ", refusal);
+        Assert.Contains("alone-auth", refusal);
 
         await IsTakenAsync(stack, "old");
         await IsTakenAsync(stack, "newer");
