@@ -7,6 +7,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -15,7 +16,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Cli.Takeover;
 
-/// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It changes nothing.</summary>
+/// <summary><c>redisinfra inspect</c>: docs/how-to/take-over.md. It only reads the source.</summary>
 internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?> variable)
 {
     private readonly Option<string?> _service = StringOption("A Service of the servers or Sentinels.", "--service");
@@ -29,13 +30,15 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
     private readonly Option<string?> _context = StringOption("The context of the kubeconfig.", "--context");
     private readonly Option<string?> _name = StringOption("The name of the new deployment. Default: store.", "--name");
     private readonly Option<bool> _csharp = new("--csharp") { Description = "Print C# instead of a stack file." };
+    private readonly Option<string?> _out = StringOption("Write a new project into this folder.", "--out");
+    private readonly Option<string?> _stack = StringOption("The stack of that project. Default: dev.", "--stack", "-s");
     private readonly AccessOptions _access = new(variable);
 
     public Command Create()
     {
         var command = new Command("inspect", "Read an existing Redis, and print the deployment that takes it over.")
         {
-            _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _csharp,
+            _service, _nodes.Option, _file, _pool, _master, _namespace, _context, _name, _csharp, _out, _stack,
         };
         _access.AddTo(command);
         command.SetAction((parsed, cancellationToken) => CommandRun.RunAsync(
@@ -49,7 +52,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var (request, access) = Read(parsed);
+        var (request, access, project) = Read(parsed);
         var location = new PodLocation(request.Namespace, parsed.GetValue(_context), null);
         await using var client = request.Namespace == "" ? null : await location.ConnectAsync(cancellationToken);
         try
@@ -62,8 +65,17 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
 
             var proposal = await ProposeAsync(request, access, client, cancellationToken);
             var name = parsed.GetValue(_name) ?? "store";
-            await parsed.InvocationConfiguration.Output.WriteAsync(
-                parsed.GetValue(_csharp) ? proposal.CSharp(name) : proposal.StackFile(name));
+            if (access.Directory.NameConflict(name, proposal.Source) is { } conflict)
+            {
+                throw new DiagnosticException(KubernetesErrors.LabelConflict.At(
+                    "--name", $"The new deployment can't be called {name}: {conflict}.",
+                    cause: "Clients could reach the wrong installation.", remedy: "Choose another name with --name."));
+            }
+
+            var origin = client is null
+                ? SourceOrigin.None
+                : await SourceOrigin.ReadAsync(client, access.Directory, proposal.Source, cancellationToken);
+            Write(parsed, name, proposal with { Context = location.Context }, origin, project);
             return ExitCodes.Done;
         }
         catch (KubeException failure)
@@ -72,35 +84,44 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         }
     }
 
-    /// <summary>
-    /// Reads the existing Redis, and proposes a deployment. If no password was given, tries the passwords in the
-    /// Secrets that the pods use.
-    /// </summary>
-    private static async Task<Proposal> ProposeAsync(
-        TakeoverRequest request, ServerAccess access, KubeClient? client, CancellationToken cancellationToken)
+    /// <summary>Without a project, the steps are comments, so that the output can be redirected into a file.</summary>
+    private void Write(ParseResult parsed, string name, Proposal proposal, SourceOrigin origin, NewProject? project)
     {
-        var seeds = ServerSeeds.From(request, access.Directory);
-        var source = await InstallationReader.ReadAsync(access, seeds, cancellationToken);
-        (string, string)? secret = null;
-        var names = access.Login is null
-            ? access.Directory.SecretsOf(seeds.Locations.Select(seed => seed.Location))
-            : [];
-        foreach (var name in names.TakeWhile(_ => source.Problems().Any()))
+        var output = parsed.InvocationConfiguration.Output;
+        if (parsed.GetValue(_csharp))
         {
-            var candidate = await client!.GetAsync("v1", "Secret", request.Namespace, name, cancellationToken);
-            foreach (var (key, text) in (candidate?.SecretTexts() ?? []).Where(entry => !entry.Value.Contains('\n')))
-            {
-                var tried = access with { Login = new(null, text) };
-                var read = await InstallationReader.ReadAsync(tried, seeds, cancellationToken);
-                if (secret is null && !read.Problems().Any())
-                {
-                    access = tried;
-                    source = read;
-                    secret = (name, key);
-                }
-            }
+            WriteInstructions("// ", []);
+            output.Write(proposal.CSharp(name));
+            return;
         }
 
+        var setPasswords = proposal.MissingPasswords.Select(key =>
+            $"Run `redisinfra config set --secret --path {StackEntry.PathOf(name, key)}`, and enter the old password.");
+        if (project is null)
+        {
+            WriteInstructions("# ", setPasswords);
+            output.Write(proposal.StackFile(name));
+            return;
+        }
+
+        project.Write(name, proposal.StackFile(name));
+        output.WriteLine($"Wrote {project.ProjectFile} and {project.StackFile}.");
+        WriteInstructions("", [$"Go to {project.Folder}, and read the comments in the stack file.", .. setPasswords]);
+
+        void WriteInstructions(string prefix, IEnumerable<string> preparations)
+        {
+            foreach (var line in origin.Instructions(name, preparations))
+                output.WriteLine(prefix + line);
+        }
+    }
+
+    /// <summary>Reads the existing Redis, and proposes a deployment.</summary>
+    private static async Task<Proposal> ProposeAsync(
+        TakeoverRequest request, ServerAccess given, KubeClient? client, CancellationToken cancellationToken)
+    {
+        var login = await SourceLogin.FindAsync(request, given, client, cancellationToken);
+        var (access, source) = login;
+        request = request with { Tls = access.Tls is not null, TlsSecret = login.TlsSecret };
         if (source.Problems().ToList() is [_, ..] problems)
         {
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, problems) with
@@ -117,7 +138,7 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         {
             Services = [.. access.Directory.ServicesOf(source)],
             Pool = await ProposePoolAsync(request, cancellationToken),
-            Secret = secret,
+            Secret = login.PasswordSecret,
             PasswordLength = needsNoPassword ? 0 : access.Login!.Password.Length,
             HasOpenSentinels = sentinel is not null && await access.IsOpenAsync(sentinel.Location, cancellationToken),
         };
@@ -132,7 +153,23 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
         return new(NutcrackerSettings.Read(text, file, request.Pool));
     }
 
-    private (TakeoverRequest, ServerAccess) Read(ParseResult parsed)
+    private NewProject? ReadProject(ParseResult parsed, Findings findings)
+    {
+        if (parsed.GetValue(_out) is not { Length: > 0 } folder)
+        {
+            if (parsed.GetValue(_stack) is not null)
+                findings.Mismatch("--stack", "This option needs --out.", "Add --out, or remove the option.");
+            return null;
+        }
+
+        if (parsed.GetValue(_csharp))
+            findings.Mismatch("--out", "It writes a stack file, but --csharp is set.", "Remove one of the options.");
+        var project = new NewProject(folder, parsed.GetValue(_stack) ?? "dev");
+        project.Check(findings);
+        return project;
+    }
+
+    private (TakeoverRequest, ServerAccess, NewProject?) Read(ParseResult parsed)
     {
         var findings = new Findings();
         var login = _access.Read(parsed, findings);
@@ -157,8 +194,12 @@ internal sealed class InspectCommand(IAnsiConsole console, Func<string, string?>
 
         if (request is { Service: not null, Namespace: "" })
             findings.Mismatch("--service", "This option needs --namespace.", "Add --namespace.");
+        var project = ReadProject(parsed, findings);
+        // The updates of a new project run in another folder than this command.
+        if (project is not null && request.NutcrackerFile is { Length: > 0 } file)
+            request.NutcrackerFile = Path.GetFullPath(file);
         findings.ThrowIfAny();
         Login? credentials = login.Password is { } password ? new(login.User, password) : null;
-        return (request, new() { Login = credentials, Tls = login.Tls });
+        return (request, new() { Login = credentials, Tls = login.Tls }, project);
     }
 }

@@ -12,7 +12,9 @@ namespace RedisInfra.Cli.Takeover;
 /// </summary>
 internal sealed record Proposal(TakeoverRequest Request, Installation Source, SourceSurvey Survey)
 {
-    private const int StrongPassword = 16;
+    /// <summary>The length from which a password doesn't need allowWeakPasswords.</summary>
+    public const int StrongPassword = 16;
+
     private const long Mebibyte = 1 << 20;
 
     /// <summary>The Services that the clients of the installation use.</summary>
@@ -29,6 +31,21 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     /// <summary>What becomes of the installation's nutcracker.yml; null if it has none.</summary>
     public PoolProposal? Pool { get; init; }
 
+    /// <summary>The context of the kubeconfig that the user has named; null for the current context.</summary>
+    public string? Context { get; init; }
+
+    /// <summary>The settings of the stack file for which no Secret was found, and which the user has to set.</summary>
+    public IEnumerable<string> MissingPasswords
+    {
+        get
+        {
+            if (PasswordLength > 0 && Secret is null)
+                yield return "password";
+            if (Request.User is not null)
+                yield return "takeOver.password";
+        }
+    }
+
     private int Replicas =>
         (Source.Servers.Count(server => server.Watches is null) - Source.Masters.Count) / Source.Masters.Count;
 
@@ -41,7 +58,9 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private string Summary => $"{Source.Summary}: {Amounts.Count(Source.Keys, "key")}, {Amounts.Bytes(Source.Bytes)}";
 
     public string StackFile(string name) => string.Concat(Comments().Select(line => $"# {line}\n"))
-        + $"config:\n  redis-infra:redis:\n    {name}:\n      topology: {$"{Topology}".ToLowerInvariant()}\n"
+        + "config:\n"
+        + (Context is null ? "" : $"  kubernetes:context: {Setting.Literal(Context)}\n")
+        + $"  redis-infra:redis:\n    {name}:\n      topology: {$"{Topology}".ToLowerInvariant()}\n"
         + string.Concat(Settings().SelectMany(setting => setting.Yaml()).Select(line => $"      {line}\n"));
 
     public string CSharp(string name) => string.Concat(Comments().Select(line => $"// {line}\n"))
@@ -51,7 +70,7 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
     private IEnumerable<string> Comments()
     {
         yield return $"Takes over {Summary}.";
-        yield return "It only rehearses until you remove that setting. Check which clients may connect.";
+        yield return "While rehearse is set, no client is switched. Check which clients may connect.";
         if (Services.Count == 0)
             yield return "Name the Services of the clients as aliases, or give the clients a new address.";
         if (Source.Ring is not null)
@@ -59,7 +78,9 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
         if (Request.User is { } user)
             yield return $"The deployment needs the password of the clients, and its takeover the password of {user}.";
         if (Request.Tls)
-            yield return "Declare TLS with a certificate that the clients trust, and name the old CA's Secret.";
+            yield return "Declare TLS with a certificate that the clients trust: docs/how-to/tls.md.";
+        if (Request is { Tls: true, TlsSecret: null })
+            yield return "Unless the system trusts the old CA, name a Secret with its ca.crt as takeOver.tlsSecret.";
         if (Survey.ModuleTypes is [_, ..] types)
             yield return $"Declare the modules for keys of the type {string.Join(", ", types)}.";
         if (Survey.Users is [_, ..] users)
@@ -92,7 +113,9 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             Request.Pool is { } pool ? Setting.Create("Pool", pool) : null,
             Request.MasterName is { } name ? Setting.Create("MasterName", name) : null,
             Request.User is { } user ? Setting.Create("User", user) : null,
-            Request.Tls ? Setting.Create("Tls", true) : null, Setting.Create("Rehearse", true),
+            Request.Tls ? Setting.Create("Tls", true) : null,
+            Request.TlsSecret is { } secret ? Setting.Create("TlsSecret", secret) : null,
+            Setting.Create("Rehearse", true),
         ];
         yield return new("TakeOver", "", "new()") { Inner = [.. source.OfType<Setting>()] };
     }

@@ -26,7 +26,7 @@ internal sealed record Setting(string Name, string InYaml, string InCode)
         return isList ? [head, "[", .. body, "],"] : [head, "{", .. body, "},"];
     }
 
-    private static string Literal(object value) => value switch
+    public static string Literal(object value) => value switch
     {
         string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"")}\"",
         IEnumerable<string> texts => $"[{string.Join(", ", texts.Select(Literal))}]",

@@ -98,6 +98,18 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
         }
     }
 
+    /// <summary>Why a deployment that takes over an installation can't have this name; null if it can.</summary>
+    public string? NameConflict(string name, Installation source)
+    {
+        var pods = PodsAt(source.Servers.Select(server => server.Location));
+        if (pods.FirstOrDefault(pod => pod.AppLabel("instance") == name) is { } namesake)
+            return $"the pod {namesake.Name} has the label app.kubernetes.io/instance={name}, as the new pods would";
+
+        var isTaken = Service(name) is { } service
+            && service.Labels.GetValueOrDefault("app.kubernetes.io/managed-by") != "redisinfra";
+        return isTaken ? "a Service has that name already" : null;
+    }
+
     /// <summary>The pool in an instance that is called "DEPLOYMENT-POOL-INDEX"; null for other names.</summary>
     private static string? PoolOfShard(string deployment, string instance)
     {
