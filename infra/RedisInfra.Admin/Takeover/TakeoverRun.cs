@@ -57,7 +57,9 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
     public async Task<TakeoverProgress> ReadProgressAsync(CancellationToken cancellationToken)
     {
         var record = await _recovery.ReadAsync(cancellationToken);
-        if (record is not { Stage: TakeoverStage.Switched or TakeoverStage.RestartingSource })
+        var mayHaveOldServers =
+            record?.Stage is TakeoverStage.Switched or TakeoverStage.Finishing or TakeoverStage.RestartingSource;
+        if (record is null || !mayHaveOldServers)
             return new(request, record, new());
         return new(request, record, await _recovery.Shutdown.ObserveAsync(record, cancellationToken));
     }

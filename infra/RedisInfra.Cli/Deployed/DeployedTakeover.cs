@@ -1,5 +1,6 @@
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Takeover;
@@ -34,6 +35,11 @@ internal sealed class DeployedTakeover(TakeoverInputs inputs, PodLocation locati
     public async Task<TakeoverProgress> ReadProgressAsync(CancellationToken cancellationToken)
     {
         await using var client = await location.ConnectAsync(cancellationToken);
-        return await new TakeoverRun(SiteIn(client), Request, TimeProvider.System).ReadProgressAsync(cancellationToken);
+        var run = new TakeoverRun(SiteIn(client), Request, TimeProvider.System);
+        var progress = await run.ReadProgressAsync(cancellationToken);
+        if (progress.Record is not { Stage: TakeoverStage.Switched } record)
+            return progress;
+        var releases = await client.ReadReleasesAsync(Request.Namespace, record.Workloads, cancellationToken);
+        return progress with { Releases = releases };
     }
 }

@@ -54,10 +54,17 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         new(Path, ["--non-interactive", .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true },
         cancellationToken);
 
-    private async Task<PulumiResult> RunAsync(ProcessStartInfo start, CancellationToken cancellationToken)
+    /// <summary>Runs a command that reads a value from its standard input, which other users can't see.</summary>
+    public Task<PulumiResult> SendAsync(
+        IEnumerable<string> arguments, string input, CancellationToken cancellationToken) => RunAsync(
+        new(Path, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }, cancellationToken, input);
+
+    private async Task<PulumiResult> RunAsync(
+        ProcessStartInfo start, CancellationToken cancellationToken, string? input = null)
     {
         cancellationToken.ThrowIfCancellationRequested();
         start.WorkingDirectory = Folder;
+        start.RedirectStandardInput = input is not null;
         // The CLI is a Go program with a small heap, and spends a fifth of its time collecting garbage by default.
         start.Environment.TryAdd("GOGC", "400");
         start.Environment[RunId.Variable] = s_runId;
@@ -89,6 +96,12 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Forward);
         var output = Read(start.RedirectStandardOutput ? process.StandardOutput : null);
         var errors = Read(start.RedirectStandardError ? process.StandardError : null);
+        if (input is not null)
+        {
+            await using var writer = process.StandardInput;
+            await writer.WriteAsync(input);
+        }
+
         await ended;
         // A process that a signal has ended may have left its lock. Its exit code is 128 plus the signal.
         var wasKilled = process.ExitCode is > 128 and < 255;

@@ -18,7 +18,7 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
 
     public Command Create() => new("takeover", "Finish a takeover after its switch, or go back to the old servers.")
     {
-        Stack, new RollbackCommand(console, this).Create(),
+        Stack, new FinishCommand(console, this).Create(), new RollbackCommand(console, this).Create(),
     };
 
     /// <exception cref="DiagnosticException">The stack has no such deployment, or it has no takeover.</exception>

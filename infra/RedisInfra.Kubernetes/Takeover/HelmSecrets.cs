@@ -3,6 +3,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s.Models;
+using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Releases;
 using YamlDotNet.Core;
 using YamlDotNet.Serialization;
@@ -27,6 +29,19 @@ public static partial class HelmSecrets
         }
     }
 
+    /// <summary>Reads the releases of the workloads that a takeover has recorded.</summary>
+    public static async Task<IReadOnlyList<ReleaseContents>> ReadReleasesAsync(
+        this KubeClient client, string @namespace, IReadOnlyList<OldWorkload> workloads,
+        CancellationToken cancellationToken)
+    {
+        var servers = workloads.Select(workload => new ObjectName(workload.Kind, workload.Name)).ToList();
+        var installedByHelm = workloads.Where(workload => workload.Release is not null);
+        List<ReleaseContents> releases = [];
+        foreach (var workload in installedByHelm.DistinctBy(workload => workload.Release))
+            releases.Add(new(await ReadReleaseOfAsync(client, @namespace, workload, cancellationToken), servers));
+        return releases;
+    }
+
     internal static HelmRelease Read(string @namespace, string name, IEnumerable<V1Secret> secrets)
     {
         try
@@ -38,6 +53,23 @@ public static partial class HelmSecrets
         {
             // A parser's message may quote a password.
             return new(@namespace, name, []) { ReadFailure = "one of its Secrets has an unknown format" };
+        }
+    }
+
+    /// <summary>The workload is read first, because its release may be in another namespace.</summary>
+    private static async Task<HelmRelease> ReadReleaseOfAsync(
+        KubeClient client, string @namespace, OldWorkload workload, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var live = await client.GetAsync(
+                Kinds.ApiVersionOf(workload.Kind), workload.Kind, @namespace, workload.Name, cancellationToken);
+            var annotated = live is null ? null : LiveObjects.Read(live).Release?.Namespace;
+            return await client.ReadReleaseAsync(annotated ?? @namespace, workload.Release!, cancellationToken);
+        }
+        catch (KubeException failure)
+        {
+            return new(@namespace, workload.Release!, []) { ReadFailure = failure.Message.TrimEnd('.') };
         }
     }
 

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Rules;
+using RedisInfra.Model.Takeover.Releases;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;
@@ -9,6 +10,9 @@ namespace RedisInfra.Model.Takeover;
 /// <param name="Source">What has happened to the source since the switch.</param>
 public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? Record, SourceState Source)
 {
+    /// <summary>The Helm releases of the old workloads; empty if they weren't read.</summary>
+    public IReadOnlyList<ReleaseContents> Releases { get; init; } = [];
+
     /// <summary>What the user does after the switch, as sentences.</summary>
     public string StepAfterSwitch
     {
@@ -20,8 +24,21 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
                     + "from the program, together with takeOver.";
             }
 
-            var step = $"When your applications work, run {FinishCommand}, which lists the old objects and removes "
-                + $"them. Until then, {RollbackCommand} goes back.";
+            var finish = $"run {FinishCommand}, which lists the old objects and removes them";
+            var shared = Releases.FirstOrDefault(
+                contents => contents.Kind is ReleaseKind.Subchart or ReleaseKind.OwnTemplates);
+            if (shared is not null)
+            {
+                return $"{shared.Description} Any upgrade that still renders Redis would revert the switched Services. "
+                    + $"If your applications don't work, {RollbackCommand} goes back. {shared.RemovalStep} At the end, "
+                    + $"{finish}.";
+            }
+
+            // Helm has deleted the old servers, so there is no way back to offer.
+            if (Releases is [{ Kind: ReleaseKind.NoRedis } upgraded])
+                return $"{upgraded.Description} Now {finish}.";
+
+            var step = $"When your applications work, {finish}. Until then, {RollbackCommand} goes back.";
             var release = Record?.Workloads.Select(workload => workload.Release).OfType<string>().FirstOrDefault();
             return release is null
                 ? step

@@ -47,6 +47,11 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>The servers of the target that a rollback may have fenced, as they were before.</summary>
     public IReadOnlyList<OldServer> FencedTarget { get; set; } = [];
 
+    /// <summary>
+    /// The UIDs of the objects that are being removed. Without the workloads, a later run couldn't find them all.
+    /// </summary>
+    public IReadOnlyList<string> Leftovers { get; set; } = [];
+
     /// <summary>Whether the stored record is lost, and only the marker in the target shows the switch.</summary>
     public bool IsFromMarker => Stage == TakeoverStage.Switched && Old.Count == 0;
 

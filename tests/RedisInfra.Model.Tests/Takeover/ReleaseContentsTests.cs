@@ -1,3 +1,4 @@
+using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Releases;
 
 namespace RedisInfra.Model.Tests.Takeover;
@@ -60,6 +61,8 @@ public class ReleaseContentsTests
         Assert.Equal(expected, contents.EnablingValue);
         var command = $"helm -n prod upgrade shop CHART --version 1.2.3 --reuse-values --set {expected}=false";
         Assert.Equal(expected is not null, contents.RemovalStep!.Contains(command));
+        var progress = new TakeoverProgress(new("prod"), null, new()) { Releases = [contents] };
+        Assert.Contains(contents.RemovalStep, progress.StepAfterSwitch);
     }
 
     [Theory]
