@@ -55,7 +55,9 @@ public partial class MessageOptionTests
         ($"{Cli}Placement/ReplaceNodeCommand.cs", ["replace-node"]),
         ($"{Cli}Placement/", ["failover", "replace-node"]),
         ($"{Cli}Previews/", ["up", "preview", "destroy"]),
+        ($"{Cli}Status/StackRecords.cs", ["failover", "takeover finish", "takeover rollback"]),
         ($"{Cli}Storage/", ["repair data"]),
+        ($"{Cli}Takeover/RollbackCommand.cs", ["takeover rollback"]),
         ($"{Cli}Takeover/", ["inspect"]),
 
         // These files only show a message after the user has given the option, or to a command that can ask.

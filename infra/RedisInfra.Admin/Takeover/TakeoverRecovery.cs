@@ -58,7 +58,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
                 return (record with { Stage = TakeoverStage.Switched }, message);
             case { Stage: TakeoverStage.RestartingSource }:
                 return (await ReturnToTargetAsync(record, cancellationToken), null);
-            case { Stage: TakeoverStage.Switched }:
+            case { Stage: TakeoverStage.Switched or TakeoverStage.Finishing }:
                 await Shutdown.RepairAsync(record, cancellationToken);
                 break;
         }

@@ -28,7 +28,8 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
         // The site remembers this version of the record, and refuses to overwrite that of a rollback or an update.
         var progress = await new TakeoverRun(_site, takeover.Request, client.Time).ReadProgressAsync(cancellationToken);
         var status = await DeploymentStatus.ReadAsync(deployment, cancellationToken);
-        if (FinishReadiness.Check(deployment.Name, progress, status.Health.Findings) is [_, ..] refusals)
+        var findings = status.Health.Findings;
+        if (FinishReadiness.Check(deployment.Name, progress.Record?.Stage, findings) is [_, ..] refusals)
             throw new DiagnosticException(refusals);
 
         try

@@ -52,11 +52,11 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
     {
         null or TakeoverStage.Copying => "copies the keys",
         TakeoverStage.Switching => "finishes the interrupted switch",
-        TakeoverStage.Switched when Source.HasReturned => "fences and stops the old servers again",
-        TakeoverStage.Switched when Source.Services.Count > 0 =>
-            $"switches {Amounts.List(Source.Services.Select(drift => drift.Service))} to this deployment again",
         TakeoverStage.RestartingSource => "reverts the interrupted rollback",
         TakeoverStage.RollingBack or TakeoverStage.RolledBack => "refuses to go on",
+        _ when Source.HasReturned => "fences and stops the old servers again",
+        _ when Source.Services.Count > 0 =>
+            $"switches {Amounts.List(Source.Services.Select(drift => drift.Service))} to this deployment again",
         _ => null,
     };
 
@@ -77,7 +77,8 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
             "Unless an update is running, run `redisinfra up`."),
         TakeoverStage.Copying or TakeoverStage.Switching =>
             [new(HealthLevel.Failing, TakeoverErrors.SwitchInterrupted.At(Where))],
-        TakeoverStage.Switched => AfterSwitch(),
+        TakeoverStage.Switched or TakeoverStage.Finishing when Faults().Any() => [.. Faults()],
+        TakeoverStage.Switched => NextStep(HealthLevel.Ok, "Clients use this deployment.", StepAfterSwitch),
         TakeoverStage.Finishing => NextStep(
             HealthLevel.AtRisk, "The old installation is only partly removed.", $"Run {FinishCommand} again."),
         TakeoverStage.Finished => NextStep(
@@ -97,12 +98,6 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
 
     private Finding[] NextStep(HealthLevel level, string state, string step) =>
         [new(level, TakeoverErrors.NextStep.At(Where, state, remedy: step))];
-
-    private Finding[] AfterSwitch()
-    {
-        Finding[] faults = [.. Faults()];
-        return faults.Length > 0 ? faults : NextStep(HealthLevel.Ok, "Clients use this deployment.", StepAfterSwitch);
-    }
 
     private IEnumerable<Finding> Faults()
     {

@@ -64,8 +64,9 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// </summary>
     public IReadOnlyList<OldServer> IncludeStillFenced(IReadOnlyList<OldServer> found)
     {
-        var unreachable = Old.ExceptBy(found.Select(server => server.Location), server => server.Location);
-        return [.. found.Select(WithOriginalSettings), .. unreachable.Select(server => server with { IsMaster = false })];
+        var unreachable = Old.ExceptBy(found.Select(server => server.Location), server => server.Location)
+            .Select(server => server with { IsMaster = false });
+        return [.. found.Select(WithOriginalSettings), .. unreachable];
 
         OldServer WithOriginalSettings(OldServer server)
         {

@@ -10,7 +10,7 @@ public class FinishReadinessTests
     [Fact]
     public void Check_HealthyDeployment_OnlyAcceptsTheStagesAfterTheSwitch() => Assert.Equal(
         [TakeoverStage.Switched, TakeoverStage.Finishing, TakeoverStage.Finished],
-        Enum.GetValues<TakeoverStage>().Where(stage => FinishReadiness.Check("orders", At(stage), []).Count == 0));
+        Enum.GetValues<TakeoverStage>().Where(stage => FinishReadiness.Check("orders", stage, []).Count == 0));
 
     [Theory]
     [InlineData(HealthLevel.AtRisk, false)]
@@ -20,7 +20,7 @@ public class FinishReadinessTests
     {
         var finding = new Finding(level, HealthErrors.ObjectsUnchecked.At("orders"));
 
-        Assert.Equal(isRefused, FinishReadiness.Check("orders", At(TakeoverStage.Switched), [finding]).Count > 0);
+        Assert.Equal(isRefused, FinishReadiness.Check("orders", TakeoverStage.Switched, [finding]).Count > 0);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public class FinishReadinessTests
     {
         var progress = At(TakeoverStage.Finishing) with { Source = new() { Writable = [new("old-0", 6379)] } };
 
-        Assert.Equal("RI8045", Assert.Single(FinishReadiness.Check("orders", progress, [])).Code);
+        Assert.Equal("RI8045", FinishReadiness.Check("orders", TakeoverStage.Finishing, progress.Findings())[0].Code);
     }
 
     private static TakeoverProgress At(TakeoverStage stage) => new(new("prod"), new("old", stage, default!, []), new());

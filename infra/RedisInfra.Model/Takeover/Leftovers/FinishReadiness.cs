@@ -9,9 +9,8 @@ public static class FinishReadiness
 {
     /// <summary>The refusal, followed by the findings that cause it; empty if the old servers may be removed.</summary>
     /// <param name="findings">What <c>status</c> reports of the deployment and its takeover.</param>
-    public static IReadOnlyList<Diagnostic> Check(string name, TakeoverProgress progress, IEnumerable<Finding> findings)
+    public static IReadOnlyList<Diagnostic> Check(string name, TakeoverStage? stage, IEnumerable<Finding> findings)
     {
-        var stage = progress.Record?.Stage;
         if (stage is TakeoverStage.Finished)
             return [];
         if (stage is not (TakeoverStage.Switched or TakeoverStage.Finishing))
@@ -19,15 +18,8 @@ public static class FinishReadiness
 
         var faults = findings.Where(finding => finding.Level is HealthLevel.Failing or HealthLevel.Unknown)
             .Select(finding => finding.ToDiagnostic()).ToList();
-        if (faults.Count > 0)
-            return [FinishErrors.TooEarly.At(name, "The deployment is failing, or couldn't be checked."), .. faults];
-
-        // After an interrupted removal, status no longer reports the old servers.
-        if (progress.Source.Writable.Count == 0 && !progress.Source.Diversions.Any())
+        if (faults.Count == 0)
             return [];
-        var returned = FinishErrors.TooEarly.At(
-            name, "An old server takes writes again, or a switched Service leads to other servers.",
-            remedy: "Decide which side to keep: see docs/how-to/take-over.md#if-both-sides-have-writes.");
-        return [returned];
+        return [FinishErrors.TooEarly.At(name, "The deployment is failing, or couldn't be checked."), .. faults];
     }
 }
