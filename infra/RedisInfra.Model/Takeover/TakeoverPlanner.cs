@@ -13,6 +13,9 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 {
     private const int LargestKeysShown = 3;
 
+    /// <summary>A smaller key is copied in a few milliseconds, so trimming it wouldn't shorten the pause.</summary>
+    private const long LargeKeyBytes = 64 << 10;
+
     /// <summary>Rounded down from <c>bench takeover</c> and from runs on the lab.</summary>
     private const double KeysPerSecond = 25_000;
     private const double BytesPerSecond = 30 << 20;
@@ -75,12 +78,25 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
             remedy: "Repair the source, or correct takeOver. Name the servers or their Sentinels, not a proxy.");
 
     /// <summary>The refusal of a pause that would be too long.</summary>
-    public static Diagnostic TooBusy(TakeoverRequest request, TimeSpan round, IEnumerable<(string, long)> keys) =>
-        TakeoverErrors.SourceTooBusy.At(
-            request.Target.Name,
-            $"Copying the last changes would take {Amounts.Time(round)}, and may only take "
-            + $"{Amounts.Time(request.CopyTime)}, half of maxPause.",
-            cause: $"Changed keys and streams with busy groups are copied whole, and the largest are: {Sizes(keys)}.");
+    public static Diagnostic TooBusy(
+        TakeoverRequest request, TimeSpan round, IEnumerable<(string Name, long Bytes)> keys)
+    {
+        var text = $"Copying the last changes would take {Amounts.Time(round)}, and may only take "
+            + $"{Amounts.Time(request.CopyTime)}, half of maxPause.";
+        if (keys.Where(key => key.Bytes >= LargeKeyBytes).ToList() is [_, ..] large)
+        {
+            var cause = "Changed keys and streams with busy groups are copied whole, and the largest are: "
+                + $"{Sizes(large)}.";
+            return TakeoverErrors.SourceTooBusy.At(request.Target.Name, text, cause: cause);
+        }
+
+        return TakeoverErrors.SourceTooBusy.At(
+            request.Target.Name, text,
+            cause: "No large key was found among them, so the round trips to the servers or the number of changed "
+                + "keys take the time.",
+            remedy: "Raise takeOver.maxPause, run up on an idle machine close to the servers, or switch when "
+                + "clients write less.");
+    }
 
     private string Summarize()
     {

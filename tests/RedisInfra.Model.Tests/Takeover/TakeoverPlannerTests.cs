@@ -70,6 +70,17 @@ public class TakeoverPlannerTests
     }
 
     [Fact]
+    public void Plan_SlowRoundTripsAndSmallKeys_DoesNotAdviseTrimming()
+    {
+        var survey = new SourceSurvey { Busy = [("counter", 248)], RoundTrip = TimeSpan.FromMilliseconds(200) };
+
+        var refusal = Assert.Single(Plan(s_request, survey).Refusals);
+
+        Assert.Matches("^RI8008 .* round trips", $"{refusal}");
+        Assert.DoesNotMatch("counter|trim", $"{refusal}");
+    }
+
+    [Fact]
     public void Problems_TwoMastersOrASilentOne_AreNamed()
     {
         var source = new Installation(
