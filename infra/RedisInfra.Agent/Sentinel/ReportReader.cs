@@ -57,10 +57,18 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
         return Require(replies[0]).Items is [_, var value] ? value.Text : "";
     }
 
-    /// <summary>The other Sentinels that a Sentinel knows.</summary>
-    public async Task<List<(SentinelAddress Address, bool IsDown)>> ReadKnownSentinelsAsync(string masterName)
+    /// <summary>
+    /// The other Sentinels that a Sentinel knows, and the host of a replica at which it has found the master's process.
+    /// </summary>
+    public async Task<(List<(SentinelAddress Address, bool IsDown)> Sentinels, string? FalseReplica)> ReadKnownAsync(
+        string masterName)
     {
-        var replies = await send([RespCommand.Create("SENTINEL", "SENTINELS", masterName)]);
+        var replies = await send(
+        [
+            RespCommand.Create("SENTINEL", "SENTINELS", masterName),
+            RespCommand.Create("SENTINEL", "MASTER", masterName),
+            RespCommand.Create("SENTINEL", "REPLICAS", masterName),
+        ]);
         List<(SentinelAddress, bool)> known = [];
         foreach (var fields in Require(replies[0]).Items.Select(ReadFields))
         {
@@ -68,7 +76,11 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
             known.Add((address, fields["flags"].Split(',').Contains("s_down")));
         }
 
-        return known;
+        // A run ID is empty until the Sentinel has reached the server.
+        var masterId = Require(replies[1]).Field("runid").Text;
+        var falseReplica = Require(replies[2]).Items.Select(ReadFields)
+            .FirstOrDefault(replica => masterId != "" && replica["runid"] == masterId);
+        return (known, falseReplica?["ip"]);
     }
 
     private static long ParseNumber(string text) =>

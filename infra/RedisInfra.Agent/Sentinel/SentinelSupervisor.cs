@@ -121,7 +121,8 @@ internal sealed class SentinelSupervisor : RedisSupervisor
             return ServingInterval;
 
         var set = await _peers.QueryAsync(new(Pod.Host) { Sentinel = self, HasNews = hasNews });
-        var decision = SentinelPlanner.Next(self, await _reader.ReadKnownSentinelsAsync(MasterName), set);
+        var known = await _reader.ReadKnownAsync(MasterName);
+        var decision = SentinelPlanner.Next(self, known.Sentinels, set, known.FalseReplica);
         _state = _state with { Announced = self, IsSettled = decision.Step == SentinelStep.Stay && !self.IsMasterDown };
         SetStatus($"{decision.Step}", isReady: true, decision.Reason);
         switch (decision.Step)

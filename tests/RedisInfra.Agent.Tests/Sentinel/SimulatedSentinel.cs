@@ -119,6 +119,8 @@ internal sealed class SimulatedSentinel : SimulatedPod
         ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", _] => Replies.Texts(Term.Master, $"{PodLayout.ServerPort}"),
         ["SENTINEL", "MASTER", _] => DescribeMaster(),
         ["SENTINEL", "SENTINELS", _] => RespValue.Create([.. _knownSentinels.Select(Describe)]),
+        // The agent only looks for foreign addresses here, which the simulation doesn't have.
+        ["SENTINEL", "REPLICAS", _] => RespValue.Create([]),
         ["SENTINEL", "RESET", _] => Ok(Reset),
         ["PUBLISH", "__sentinel__:hello", var hello] => Ok(() => ReceiveHello(hello.Split(','))),
         _ => null,
@@ -130,7 +132,7 @@ internal sealed class SimulatedSentinel : SimulatedPod
         var role = _master.DemotedAt is null ? "master" : "slave";
         return Replies.Texts(
             "ip", Term.Master, "flags", flags, "config-epoch", $"{Term.Number}", "role-reported", role,
-            "down-after-milliseconds", $"{_world.DownAfter}");
+            "down-after-milliseconds", $"{_world.DownAfter}", "runid", Term.Master);
     }
 
     private RespValue Describe(SimulatedSentinel other) => Replies.Texts(

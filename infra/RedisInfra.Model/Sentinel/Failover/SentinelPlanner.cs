@@ -27,8 +27,10 @@ public static class SentinelPlanner
     /// <param name="self">The Sentinel.</param>
     /// <param name="known">The other Sentinels that it knows, and whether it considers them down.</param>
     /// <param name="set">What the others have answered.</param>
+    /// <param name="falseReplica">The host of a replica that is really the master; null if there is none.</param>
     public static SentinelDecision Next(
-        SentinelReport self, IReadOnlyList<(SentinelAddress Address, bool IsDown)> known, SentinelObservation set)
+        SentinelReport self, IReadOnlyList<(SentinelAddress Address, bool IsDown)> known, SentinelObservation set,
+        string? falseReplica = null)
     {
         var others = set.Sentinels.Select(sentinel => sentinel.Address).Where(other => other != self.Address).ToList();
         var term = ToMonitor(set);
@@ -56,6 +58,12 @@ public static class SentinelPlanner
             .Except(set.DeclaredSentinels).FirstOrDefault();
         if (isMasterRunning && removed is not null)
             return new(SentinelStep.Reset, $"it knows the Sentinel {removed}, which isn't declared and doesn't answer");
+
+        // A foreign replica may have announced a Service that leads to the master. The Sentinel never forgets that
+        // address, and would tell the master again and again to follow itself.
+        var isForeignAddress = falseReplica is not null && !set.DeclaredMembers.Contains(falseReplica);
+        if (isMasterRunning && isForeignAddress && !self.IsPromoting)
+            return new(SentinelStep.Reset, $"it knows a replica at {falseReplica}, which is the master itself");
         return new(SentinelStep.Stay, $"it monitors {self.Term.Master}");
     }
 }

@@ -41,6 +41,18 @@ public sealed class SentinelSetPlannerTests
         Assert.Equal(step, SentinelPlanner.Next(sentinel, [], set).Step);
     }
 
+    [Theory]
+    [InlineData("10.96.0.7", true, SentinelStep.Reset)]
+    [InlineData("10.96.0.7", false, SentinelStep.Stay)]
+    [InlineData("m1", true, SentinelStep.Stay)]
+    public void Sentinel_ThatKnowsItsMasterAtAForeignAddress_IsResetWhileTheMasterAnswers(
+        string host, bool isMaster, SentinelStep step)
+    {
+        var set = Set(s_sentinel, s_master with { IsMaster = isMaster });
+
+        Assert.Equal(step, SentinelPlanner.Next(s_sentinel, [], set, falseReplica: host).Step);
+    }
+
     [Fact]
     public void TermHistory_OfAnOldSnapshot_IsTheTermInWhichItWasSaved()
     {
