@@ -14,11 +14,12 @@ namespace RedisInfra.Model.Rollout;
 public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet AddedLabels)
 {
     private const string ManagedBy = "app.kubernetes.io/managed-by";
+    private const string Instance = "app.kubernetes.io/instance";
     private const string Manager = "redisinfra";
 
     /// <summary>The reasons to refuse the deployment; none if no object conflicts with it.</summary>
     /// <param name="subject">The deployment in messages.</param>
-    /// <param name="objects">The pods, workloads and Services of its namespace, including its own.</param>
+    /// <param name="objects">The pods, workloads, Services and policies of its namespace, including its own.</param>
     public IEnumerable<Diagnostic> Find(string subject, IReadOnlyList<LabelledObject> objects)
     {
         var foreign = objects.Where(item => !IsOurs(item)).ToList();
@@ -37,14 +38,40 @@ public sealed record LabelConflicts(IReadOnlyList<LabelSet> Selectors, LabelSet 
             .Where(IsSelectedByUs).ToList();
         var selecting = foreign.Except(lookalikes)
             .Where(item => WouldSelectOurPods(item) && !deployed.Any(item.Selects)).ToList();
-        if (selecting.Count > 0)
+        if (selecting.Where(item => !item.IsPolicy).ToList() is [_, ..] others)
         {
             yield return KubernetesErrors.LabelConflict.At(
-                subject, $"The selector of {Names(selecting)} would match the deployment's pods.",
+                subject, $"The selector of {Names(others)} would match the deployment's pods.",
                 cause: "Clients of the other installation could reach empty servers.",
                 remedy: "Nothing was changed. Give the deployment another name, or other pod.labels. If a Service is "
                     + $"meant to lead to this deployment, add {ManagedBy}={Manager} to its selector.");
         }
+
+        if (selecting.Where(item => item.IsPolicy && IsMeantForOthers(item, foreign)).ToList() is [_, ..] policies)
+        {
+            yield return KubernetesErrors.LabelConflict.At(
+                subject,
+                $"The selector of {Names(policies)} matches other pods, and would match the deployment's, too.",
+                cause: "A NetworkPolicy could open the deployment's ports, and a pod with two PodDisruptionBudgets "
+                    + "can't be evicted.",
+                remedy: "Nothing was changed. Give the deployment another name or namespace, or make the selector "
+                    + "more specific.");
+        }
+    }
+
+    /// <summary>
+    /// Whether a policy only matches because other pods have similar labels. A policy is deliberate if it selects no
+    /// other pods, or selects a whole namespace, a list of instances, or a label that the user has added.
+    /// </summary>
+    private bool IsMeantForOthers(LabelledObject policy, List<LabelledObject> foreign)
+    {
+        var selectsOthers = foreign.Select(item => item.PodLabels).OfType<LabelSet>().Any(policy.Selects);
+        var keys = policy.Selector.Where(term => term is { Operator: "In", Values.Count: 1 }).Select(term => term.Key);
+        if (!selectsOthers || keys.Any(AddedLabels.ContainsKey))
+            return false;
+
+        // One NetworkPolicy for every Redis of a namespace makes sense, but one PodDisruptionBudget doesn't.
+        return policy.Kind == "NetworkPolicy" ? keys.Contains(Instance) : keys.Any();
     }
 
     private bool HasLabelsOfOurPods(LabelledObject item) => item.PodLabels is { } labels && IsSelectedByUs(labels);

@@ -23,15 +23,19 @@ internal static class ForeignObjects
         await using var objects = await environment.OpenObjects(settings, cancellationToken);
         var found = new List<LabelledObject>();
         // If the namespace and the labels haven't changed, only pods that have appeared since the last update can cause
-        // a new conflict, so workloads and Services aren't listed.
+        // a new conflict, so other objects aren't listed.
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
-            var sets = await ListWorkloadsAsync<V1StatefulSet>(objects, cancellationToken);
+            var sets = await ListIfAllowedAsync<V1StatefulSet>(objects, cancellationToken);
             found.AddRange(sets.Select(set => FromWorkload(set, set.Spec?.Selector, set.Spec?.Template)));
-            var deployments = await ListWorkloadsAsync<V1Deployment>(objects, cancellationToken);
+            var deployments = await ListIfAllowedAsync<V1Deployment>(objects, cancellationToken);
             found.AddRange(deployments.Select(item => FromWorkload(item, item.Spec?.Selector, item.Spec?.Template)));
             var services = await objects.ListAsync<V1Service>(null, cancellationToken);
             found.AddRange(services.Select(FromService));
+            var policies = await ListIfAllowedAsync<V1NetworkPolicy>(objects, cancellationToken);
+            found.AddRange(policies.Select(policy => FromPolicy(policy, policy.Spec?.PodSelector)));
+            var budgets = await ListIfAllowedAsync<V1PodDisruptionBudget>(objects, cancellationToken);
+            found.AddRange(budgets.Select(budget => FromPolicy(budget, budget.Spec?.Selector)));
         }
 
         var pods = await objects.ListAsync<V1Pod>(declared.Pods, cancellationToken);
@@ -41,10 +45,10 @@ internal static class ForeignObjects
     }
 
     /// <summary>
-    /// Returns an empty list without the RBAC permission: not every topology needs access to both StatefulSets and
-    /// Deployments. The pods of these workloads are checked in any case.
+    /// Returns an empty list without the RBAC permission: a deployment only needs access to the kinds of workloads
+    /// and policies that it has itself. The pods of workloads are checked in any case.
     /// </summary>
-    private static async Task<IReadOnlyList<T>> ListWorkloadsAsync<T>(
+    private static async Task<IReadOnlyList<T>> ListIfAllowedAsync<T>(
         IKubernetesObjects objects, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
@@ -63,6 +67,9 @@ internal static class ForeignObjects
 
     private static LabelledObject FromService(V1Service service) =>
         From(service) with { Selector = [.. SelectorTerms.FromLabels(service.Spec?.Selector)] };
+
+    private static LabelledObject FromPolicy(IKubernetesObject<V1ObjectMeta> policy, V1LabelSelector? selector) =>
+        From(policy) with { Selector = [.. SelectorTerms.From(selector)] };
 
     private static LabelledObject FromWorkload(
         IKubernetesObject<V1ObjectMeta> workload, V1LabelSelector? selector, V1PodTemplateSpec? template) =>

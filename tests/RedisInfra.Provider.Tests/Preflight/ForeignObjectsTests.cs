@@ -21,7 +21,11 @@ public sealed class ForeignObjectsTests
 
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "apps/v1/Deployment" },
+        Served =
+        {
+            "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "apps/v1/Deployment", "networking.k8s.io/v1/NetworkPolicy",
+            "policy/v1/PodDisruptionBudget",
+        },
     };
 
     [Theory]
@@ -55,6 +59,24 @@ public sealed class ForeignObjectsTests
         AddForeign(kind, labels);
 
         Assert.Empty(await PreviewAsync([], s_declared));
+    }
+
+    [Theory]
+    [InlineData("NetworkPolicy", Release, true)]
+    [InlineData("NetworkPolicy", "", false)]
+    [InlineData("NetworkPolicy", "name=redis", false)]
+    [InlineData("NetworkPolicy", Servers, false)]
+    [InlineData("NetworkPolicy", $"{Release} managed-by=redisinfra", false)]
+    [InlineData("PodDisruptionBudget", "name=redis", true)]
+    [InlineData("PodDisruptionBudget", $"{Release} component=master", false)]
+    public async Task Create_APolicy_IsOnlyRefusedIfItMatchesByAccident(string kind, string labels, bool isRefused)
+    {
+        AddForeign("StatefulSet", $"{Release} component=master");
+        AddForeign(kind, labels);
+
+        var failures = string.Concat(await PreviewAsync([], s_declared));
+
+        Assert.Matches(isRefused ? $"^RI4720 .*{kind} other" : "^$", failures);
     }
 
     [Fact]
@@ -116,6 +138,7 @@ public sealed class ForeignObjectsTests
         {
             "Pod" => new JsonObject(),
             "Service" => new JsonObject { ["selector"] = Labels(labels) },
+            "NetworkPolicy" => new JsonObject { ["podSelector"] = new JsonObject { ["matchLabels"] = Labels(labels) } },
             _ => new JsonObject
             {
                 ["selector"] = new JsonObject { ["matchLabels"] = Labels(labels) },
