@@ -21,6 +21,7 @@ internal sealed class ClusterScope(
     public TakeoverDestination TakeoverDestination =>
         new(BackupTopology.Cluster, Args, Spec.Shards, Spec.ReplicasPerShard)
         {
+            WriteServiceTypes = [Args.Service.Type, Args.External?.Type ?? RedisServiceType.ClusterIP],
             WriteRoute = TakeoverSteps.RouteOf(this, Layout.ServiceName, Labels.Selector(Name)),
         };
 

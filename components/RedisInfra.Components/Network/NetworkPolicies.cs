@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Networking.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -15,7 +16,7 @@ internal sealed class NetworkPolicies(ComponentScope scope)
     /// <summary>The value of <see cref="RedisClientArgs.Namespace"/> for all namespaces.</summary>
     public const string AnyNamespace = "*";
 
-    private const string NamespaceNameLabel = "kubernetes.io/metadata.name";
+    private const string NamespaceNameLabel = AdmittedPods.NamespaceNameLabel;
     private bool _hasWarned;
 
     /// <summary>Whether the pods need a server whose address isn't known, such as the endpoint of a bucket.</summary>
@@ -80,6 +81,21 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         return Rule(ports, sources: []);
     }
 
+    /// <summary>Describes whom <see cref="Clients"/> admits; null if policies are switched off.</summary>
+    /// <param name="services">The types of the Services that lead to the port for writes.</param>
+    public Output<ClientAdmission?> DescribeClients(IEnumerable<RedisServiceType> services)
+    {
+        if (!scope.Args.NetworkPolicy)
+            return Output.Create((ClientAdmission?)null);
+
+        var clients = scope.Args.Clients.DefaultIfEmpty(new RedisClientArgs()).ToList();
+        var pods = Output.All(clients.Where(client => client.Cidr is null).Select(DescribePods));
+        var cidrs = Output.All(clients.Select(client => client.Cidr).OfType<Input<string>>());
+        var isOpen = scope.Args.Clients.Count == 0 && services.Any(type => type != RedisServiceType.ClusterIP);
+        return Output.Tuple(pods, cidrs)
+            .Apply(ClientAdmission? (values) => new(values.Item1, values.Item2) { IsServiceOpen = isOpen });
+    }
+
     /// <summary>Allows connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
         scope.Args.MetricsClients.Count == 0 ? null : Rule(ports, scope.Args.MetricsClients.Select(Peer));
@@ -138,6 +154,14 @@ internal sealed class NetworkPolicies(ComponentScope scope)
         if (client.Namespace is not null || client.NamespaceLabels is not null)
             peer.NamespaceSelector = new LabelSelectorArgs { MatchLabels = NamespaceLabels(client) };
         return peer;
+    }
+
+    private Output<AdmittedPods> DescribePods(RedisClientArgs client)
+    {
+        var isOwnNamespace = client.Namespace is null && client.NamespaceLabels is null;
+        var namespaces = NamespaceLabels(isOwnNamespace ? new() { Namespace = scope.Namespace } : client);
+        var pods = client.PodLabels?.ToOutput() ?? Output.Create(ImmutableDictionary<string, string>.Empty);
+        return Output.Tuple(namespaces, pods).Apply(labels => new AdmittedPods(labels.Item1, labels.Item2));
     }
 
     private static Output<ImmutableDictionary<string, string>> NamespaceLabels(RedisClientArgs client)

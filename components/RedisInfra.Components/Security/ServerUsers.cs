@@ -1,4 +1,5 @@
 using Pulumi;
+using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
 
@@ -50,6 +51,17 @@ internal sealed record ServerUsers(RedisAuth Auth, RedisUsers? DeclaredUsers, Ou
         var auth = RedisAuth.Create(scope, args.Password, secretName, labels);
         var rules = args.TakeOver is null ? AllRules : TakeoverRules;
         return new ServerUsers(auth, declared, LinesOf(auth.Password, args.PreviousPassword, declared, rules: rules));
+    }
+
+    /// <summary>The commands that each user may run. This has no passwords and no keys, so it isn't secret.</summary>
+    public static Output<Dictionary<string, CommandRules>> DescribePermissions(RedisServerArgs args)
+    {
+        var users = args.Users.Select(user => user.Rules.Apply(rules => (user.Name, Rules: rules))).ToList();
+        if (args.DefaultUser && args.Password is { } declared)
+            users.Add(declared.Apply(password => (Default, password is "" ? OpenRules : AllRules)));
+        var permissions = Output.All(users)
+            .Apply(known => known.ToDictionary(user => user.Name, user => CommandRules.Parse(user.Rules)));
+        return Output.Unsecret(permissions);
     }
 
     /// <summary>The lines of declared users, and of a default user that can't log in.</summary>

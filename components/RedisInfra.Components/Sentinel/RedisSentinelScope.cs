@@ -36,6 +36,10 @@ internal sealed class RedisSentinelScope(
         new(BackupTopology.Sentinel, Args, Shards: 1, Args.ReplicasPerShard)
         {
             WriteRoute = Args.Proxy is null ? null : ProxyRoute,
+            WriteServiceTypes = Args.Proxy is { } proxy
+                ? [proxy.WriteService.Type, Args.External?.Type ?? RedisServiceType.ClusterIP]
+                : [],
+            SentinelUsers = Args.SentinelUsers,
             SentinelRoute = TakeoverSteps.RouteOf(
                 this, Layout.SentinelName, Labels.SentinelSelector(Name), "sentinel", SentinelDefaults.Port),
             MasterName = Layout.MasterName,

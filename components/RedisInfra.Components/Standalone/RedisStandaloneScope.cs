@@ -23,6 +23,7 @@ internal sealed class RedisStandaloneScope(
     public TakeoverDestination TakeoverDestination =>
         new(BackupTopology.Standalone, Args, Shards: 1, ReplicasPerShard: 0)
         {
+            WriteServiceTypes = [Args.Service.Type],
             WriteRoute = TakeoverSteps.RouteOf(this, Spec.ServiceName, Spec.ServerSelector),
         };
 

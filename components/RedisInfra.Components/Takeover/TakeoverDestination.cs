@@ -15,6 +15,9 @@ internal sealed record TakeoverDestination(
     /// <summary>The Service for writes; null for a Sentinel set without proxies.</summary>
     public AliasRoute? WriteRoute { get; init; }
 
+    /// <summary>The types of the Services that lead to the same port as <see cref="WriteRoute"/>.</summary>
+    public IReadOnlyList<RedisServiceType> WriteServiceTypes { get; init; } = [];
+
     /// <summary>The Service of the Sentinels; null without Sentinels.</summary>
     public AliasRoute? SentinelRoute { get; init; }
 
@@ -23,4 +26,7 @@ internal sealed record TakeoverDestination(
 
     /// <summary>The declared password of the Sentinels; null if they have no password of their own.</summary>
     public Input<string>? SentinelPassword { get; init; }
+
+    /// <summary>The declared users of the Sentinels.</summary>
+    public IReadOnlyList<RedisUserArgs> SentinelUsers { get; init; } = [];
 }

@@ -130,8 +130,14 @@ internal sealed class TakeoverSteps
     {
         var server = _destination.Server;
         var config = ServerConfig.ValuesOf(_scope.Namespace, server);
-        return Output.Tuple(config, server.MaxMemoryPolicy.ToOutput(), _scope.Args.Image.ToOutput())
+        var target = Output.Tuple(config, server.MaxMemoryPolicy.ToOutput(), _scope.Args.Image.ToOutput())
             .Apply(values => Target(config: values.Item1, policy: values.Item2, image: values.Item3));
+        var admission = new NetworkPolicies(_scope).DescribeClients(_destination.WriteServiceTypes);
+        var permissions = _scope.Args is RedisServerArgs args
+            ? ServerUsers.DescribePermissions(args)
+            : Output.Create(new Dictionary<string, CommandRules>());
+        return Output.Tuple(target, admission, permissions)
+            .Apply(values => values.Item1 with { Admission = values.Item2, Permissions = values.Item3 });
     }
 
     private TakeoverTarget Target(ServerConfigValues config, string policy, string image)
@@ -157,6 +163,8 @@ internal sealed class TakeoverSteps
             HasOwnCa = args.Tls is { Secret: null, Issuer: null },
             MasterName = _destination.MasterName,
             Users = [.. users.Select(user => user.Name)],
+            SentinelUsers = [.. _destination.SentinelUsers.Select(user => user.Name)],
+            HasDefaultUser = args is not RedisServerArgs { DefaultUser: false },
         };
     }
 

@@ -47,6 +47,7 @@ internal sealed class TwemproxyScope(
             var ports = Spec.Rings.Select(ring => new ServicePort(ring.Name, ring.Port, $"{ring.PodPort}"));
             return new TakeoverDestination(BackupTopology.Twemproxy, pool, pool.Shards, pool.ReplicasPerShard)
             {
+                WriteServiceTypes = [Args.Service.Type],
                 WriteRoute = new AliasRoute(Layout.ServiceName, Labels.ProxySelector(Name), [.. ports], ""),
             };
         }

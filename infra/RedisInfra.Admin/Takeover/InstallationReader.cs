@@ -1,7 +1,7 @@
-using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Twemproxy.Ring;
+using RedisInfra.Redis.Addresses;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
@@ -57,11 +57,18 @@ public sealed class InstallationReader
         }
     }
 
-    /// <summary>All candidates, except for members of a cluster that have answered at any of their addresses.</summary>
-    private IEnumerable<Candidate> UnresolvedCandidates() =>
-        _candidates.Where(candidate => candidate.Node is null || !HasAnswered(candidate.Node.Id));
+    /// <summary>
+    /// All candidates, except for Sentinels and members of a cluster that have answered at any of their addresses.
+    /// </summary>
+    private IEnumerable<Candidate> UnresolvedCandidates() => _candidates.Where(candidate => !HasAnswered(candidate));
 
-    private bool HasAnswered(NodeId id) => _answers.Values.Any(answer => answer.Server?.Node?.Id == id);
+    private bool HasAnswered(Candidate candidate)
+    {
+        // A Sentinel that reaches its own pod through a Service seems to connect from an address of the node.
+        if (candidate.SentinelId is { } prefix)
+            return _answers.Values.Any(answer => answer.SentinelId.StartsWith(prefix, StringComparison.Ordinal));
+        return candidate.Node is { } node && _answers.Values.Any(answer => answer.Server?.Node?.Id == node.Id);
+    }
 
     private IEnumerable<Candidate> UnqueriedCandidates() => UnresolvedCandidates()
         .Where(candidate => !_answers.ContainsKey(candidate.Location))
@@ -122,37 +129,34 @@ public sealed class InstallationReader
         var replies = await Replies.ReadAsync(connection, cancellationToken);
         if (replies.Info.IsError)
             throw new RedisErrorException("INFO", replies.Info.Text);
-        var server = new FoundServer(candidate.Location, candidate.Shard, InfoText.Parse(replies.Info.Text));
+        var self = ReadConnections(replies.ClientInfo)?.FirstOrDefault();
+        var server = new FoundServer(candidate.Location, candidate.Shard, InfoText.Parse(replies.Info.Text))
+        {
+            Clients = ReadConnections(replies.ClientList)?.Where(client => client.Id != self?.Id).ToList(),
+        };
 
         // A server sees a tunnel's connection come from loopback. A server behind a proxy sees the proxy's address
         // instead.
-        var isProxy = candidate.Location.IsPod
-            && ClientAddresses(replies.ClientInfo.Text).Any(address => !IPAddress.IsLoopback(address));
+        var isProxy = candidate.Location.IsPod && self is not null && !IpText.IsLoopback(self.Ip);
         if (isProxy)
             return new(candidate) { Problem = "it is a proxy" };
         if (server.Mode == "sentinel")
             return await ReadSentinelAsync(candidate, server, replies.SentinelMasters, connection, cancellationToken);
 
         var members = server.Mode == "cluster" ? ClusterNodesText.Parse(replies.ClusterNodes.Text) : [];
-        var subscribers = "";
-        var hasSentinels = replies.SentinelChannel.Items is [_, { Integer: > 0 }];
-        if (hasSentinels && candidate.Shard == "")
-        {
-            var lists = await connection.ExecuteManyAsync(
-                [Create("CLIENT", "LIST", "TYPE", "pubsub")], cancellationToken);
-            subscribers = lists[0].Text;
-        }
-
+        var announced = members.SelectMany(member => new[] { member.Ip, member.Hostname })
+            .Concat(server.Info.Replicas.Select(replica => replica.Text("ip")));
         return new(candidate)
         {
             Server = server with
             {
                 Node = members.FirstOrDefault(member => member.IsMyself),
                 Marker = ServerMarker.TextOf(replies.TakeoverMarker),
+                AnnouncedHosts = [.. announced.OfType<string>()],
             },
             Fence = RingFenceText.Read("", ServerMarker.TextOf(replies.FenceMarker)),
             Neighbours = members.IsEmpty
-                ? ReplicationNeighbours(candidate, server.Info, subscribers)
+                ? ReplicationNeighbours(candidate, server.Info, server.Clients ?? [])
                 : ClusterNeighbours(candidate, members),
         };
     }
@@ -170,13 +174,17 @@ public sealed class InstallationReader
         }
 
         var name = names[index];
-        var lists = await connection.ExecuteManyAsync(
-            [Create("SENTINEL", "SLAVES", name), Create("SENTINEL", "SENTINELS", name)], cancellationToken);
-        var others = lists.SelectMany(list => list.Items).Select(entry => Neighbour(entry, isNeeded: false));
+        var replies = await connection.ExecuteManyAsync(
+            [Create("SENTINEL", "SLAVES", name), Create("SENTINEL", "SENTINELS", name), Create("SENTINEL", "MYID")],
+            cancellationToken);
+        var others = replies[0].Items.Concat(replies[1].Items).Select(entry => Neighbour(entry, isNeeded: false));
+        List<Candidate> neighbours = [Neighbour(masters.Items[index], isNeeded: true), .. others];
+        var announced = neighbours.Select(neighbour => neighbour.Location.Host);
         return new(candidate)
         {
-            Server = server with { Watches = name },
-            Neighbours = [Neighbour(masters.Items[index], isNeeded: true), .. others],
+            Server = server with { Watches = name, AnnouncedHosts = [.. announced] },
+            SentinelId = replies[2].IsError ? "" : replies[2].Text,
+            Neighbours = neighbours,
         };
 
         Candidate Neighbour(RespValue entry, bool isNeeded) =>
@@ -197,39 +205,38 @@ public sealed class InstallationReader
         return neighbours;
     }
 
-    /// <summary>A server's master, its replicas, and the Sentinels among its subscribers.</summary>
-    private static List<Candidate> ReplicationNeighbours(Candidate candidate, InfoText info, string subscribers)
+    /// <summary>A server's master, its replicas, and the Sentinels among its clients.</summary>
+    private static List<Candidate> ReplicationNeighbours(
+        Candidate candidate, InfoText info, IEnumerable<ClientConnection> clients)
     {
         var neighbours = new List<Candidate>();
         if (info.Text("master_host") is { Length: > 0 } master)
             neighbours.Add(candidate.Neighbour(master, info.Number("master_port"), isNeeded: true));
         foreach (var replica in info.Replicas)
             neighbours.Add(candidate.Neighbour(replica.Text("ip"), replica.Number("port")));
+        if (candidate.Shard != "")
+            return neighbours;
 
         // A Sentinel in the same pod may connect to loopback.
-        var sentinels = subscribers.Split('\n').Where(line => line.Contains(" name=sentinel-"));
-        foreach (var address in sentinels.SelectMany(ClientAddresses).Where(address => !IPAddress.IsLoopback(address)))
-            neighbours.Add(candidate.Neighbour($"{address}", PodLayout.SentinelPort));
+        foreach (var client in clients.Where(client => client.SentinelId is not null && !IpText.IsLoopback(client.Ip)))
+        {
+            var sentinel = candidate.Neighbour(client.Ip, PodLayout.SentinelPort);
+            neighbours.Add(sentinel with { SentinelId = client.SentinelId });
+        }
+
         return neighbours;
     }
 
-    /// <summary>The address of the client in a line of CLIENT LIST; none if the line has no IP.</summary>
-    private static IEnumerable<IPAddress> ClientAddresses(string line)
-    {
-        const string Prefix = "addr=";
-        foreach (var field in line.Split(' ').Where(field => field.StartsWith(Prefix, StringComparison.Ordinal)))
-        {
-            if (IPEndPoint.TryParse(field[Prefix.Length..], out var endpoint))
-                yield return endpoint.Address.IsIPv4MappedToIPv6 ? endpoint.Address.MapToIPv4() : endpoint.Address;
-        }
-    }
+    /// <summary>Reads the reply to CLIENT LIST or CLIENT INFO; null if the server blocks the command.</summary>
+    private static IEnumerable<ClientConnection>? ReadConnections(RespValue reply) =>
+        reply.IsError ? null : TargetServers.ParseClients(reply).Select(ClientConnection.From);
 
     /// <summary>
     /// The replies that identify the kind of a server. Every kind of server answers some of the commands with an error.
     /// </summary>
     private sealed record Replies(
         RespValue Info, RespValue ClientInfo, RespValue ClusterNodes, RespValue SentinelMasters,
-        RespValue TakeoverMarker, RespValue FenceMarker, RespValue SentinelChannel)
+        RespValue TakeoverMarker, RespValue FenceMarker, RespValue ClientList)
     {
         public static async Task<Replies> ReadAsync(RespConnection connection, CancellationToken cancellationToken)
         {
@@ -241,7 +248,7 @@ public sealed class InstallationReader
                 Create("SENTINEL", "MASTERS"),
                 ServerMarker.Takeover.Read,
                 ServerMarker.Fence.Read,
-                Create("PUBSUB", "NUMSUB", "__sentinel__:hello"),
+                Create("CLIENT", "LIST"),
             ];
             var replies = await connection.ExecuteManyAsync(commands, s_replyTimeout, cancellationToken);
             return new(replies[0], replies[1], replies[2], replies[3], replies[4], replies[5], replies[6]);
@@ -256,6 +263,9 @@ public sealed class InstallationReader
         /// <summary>The line of CLUSTER NODES that has named the location; null outside of a cluster.</summary>
         public NodeRecord? Node { get; init; }
 
+        /// <summary>The beginning of a Sentinel's ID, if the location is a guess from its connection.</summary>
+        public string? SentinelId { get; init; }
+
         public Candidate Neighbour(string host, long port, bool isNeeded = false) =>
             new(new(host, (int)port), Shard, isNeeded, IsNamedByPod: Location.IsPod);
     }
@@ -266,6 +276,9 @@ public sealed class InstallationReader
         public FoundServer? Server { get; init; }
 
         public string Problem { get; init; } = "";
+
+        /// <summary>The reply to SENTINEL MYID; "" for a server.</summary>
+        public string SentinelId { get; init; } = "";
 
         public RingFence? Fence { get; init; }
 

@@ -50,7 +50,7 @@ public static class SourceSurveyor
             Modules = Union(survey => survey.Modules),
             Indexes = Union(survey => survey.Indexes),
             Users = Union(survey => survey.Users),
-            ActiveUsers = Union(survey => survey.ActiveUsers),
+            Acl = await ReadAclAsync(access, source.Masters[0], cancellationToken),
             Fences = Union(survey => survey.Fences),
             RoundTrip = surveys.Max(survey => survey.RoundTrip),
         };
@@ -66,7 +66,7 @@ public static class SourceSurveyor
     {
         await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
         var server = KeyServer.From(connection);
-        var survey = await ReadModulesAndUsersAsync(access, server, cancellationToken);
+        var survey = await ReadModulesAndUsersAsync(server, cancellationToken);
         var roundTrip = await MeasureRoundTripAsync(server, time, cancellationToken);
         var fence = await OldServers.ReadFenceAsync(connection, cancellationToken);
         survey = survey with
@@ -93,29 +93,46 @@ public static class SourceSurveyor
     }
 
     private static async Task<SourceSurvey> ReadModulesAndUsersAsync(
-        ServerAccess access, KeyServer server, CancellationToken cancellationToken)
+        KeyServer server, CancellationToken cancellationToken)
     {
         RespCommand[] commands =
         [
             Create("MODULE", "LIST"),
             Create("FT._LIST"),
             Create("ACL", "USERS"),
-            Create("CLIENT", "LIST", "TYPE", "normal"),
         ];
         var replies = await server.SendAsync(commands, cancellationToken);
-        var activeUsers = TargetServers.ParseClients(replies[3])
-            .Where(client => client.Text("name").Split('-')[0] is not ("sentinel" or "redis_exporter"))
-            .Select(client => client.Text("user"))
-            .Where(user => user != "" && user != access.Login?.User);
         return new SourceSurvey
         {
             Modules = [.. replies[0].Items.Select(module => module.Field("name").Text)],
             Indexes = [.. replies[1].Items.Select(index => index.Text)],
             Users = [.. replies[2].Items.Select(user => user.Text).Where(IsCustomUser)],
-            ActiveUsers = [.. activeUsers.Where(IsCustomUser)],
         };
 
         static bool IsCustomUser(string user) => user != "default" && !IsInternalUser(user);
+    }
+
+    /// <returns>Null if the server blocks one of the commands.</returns>
+    private static async Task<SourceAcl?> ReadAclAsync(
+        ServerAccess access, FoundServer master, CancellationToken cancellationToken)
+    {
+        await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
+        var lists = await connection.ExecuteManyAsync([Create("ACL", "LIST"), Create("ACL", "CAT")], cancellationToken);
+        if (lists.Any(list => list.Items.Count == 0))
+            return null;
+
+        var users = new Dictionary<string, CommandRules>();
+        foreach (var line in lists[0].Items)
+        {
+            if (line.Text.Split(' ', 3) is ["user", var name, var rules])
+                users[name] = CommandRules.Parse(rules);
+        }
+
+        var categories = lists[1].Items.Select(category => category.Text).ToList();
+        var members = await connection.ExecuteManyAsync(
+            [.. categories.Select(category => Create("ACL", "CAT", category))], cancellationToken);
+        var pairs = categories.SelectMany((category, i) => members[i].Items.Select(command => (command, category)));
+        return new(users, pairs.ToLookup(pair => pair.command.Text.ToLowerInvariant(), pair => pair.category));
     }
 
     private static async Task<TimeSpan> MeasureRoundTripAsync(

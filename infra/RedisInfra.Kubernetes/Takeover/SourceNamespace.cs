@@ -37,6 +37,7 @@ public static class SourceNamespace
         var spec = service.Spec ?? new();
         var ports = (spec.Ports ?? [])
             .Select(port => new ServicePort(port.Name ?? "", port.Port, port.TargetPort?.Value ?? $"{port.Port}"));
+        var balancers = service.Status?.LoadBalancer?.Ingress ?? [];
         // Argo CD and Flux mark their objects with a label, an annotation or a finalizer, depending on their settings.
         var metadata = $"{json["metadata"]}";
         return new(service.Name(), spec.Selector.OrEmpty(), [.. ports])
@@ -46,6 +47,7 @@ public static class SourceNamespace
             IsHeadless = spec.ClusterIP == "None",
             IsExposed = spec.Type is "LoadBalancer" or "NodePort",
             ClusterIps = [.. spec.ClusterIPs ?? []],
+            LoadBalancerHosts = [.. balancers.Select(ingress => ingress.Ip ?? ingress.Hostname).OfType<string>()],
             ExternalName = spec.ExternalName,
             HelmRelease = service.GetAnnotation("meta.helm.sh/release-name"),
             IsSynced = metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"),

@@ -9,6 +9,9 @@ namespace RedisInfra.Model.Takeover;
 public sealed record ClientFindings(
     IReadOnlyList<Diagnostic> Refusals, IReadOnlyList<string> Changes, IReadOnlyList<string> Notes)
 {
+    /// <summary>The pods and Services by which the connections of the source are identified.</summary>
+    public ClientCensus Census { get; init; } = ClientCensus.Empty;
+
     /// <summary>Nothing to report.</summary>
     public static ClientFindings None { get; } = new([], [], []);
 

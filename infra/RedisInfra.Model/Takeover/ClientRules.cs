@@ -39,7 +39,7 @@ public sealed record ClientRules(
     {
         foreach (var alias in existing)
         {
-            var reason = alias.Plan.Refusal ?? LeadsElsewhere(alias.Namespace, alias.Service!);
+            var reason = alias.Plan.Refusal ?? Announced(alias) ?? LeadsElsewhere(alias.Namespace, alias.Service!);
             if (reason is null)
                 continue;
             yield return TakeoverErrors.ServiceNotSwitchable.At(
@@ -54,6 +54,11 @@ public sealed record ClientRules(
             yield return $"the Service {name} isn't in aliases, so its clients stay at the old servers";
         if (SwitchedServices.Any(service => service.IsSynced))
             yield return "Argo CD or Flux manages a Service. Stop its sync first, or it reverts the Service";
+        foreach (var service in SwitchedServices.Where(LeadsToUnknownProxies))
+        {
+            yield return $"nothing shows that the proxies of the Service {service.Name} lead to the source. If they "
+                + "lead to another Redis, remove the Service from aliases";
+        }
     }
 
     private bool LeadsOnlyToProxies(ServiceInfo service)
@@ -67,6 +72,15 @@ public sealed record ClientRules(
     private static string FormatSelector(ServiceInfo service) =>
         string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
 
+    /// <summary>
+    /// An old replica could announce such an address to the new master. The new Sentinels would then find their master
+    /// at the address of a replica, and make it follow itself.
+    /// </summary>
+    private string? Announced(Alias alias) =>
+        alias.Namespace == Directory.Namespace && Directory.IsAnnounced(alias.Service!, Source)
+            ? "the source announces it as the address of one of its servers or Sentinels"
+            : null;
+
     /// <summary>A wrong name in aliases would take clients away from other servers, whose keys aren't copied.</summary>
     private string? LeadsElsewhere(string @namespace, ServiceInfo service)
     {
@@ -78,9 +92,20 @@ public sealed record ClientRules(
         var pods = Directory.PodsOf(service).ToList();
         var servers = ServerLocations.Concat(Source.Unreachable.Select(server => server.Location));
         var leadsToServer = pods.Any(pod => servers.Any(server => server.Host == pod.Name));
-        if (pods.Count == 0 || leadsToServer || pods.All(IsProxy))
+        if (pods.Count == 0 || leadsToServer)
             return null;
-        return $"it leads to {pods[0].Name}, which is no server of the source and no proxy";
+        if (!pods.All(IsProxy))
+            return $"it leads to {pods[0].Name}, which is no server of the source and no proxy";
+        if (Request.Deployment is null && !new SourceProxies(Directory, Source).LeadsToRedisProxies(service))
+            return $"it leads to the proxy {pods[0].Name}, but has no port with the name redis or the number 6379";
+        return null;
+    }
+
+    private bool LeadsToUnknownProxies(ServiceInfo service)
+    {
+        var proxies = new SourceProxies(Directory, Source);
+        var isKnown = Request.Deployment is not null || proxies.LeadsToSource(service);
+        return !isKnown && LeadsOnlyToProxies(service) && proxies.LeadsToRedisProxies(service);
     }
 
     private bool IsProxy(PodInfo pod) =>

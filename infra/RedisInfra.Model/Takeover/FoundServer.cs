@@ -15,6 +15,12 @@ public sealed record FoundServer(ServerLocation Location, string Shard, InfoText
     /// <summary>For a Sentinel, the name of the master that it monitors; null for a Redis server.</summary>
     public string? Watches { get; init; }
 
+    /// <summary>The connections that others have to the server; null if it blocks CLIENT LIST.</summary>
+    public IReadOnlyList<ClientConnection>? Clients { get; init; } = [];
+
+    /// <summary>The IPs and names under which the server tells clients of servers and Sentinels.</summary>
+    public IReadOnlyList<string> AnnouncedHosts { get; init; } = [];
+
     /// <summary>The source that the server has taken over; "" if none.</summary>
     public string Marker { get; init; } = "";
 

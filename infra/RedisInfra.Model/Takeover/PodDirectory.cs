@@ -58,10 +58,36 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
     public string? DeploymentOf(ServerLocation location) =>
         Pod(location) is { IsManagedByUs: true } pod ? pod.AppLabel("instance") : null;
 
-    /// <summary>The Services for clients that lead to an installation, or to the port of its twemproxy pool.</summary>
+    /// <summary>The Services for clients that lead to an installation or its proxies, and can be aliases.</summary>
     public IEnumerable<string> ServicesOf(Installation source) => Services
-        .Where(service => !service.IsHeadless && LeadsTo(service, source))
+        .Where(service => !service.IsHeadless && LeadsTo(service, source) && !IsAnnounced(service, source))
         .Select(service => service.Name);
+
+    /// <summary>The pods of the proxies in front of an installation.</summary>
+    public IEnumerable<PodInfo> ProxiesOf(Installation source) =>
+        Services.Where(new SourceProxies(this, source).LeadsToSource).SelectMany(PodsOf).Distinct();
+
+    /// <summary>Whether an installation uses a Service as the address of one of its servers or Sentinels.</summary>
+    internal bool IsAnnounced(ServiceInfo service, Installation source) => source.Servers
+        .SelectMany(server => server.AnnouncedHosts).Distinct()
+        .Any(host => IsAddressOf(service, host, Namespace));
+
+    /// <summary>Whether an IP or a DNS name means this Service for a client in the given namespace.</summary>
+    internal bool IsAddressOf(ServiceInfo service, string host, string clientNamespace)
+    {
+        var labels = host.TrimEnd('.').Split('.');
+        var canResolve = labels.Length > 1 || clientNamespace == Namespace;
+        return service.ClusterIps.Contains(host) || service.LoadBalancerHosts.Contains(host)
+            || (canResolve && IsDnsNameOf(service, labels));
+    }
+
+    /// <summary>Whether an IP or a DNS name means this pod for a client in the given namespace.</summary>
+    internal bool IsAddressOf(PodInfo pod, string host, string clientNamespace)
+    {
+        var labels = host.TrimEnd('.').Split('.');
+        var canResolve = labels.Length > 2 || clientNamespace == Namespace;
+        return pod.Ips.Contains(host) || (canResolve && IsDnsNameOf(pod, labels));
+    }
 
     /// <summary>The Secrets that the pods of these servers have in variables or volumes.</summary>
     public IEnumerable<string> SecretsOf(IEnumerable<ServerLocation> locations) =>
@@ -137,16 +163,17 @@ public sealed record PodDirectory(string Namespace, IReadOnlyList<PodInfo> Pods,
 
     private bool LeadsTo(ServiceInfo service, Installation source)
     {
-        // The port of a pool is known, so it needn't look like a port for clients.
-        var ports = source.Ring is null ? ServicePort.Read(service) : service.Ports;
-        return Behind(service, ports).Any(location => IsEntryOf(source, location));
+        if (new SourceProxies(this, source).LeadsToSource(service))
+            return true;
+
+        // The clients of a pool only use its proxies.
+        return source.Ring is null
+            && Behind(service, ServicePort.Read(service)).Any(location => IsEntryOf(source, location));
     }
 
     /// <summary>Whether clients that connect to this location reach the installation.</summary>
     private bool IsEntryOf(Installation source, ServerLocation location)
     {
-        if (source.Ring is { } ring)
-            return location.Port == ring.ListenPort() && Pod(location)!.IsProxy;
         if (source.Servers.Any(server => server.Location == location))
             return true;
         return DeploymentOf(location) is { } deployment

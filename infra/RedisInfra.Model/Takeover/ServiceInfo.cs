@@ -20,6 +20,9 @@ public sealed record ServiceInfo(
 
     public IReadOnlyList<string> ClusterIps { get; init; } = [];
 
+    /// <summary>The IPs and names of its load balancer.</summary>
+    public IReadOnlyList<string> LoadBalancerHosts { get; init; } = [];
+
     /// <summary>The DNS name for which it is an alias; null for a Service of another type.</summary>
     public string? ExternalName { get; init; }
 

@@ -35,8 +35,8 @@ public sealed record SourceSurvey
     /// <summary>The names of ACL users, without the default user and RedisInfra's own users.</summary>
     public IReadOnlyList<string> Users { get; init; } = [];
 
-    /// <summary>The users that applications are connected as.</summary>
-    public IReadOnlyList<string> ActiveUsers { get; init; } = [];
+    /// <summary>What the users may run; null if the source doesn't show that.</summary>
+    public SourceAcl? Acl { get; init; }
 
     /// <summary>The fences that takeovers have set.</summary>
     public IReadOnlyList<WriteFence> Fences { get; init; } = [];

@@ -12,4 +12,7 @@ public sealed record TakeoverPlan(
 {
     /// <summary>In a rehearsal, the reasons why the switch would be refused. They don't stop the rehearsal.</summary>
     public IReadOnlyList<Diagnostic> SwitchRefusals { get; init; } = [];
+
+    /// <summary>What couldn't be found out about the clients.</summary>
+    public IReadOnlyList<UncheckedClients> Unchecked { get; init; } = [];
 }

@@ -55,10 +55,14 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
     /// </param>
     public TakeoverPlan Plan(ClientFindings clients, WriteFence? ownFence)
     {
-        string[] changes = [.. ClientChanges(), .. clients.Changes];
+        var report = ClientReport.Create(request, source, survey.Acl, clients.Census);
+        string[] changes = [.. ClientChanges(), .. clients.Changes, .. report.Changes];
         Diagnostic[] switchRefusals = [.. SwitchRefusals(changes), .. clients.Refusals];
         List<string> warnings =
-            [.. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. clients.Notes];
+        [
+            .. Warnings(), .. changes.Select(change => $"clients must change: {change}"), .. report.Warnings,
+            .. clients.Notes,
+        ];
         List<Diagnostic> refusals = [.. SourceRefusals(ownFence), .. KeyRefusals()];
 
         // A rehearsal never switches, so it only reports what would prevent the switch.
@@ -68,6 +72,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         return new(Summarize(), [.. Facts()], warnings, refusals)
         {
             SwitchRefusals = request.Rehearse ? switchRefusals : [],
+            Unchecked = report.Unchecked,
         };
     }
 
@@ -126,7 +131,7 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
         yield return $"modules: {Names(survey.Modules)}";
         yield return $"largest of {Amounts.Count(survey.Sampled, "measured key")}: {Sizes(survey.Largest)}";
         yield return $"blocked commands that a takeover uses: {Names(survey.Blocked)}";
-        yield return "not copied: settings, ACL users, scripts of SCRIPT LOAD, and subscriptions of Pub/Sub";
+        yield return "not copied: settings, ACL users, and subscriptions of Pub/Sub";
 
         static string Names(IEnumerable<string> names) => string.Join(", ", names.DefaultIfEmpty("none"));
     }
@@ -157,8 +162,6 @@ public sealed class TakeoverPlanner(TakeoverRequest request, Installation source
 
         if (source.Topology == BackupTopology.Sentinel && Target.MasterName is { } name && name != source.MasterName)
             yield return $"they must ask Sentinels for {name}, unless you set masterName to {source.MasterName}";
-        if (survey.ActiveUsers.Except(Target.Users).ToList() is [_, ..] users)
-            yield return $"they can't sign in as {string.Join(", ", users)}, unless you declare that in users";
         if (survey.Indexes is [_, ..] indexes)
             yield return $"they must create the search indexes {Amounts.List(indexes)} again";
     }

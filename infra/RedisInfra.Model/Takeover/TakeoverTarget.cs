@@ -40,4 +40,16 @@ public sealed record TakeoverTarget
 
     /// <summary>The names of the deployment's declared users.</summary>
     public IReadOnlyList<string> Users { get; set; } = [];
+
+    /// <summary>The names of the declared users of the deployment's Sentinels.</summary>
+    public IReadOnlyList<string> SentinelUsers { get; set; } = [];
+
+    /// <summary>Whether clients can sign in as the default user.</summary>
+    public bool HasDefaultUser { get; set; } = true;
+
+    /// <summary>The commands that each user may run at the servers. A user without an entry isn't checked.</summary>
+    public IReadOnlyDictionary<string, CommandRules> Permissions { get; set; } = new Dictionary<string, CommandRules>();
+
+    /// <summary>Who may connect; null if the deployment has no NetworkPolicy.</summary>
+    public ClientAdmission? Admission { get; set; }
 }

@@ -116,7 +116,8 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             }
         }
 
-        return found with { Refusals = refusals, PoolPorts = poolPorts };
+        var census = await client.CensusAsync(access.Directory, aliases, Request.Target.Admission, cancellationToken);
+        return found with { Refusals = refusals, PoolPorts = poolPorts, Census = census };
     });
 
     public async Task SwitchAsync(TakeoverRecord record, CancellationToken cancellationToken)

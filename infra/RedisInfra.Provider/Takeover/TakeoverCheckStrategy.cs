@@ -14,6 +14,9 @@ namespace RedisInfra.Provider.Takeover;
 internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImportCheck, TakeoverSpec, TakeoverInputs>(inputs => new(inputs)), IStrategy
 {
+    private const string UncheckedClientsRemedy =
+        "Correct that, or check the clients yourself before the switch: see docs/reference/takeover-clients.md.";
+
     private static readonly TimeSpan s_previewTimeout = TimeSpan.FromMinutes(2);
 
     public string Kind => TakeoverSpec.Kind;
@@ -77,6 +80,8 @@ internal sealed class TakeoverCheckStrategy(ProviderEnvironment environment, Eng
         await log.InfoAsync(urn, string.Join('\n', plan.Facts));
         foreach (var warning in plan.Warnings)
             await log.WarnAsync(urn, EffectKind.Data, warning.TrimEnd('.'));
+        foreach (var (what, why) in plan.Unchecked)
+            await log.UncheckedAsync(urn, new Unchecked(what, why) { Remedy = UncheckedClientsRemedy });
         if (plan.SwitchRefusals.Count > 0)
         {
             var reasons = Amounts.Count(plan.SwitchRefusals.Count, "reason");

@@ -61,6 +61,32 @@ public sealed class TakeoverTests
     }
 
     [Fact]
+    public async Task Declare_Takeover_SaysWhoIsAdmitted()
+    {
+        var byDefault = await TargetAsync(new());
+        var declared = await TargetAsync(
+            new() { Clients = [new() { Namespace = "*" }, new() { Cidr = "10.0.0.0/8" }] });
+        var exposed = await TargetAsync(new() { Service = new() { Type = RedisServiceType.NodePort } });
+
+        Assert.Equal(["default"], Assert.Single(byDefault.Admission!.Pods).NamespaceLabels.Values);
+        Assert.False(byDefault.Admission.IsServiceOpen);
+        Assert.Empty(Assert.Single(declared.Admission!.Pods).NamespaceLabels);
+        Assert.Equal(["10.0.0.0/8"], declared.Admission.Cidrs);
+        Assert.True(exposed.Admission!.IsServiceOpen);
+        Assert.Null((await TargetAsync(new() { NetworkPolicy = false })).Admission);
+    }
+
+    [Fact]
+    public async Task Declare_Takeover_HasOnlyTheCommandsOfEachUser()
+    {
+        var open = await TargetAsync(new() { Password = Output.CreateSecret(""), AllowWeakPasswords = true });
+        var withUser = await TargetAsync(new() { Users = [new() { Name = "App", Rules = "~app:* +@read" }] });
+
+        Assert.Equal(["+@all -@admin +role"], open.Permissions["default"].Selectors);
+        Assert.Equal(["+@read"], withUser.Permissions["App"].Selectors);
+    }
+
+    [Fact]
     public async Task Check_EverythingWrong_FindsAllAtOnce_AndShowsNoPassword()
     {
         var found = await RedisStandaloneValidation.Check("cache", new()
@@ -94,5 +120,13 @@ public sealed class TakeoverTests
         await ClusterRun.OfAsync(() => _ = new RedisSentinel("cache", new() { KeepServices = true }, options));
 
         Assert.Equal(["cache-sentinel-service", "cache-service", "cache-read-service"], kept);
+    }
+
+    private static async Task<TakeoverTarget> TargetAsync(RedisStandaloneArgs args)
+    {
+        args.TakeOver = new() { Service = "old" };
+        var run = await ServerRun.OfAsync(args);
+        var json = JsonSerializer.SerializeToNode(run.Mocks.InputsOf("cache-takeover")["spec"]);
+        return SpecJson.Read<TakeoverSpec>(json).Request.Target;
     }
 }

@@ -51,10 +51,6 @@ public class TakeoverPlannerTests
         "^RI8001 .* Redis 6.2", $"{Assert.Single(Plan(s_request, new(), "redis_version:6.0.16").Refusals)}");
 
     [Fact]
-    public void Plan_AConnectedUserThatIsNotDeclared_IsRefused() =>
-        Assert.Contains("as app", Assert.Single(Plan(s_request, new() { ActiveUsers = ["app"] }).Refusals).Text);
-
-    [Fact]
     public void Plan_ALargeBusyKey_IsRefused_ButOnlyAWarningInARehearsal()
     {
         var survey = new SourceSurvey { Busy = [("queue", 200 << 20)] };

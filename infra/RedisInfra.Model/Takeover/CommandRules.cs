@@ -1,0 +1,54 @@
+namespace RedisInfra.Model.Takeover;
+
+/// <summary>The ACL rules of a user that allow or deny commands, without passwords, keys and channels.</summary>
+/// <param name="Selectors">The user's own rules, and then the rules of each of its selectors: "+@all -@admin".</param>
+public sealed record CommandRules(IReadOnlyList<string> Selectors)
+{
+    /// <summary>Whether no command is denied, whichever categories it has.</summary>
+    internal bool AllowsAll => Selectors.Any(rules => rules.Split(' ')[^1] == "+@all");
+
+    /// <summary>Reads rules in the notation of ACL SETUSER.</summary>
+    public static CommandRules Parse(string rules)
+    {
+        var current = new List<string>();
+        var selectors = new List<List<string>> { current };
+        foreach (var word in rules.ToLowerInvariant().Split(' '))
+        {
+            if (word.StartsWith('('))
+            {
+                current = [];
+                selectors.Add(current);
+            }
+
+            var rule = word.Trim('(', ')') switch
+            {
+                "allcommands" => "+@all",
+                "nocommands" => "-@all",
+                var other => other,
+            };
+            if (rule is ['+' or '-', _, ..])
+                current.Add(rule);
+            if (word.EndsWith(')'))
+                current = selectors[0];
+        }
+
+        return new([.. selectors.Select(words => string.Join(' ', words))]);
+    }
+
+    /// <summary>In each selector, the last rule that matches the command decides.</summary>
+    /// <param name="command">"get" or "config|get", in lower case.</param>
+    /// <param name="categories">The ACL categories of the command.</param>
+    internal bool Allows(string command, IEnumerable<string> categories)
+    {
+        return Selectors.Any(rules => rules.Split(' ').LastOrDefault(Matches) is ['+', ..]);
+
+        bool Matches(string rule) => rule switch
+        {
+            [_, '@', .. var category] => category == "all" || categories.Contains(category),
+            // If the server hasn't reported the subcommand, it may have been the allowed one.
+            ['+', .. var name] when name.Split('|')[0] == command => true,
+            [_, .. var name] => name == command || name == command.Split('|')[0],
+            _ => false,
+        };
+    }
+}
