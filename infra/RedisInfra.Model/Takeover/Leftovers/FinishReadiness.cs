@@ -17,8 +17,8 @@ public static class FinishReadiness
             return [FinishErrors.TooEarly.At(name, "The clients aren't switched to this deployment.")];
 
         var faults = findings.Where(finding => finding.Level is HealthLevel.Failing or HealthLevel.Unknown)
-            .Select(finding => finding.ToDiagnostic()).ToList();
-        if (faults.Count == 0)
+            .Select(finding => finding.ToDiagnostic()).ToArray();
+        if (faults.Length == 0)
             return [];
         return [FinishErrors.TooEarly.At(name, "The deployment is failing, or couldn't be checked."), .. faults];
     }
