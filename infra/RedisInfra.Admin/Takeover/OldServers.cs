@@ -5,7 +5,6 @@ using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using RedisInfra.Redis.Waiting;
 using static RedisInfra.Model.Servers.WriteFence;
 using static RedisInfra.Redis.Resp.RespCommand;
 
@@ -18,8 +17,6 @@ namespace RedisInfra.Admin.Takeover;
 internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsyncDisposable
 {
     private static readonly TimeSpan s_replyTimeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_saveTimeout = TimeSpan.FromMinutes(30);
-    private static readonly TimeSpan s_saveInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
     /// The time for clients to reach the new Sentinels before they lose their connection to the old master.
@@ -106,31 +103,35 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         return infos.Sum(info => info.PersistentKeyCount);
     }
 
-    /// <summary>Makes sure that the files of fenced servers have all keys, also without persistence.</summary>
+    /// <summary>Leaves the files of fenced servers so that the servers can start again with all their keys.</summary>
     /// <returns>The servers for which that has failed.</returns>
-    public Task<List<OldServer>> SaveAsync(
-        IEnumerable<OldServer> servers, TimeProvider time, CancellationToken cancellationToken)
+    public async Task<List<OldServer>> PrepareStopAsync(
+        IReadOnlyList<OldServer> servers, TimeProvider time, CancellationToken cancellationToken)
     {
-        return FindFailuresAsync(servers, async old =>
+        var unsaved = await FindFailuresAsync(
+            servers.Where(server => server.Watches is null),
+            server => OldServerState.TrySaveAsync(At(server.Location), time, cancellationToken));
+
+        // The scripts of charts read the master from sentinel.conf, and don't start without one.
+        var withoutMaster = await FindFailuresAsync(servers.Where(server => server.Watches is not null), async old =>
         {
-            var server = At(old.Location);
-            var info = await server.InfoAsync("persistence", cancellationToken);
-            if (info.Number("aof_enabled") == 1)
-                return info.Text("aof_last_write_status") == "ok";
-
-            // A save that is running may have begun before the last write.
-            var wait = new Wait($"{old.Location} to save its keys", s_saveTimeout, s_saveInterval, time);
-            await wait.UntilAsync(IsIdleAsync, cancellationToken);
-            await server.ExecuteAsync(Create("BGSAVE"), cancellationToken);
-            await wait.UntilAsync(IsIdleAsync, cancellationToken);
-            return info.Text("rdb_last_bgsave_status") == "ok";
-
-            async Task<bool> IsIdleAsync()
-            {
-                info = await server.InfoAsync("persistence", cancellationToken);
-                return info.Number("rdb_bgsave_in_progress") == 0;
-            }
+            await RestoreAsync(old, keepsRoles: false, cancellationToken);
+            return true;
         });
+        return [.. unsaved, .. withoutMaster];
+    }
+
+    /// <summary>Gives a server its recorded role and settings, apart from the fence.</summary>
+    /// <returns>Whether the server had to be changed.</returns>
+    public async Task<bool> RestoreAsync(OldServer before, bool keepsRoles, CancellationToken cancellationToken)
+    {
+        var server = At(before.Location);
+        var now = await OldServerState.ReadAsync(server, before, cancellationToken);
+        var planner = new ServerRestorePlanner(access.Login?.User, access.Login?.Password, keepsRoles);
+        var commands = planner.Plan(before, now);
+        foreach (var words in commands)
+            await server.ExecuteAsync(Create(words), cancellationToken);
+        return commands.Count > 0;
     }
 
     /// <summary>The server at a location. It is connected when it gets its first command.</summary>
@@ -257,7 +258,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
             PodUid = pod?.Uid,
             Pvcs = pod?.Pvcs ?? [],
         };
-        return await OldServerReader.ReadAsync(At(server.Location), known, cancellationToken);
+        return await OldServerState.ReadAsync(At(server.Location), known, cancellationToken);
     }
 
     private async Task FenceServerAsync(FoundServer server, CancellationToken cancellationToken)

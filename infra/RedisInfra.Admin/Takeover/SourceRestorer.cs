@@ -21,13 +21,17 @@ internal sealed class SourceRestorer(
     {
         var wait = new Wait("the old servers", s_startTimeout, s_pollInterval, time);
         Answer[] answers;
+        string? unready;
         do
         {
-            answers = await RestoreAllAsync(cancellationToken);
-            if (answers.FirstOrDefault(answer => answer.Problem is not null) is not { } waiting)
+            var access = await site.SourceAsync(cancellationToken);
+            answers = await RestoreAllAsync(access, cancellationToken);
+            unready = new OldPods(record, access.Directory).FindUnready();
+            var waiting = answers.FirstOrDefault(answer => answer.Problem is not null);
+            if (waiting is null && unready is null)
                 break;
 
-            report($"waiting for {waiting.Server.Location}");
+            report(waiting is null ? $"waiting until {unready} is ready" : $"waiting for {waiting.Server.Location}");
             if (answers.Any(answer => answer is { Server.IsMaster: true, Info.IsLoading: true }))
                 wait.Renew();
         }
@@ -37,6 +41,8 @@ internal sealed class SourceRestorer(
             .FirstOrDefault(answer => answer.Server.IsMaster || answer.Info is not null);
         if (failed is not null)
             throw new IOException($"{failed.Server.Location} doesn't work: {failed.Problem}");
+        if (unready is not null)
+            throw new IOException($"{unready} doesn't become ready");
 
         var keys = answers.Where(answer => answer.Server.IsMaster).Sum(answer => answer.Info!.PersistentKeyCount);
         if (keys < record.PersistentKeys && !record.WasWritableAgain)
@@ -47,9 +53,8 @@ internal sealed class SourceRestorer(
         }
     }
 
-    private async Task<Answer[]> RestoreAllAsync(CancellationToken cancellationToken)
+    private async Task<Answer[]> RestoreAllAsync(ServerAccess access, CancellationToken cancellationToken)
     {
-        var access = await site.SourceAsync(cancellationToken);
         await using var oldServers = new OldServers(access, record.Fence);
         var servers = new OldPods(record, access.Directory).Servers;
         var answers = await Task.WhenAll(servers.Select(server => TryAsync(new(server), FenceAsync)));
@@ -60,8 +65,7 @@ internal sealed class SourceRestorer(
             return answers;
 
         var hasOtherMaster = masters.Any(master => master.Info!.Text("master_link_status") == "up");
-        var planner = new ServerRestorePlanner(
-            access.Login?.User, access.Login?.Password, keepsRoles: hasOtherMaster && record.WasWritableAgain);
+        var keepsRoles = hasOtherMaster && record.WasWritableAgain;
         return await Task.WhenAll(answers.Select(answer => TryAsync(answer, RestoreAsync)));
 
         async Task<Answer> FenceAsync(Answer answer)
@@ -74,16 +78,12 @@ internal sealed class SourceRestorer(
 
         async Task<Answer> RestoreAsync(Answer answer)
         {
-            var server = oldServers.At(answer.Server.Location);
-            var now = await OldServerReader.ReadAsync(server, answer.Server, cancellationToken);
-            if (planner.Plan(answer.Server, now) is [_, ..] commands)
-            {
-                await server.ExecuteAsync([.. commands.Select(words => RespCommand.Create(words))], cancellationToken);
+            if (await oldServers.RestoreAsync(answer.Server, keepsRoles, cancellationToken))
                 return answer with { Problem = "it doesn't keep its earlier role or settings" };
-            }
-
-            if (now.Slots is null)
+            if (answer.Server.Slots is null)
                 return answer;
+
+            var server = oldServers.At(answer.Server.Location);
             var cluster = await server.ExecuteAsync(RespCommand.Create("CLUSTER", "INFO"), cancellationToken);
             var isUp = InfoText.Parse(cluster.Text).Text("cluster_state") == "ok";
             return isUp ? answer : answer with { Problem = "its cluster is down" };

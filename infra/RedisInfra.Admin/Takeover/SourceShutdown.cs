@@ -45,8 +45,10 @@ internal sealed class SourceShutdown(
     {
         return Task.WhenAll(record.Workloads.Select(async workload =>
         {
-            var servers = running.Where(server => server.Workload == workload.Name && server.Watches is null);
-            var unsaved = workload.KeepsRunning ? [] : await oldServers.SaveAsync(servers, time, cancellationToken);
+            var servers = running.Where(server => server.Workload == workload.Name).ToList();
+            var unsaved = workload.KeepsRunning
+                ? []
+                : await oldServers.PrepareStopAsync(servers, time, cancellationToken);
             var unsavedMasters = unsaved.Where(server => server.IsMaster).ToList();
             if (unsavedMasters.Count > 0)
             {

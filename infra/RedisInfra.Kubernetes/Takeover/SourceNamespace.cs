@@ -71,6 +71,7 @@ public static class SourceNamespace
             Containers = [.. containers.Select(ReadContainer)],
             Pvcs = [.. pod.Pvcs()],
             IsStopped = IsStopped(pod),
+            IsReady = pod.IsTrue("ContainersReady"),
             IsDown = (pod.Status?.ContainerStatuses ?? []).All(status => status.State?.Running is null),
             HasEnded = pod.HasEnded(),
             Ips = [.. ips.OfType<string>().Distinct()],

@@ -32,6 +32,23 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
         return [.. pods.Select(pod => pod.Name)];
     }
 
+    /// <summary>
+    /// The pod or workload that keeps the Services from reaching a master, because it isn't ready; null if there is
+    /// none. Of proxies and of Sentinels in pods of their own, one ready pod is enough.
+    /// </summary>
+    public string? FindUnready()
+    {
+        var servers = Servers;
+        var masters = All.Where(pod => servers.Any(server => server.IsMaster && server.IsIn(pod)));
+        if (masters.FirstOrDefault(pod => !pod.IsReady) is { } master)
+            return $"the pod {master.Name}";
+
+        var withData = servers.Where(server => server.Watches is null).Select(server => server.Workload);
+        var down = Record.Workloads.ExceptBy(withData, workload => workload.Name)
+            .FirstOrDefault(workload => !PodsOf(workload).Any(pod => pod.IsReady));
+        return down is null ? null : $"the {down}";
+    }
+
     /// <summary>The reasons why the source can't serve its keys again, each as a clause.</summary>
     /// <param name="missing">The recorded workloads and PVCs that no longer exist, each with its kind.</param>
     public IEnumerable<string> RollbackObstacles(IEnumerable<string> missing)

@@ -28,6 +28,9 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     /// <summary>Whether a takeover keeps all containers from starting.</summary>
     public bool IsStopped { get; init; }
 
+    /// <summary>Whether all containers pass their readiness probes.</summary>
+    public bool IsReady { get; init; }
+
     /// <summary>Whether the kubelet reports no running container.</summary>
     public bool IsDown { get; init; }
 

@@ -89,7 +89,7 @@ public sealed class StopPlanner(
     /// <summary>The proxies of a ring are left out, because they may serve other pools, too.</summary>
     private bool IsProxyOfSource(PodInfo pod)
     {
-        if (source.Ring is not null || !pod.IsProxy || !IsNamedAfterRedis(pod))
+        if (source.Ring is not null || !IsNamedAfterRedis(pod) || !directory.ProxiesOf(source).Contains(pod))
             return false;
 
         var services = directory.Services.Where(service => directory.PodsOf(service).Contains(pod))

@@ -83,6 +83,20 @@ public sealed class OldPodsTests
     }
 
     [Theory]
+    [InlineData(false, true, "the pod old-0")]
+    [InlineData(true, false, "the Pod proxy")]
+    [InlineData(true, true, null)]
+    public void FindUnready_NamesAMasterOrAProxy_ButNoReplica(bool isMasterReady, bool isProxyReady, string? unready)
+    {
+        var record = RecordOf(new("StatefulSet", "old"));
+        record.Workloads = [.. record.Workloads, new("Pod", "proxy")];
+        var master = Pod("old-0") with { IsReady = isMasterReady };
+        var proxy = Pod("proxy") with { Owner = null, IsReady = isProxyReady };
+
+        Assert.Equal(unready, new OldPods(record, new("shop", [master, Pod("old-1"), proxy], [])).FindUnready());
+    }
+
+    [Theory]
     [InlineData(TakeoverStage.Copying, HealthLevel.Failing, "Run up again now")]
     [InlineData(TakeoverStage.Switching, HealthLevel.Failing, "Run up again now")]
     [InlineData(TakeoverStage.Switched, HealthLevel.Ok, "takeover finish orders")]

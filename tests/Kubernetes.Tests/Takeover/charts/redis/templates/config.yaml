@@ -52,6 +52,11 @@ data:
     {{- if .Values.sentinel }}
     # At every start, the container follows whichever Sentinel is behind the Service of the clients.
     master=$(timeout 3 sh /scripts/cli.sh -h {{ $name }} -p 26379 SENTINEL GET-MASTER-ADDR-BY-NAME mymaster | head -1)
+    # Without an answer, it takes the master from the files of its last start, and fails if these name none.
+    if [ -z "$master" ] && [ -e /sentinel/sentinel.conf ]; then
+      master=$(grep '^sentinel monitor' /sentinel/sentinel.conf | cut -d ' ' -f 4)
+      [ -n "$master" ] || exit 1
+    fi
     master=${master:-{{ $name }}-node-0.{{ $domain }}}
     {{- else }}
     master={{ $name }}-master-0.{{ $domain }}
@@ -65,7 +70,7 @@ data:
   sentinel.sh: |
     . /scripts/variables.sh
     until getent hosts "$master"; do sleep 1; done
-    cat > /tmp/sentinel.conf << END
+    cat > /sentinel/new.conf << END
     requirepass $password
     sentinel myid $(hostname | sha1sum | cut -c 1-40)
     sentinel resolve-hostnames yes
@@ -75,4 +80,5 @@ data:
     sentinel auth-pass mymaster $password
     sentinel down-after-milliseconds mymaster 60000
     END
-    exec redis-server /tmp/sentinel.conf --sentinel
+    mv /sentinel/new.conf /sentinel/sentinel.conf
+    exec redis-server /sentinel/sentinel.conf --sentinel

@@ -33,6 +33,7 @@ spec:
       serviceAccountName: {{ $name }}
       terminationGracePeriodSeconds: 3
       volumes:
+        - { name: sentinel, emptyDir: {} }
         - { name: scripts, configMap: { name: {{ $name }}-scripts } }
         - { name: secret, secret: { secretName: {{ $name }} } }
         {{- if $.Values.tls }}
@@ -48,6 +49,7 @@ spec:
             - { name: redis-data, mountPath: /data }
             - { name: scripts, mountPath: /scripts }
             - { name: secret, mountPath: /secret }
+            - { name: sentinel, mountPath: /sentinel }
             {{- if $.Values.tls }}
             - { name: tls, mountPath: /tls }
             {{- end }}
@@ -57,6 +59,9 @@ spec:
           command: [ sh, /scripts/sentinel.sh ]
           ports: [ { name: redis-sentinel, containerPort: 26379 } ]
           {{- include "probes" "sh /scripts/cli.sh -e -p 26379 PING" | nindent 10 }}
-          volumeMounts: [ { name: scripts, mountPath: /scripts }, { name: secret, mountPath: /secret } ]
+          volumeMounts:
+            - { name: scripts, mountPath: /scripts }
+            - { name: secret, mountPath: /secret }
+            - { name: sentinel, mountPath: /sentinel }
         {{- end }}
 {{- end }}

@@ -1,13 +1,44 @@
 using RedisInfra.Model.Takeover;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Copying;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Waiting;
 using static RedisInfra.Redis.Resp.RespCommand;
 
 namespace RedisInfra.Admin.Takeover;
 
-/// <summary>Reads the role and the settings that a rollback restores. What a server blocks is left out.</summary>
-internal static class OldServerReader
+/// <summary>Preserves what a rollback needs of a server: its keys, its role and its settings.</summary>
+internal static class OldServerState
 {
+    private static readonly TimeSpan s_saveTimeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Makes sure that the files of a fenced server have all keys, also without persistence.</summary>
+    public static async Task<bool> TrySaveAsync(
+        KeyServer server, TimeProvider time, CancellationToken cancellationToken)
+    {
+        // A save that is running may have begun before the last write.
+        var wait = new Wait($"{server.Name} to save its keys", s_saveTimeout, s_pollInterval, time);
+        var info = await WaitUntilIdleAsync();
+        if (info.Number("aof_enabled") == 1)
+            return info.Text("aof_last_write_status") == "ok";
+
+        await server.ExecuteAsync(Create("BGSAVE"), cancellationToken);
+        return (await WaitUntilIdleAsync()).Text("rdb_last_bgsave_status") == "ok";
+
+        async Task<InfoText> WaitUntilIdleAsync()
+        {
+            while (true)
+            {
+                var now = await server.InfoAsync("persistence", cancellationToken);
+                if (now.Number("rdb_bgsave_in_progress") == 0 && now.Number("aof_rewrite_in_progress") == 0)
+                    return now;
+                await wait.PauseAsync(cancellationToken);
+            }
+        }
+    }
+
+    /// <summary>Reads the role and the settings. What a server blocks is left out.</summary>
     /// <returns>The given record with the current values.</returns>
     public static Task<OldServer> ReadAsync(KeyServer server, OldServer known, CancellationToken cancellationToken) =>
         known.Watches is { } name
