@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Security;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,6 @@
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Components;
 

@@ -1,5 +1,5 @@
 using Pulumi;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Components;
 

@@ -1,6 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Components;
 

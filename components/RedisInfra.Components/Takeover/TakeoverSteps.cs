@@ -1,6 +1,8 @@
 using Pulumi;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Components;
 

@@ -1,7 +1,8 @@
 using Pulumi;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Components;
 

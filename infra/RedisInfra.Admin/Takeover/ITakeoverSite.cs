@@ -1,4 +1,7 @@
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;

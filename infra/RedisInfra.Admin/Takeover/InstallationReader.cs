@@ -1,5 +1,5 @@
 using RedisInfra.Model.Pods;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Addresses;
 using RedisInfra.Redis.ClusterNodes;

@@ -1,5 +1,5 @@
 using RedisInfra.Admin.Servers;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;

@@ -1,6 +1,6 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Admin.Takeover;

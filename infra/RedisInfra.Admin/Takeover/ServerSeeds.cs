@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,6 +1,9 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Admin.Takeover;

@@ -1,6 +1,8 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;

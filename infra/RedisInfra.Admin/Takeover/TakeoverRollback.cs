@@ -1,5 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 

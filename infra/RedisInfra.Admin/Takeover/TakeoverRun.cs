@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 using RedisInfra.Redis.Waiting;

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Copying;
 using RedisInfra.Redis.Files;
 using RedisInfra.Redis.Info;

@@ -2,6 +2,7 @@ using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Takeover;
 

@@ -9,6 +9,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;

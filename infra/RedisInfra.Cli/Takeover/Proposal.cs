@@ -2,6 +2,8 @@ using System.Numerics;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Takeover;

@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 
 namespace RedisInfra.Cli.Takeover;

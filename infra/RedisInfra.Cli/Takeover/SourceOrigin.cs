@@ -1,9 +1,9 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Health.Declared;
-using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Leftovers;
 using RedisInfra.Model.Takeover.Releases;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Cli.Takeover;
 

@@ -1,6 +1,9 @@
 using k8s;
 using k8s.Models;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Kubernetes.Takeover;
 

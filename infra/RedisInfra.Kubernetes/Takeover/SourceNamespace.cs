@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Kubernetes.Takeover;
 

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Takeover.Sources;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>Pods that a NetworkPolicy admits.</summary>

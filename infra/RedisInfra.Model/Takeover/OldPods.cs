@@ -1,4 +1,5 @@
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover;
 

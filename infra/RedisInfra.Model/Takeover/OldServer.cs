@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;

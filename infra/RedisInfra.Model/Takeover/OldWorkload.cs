@@ -1,3 +1,5 @@
+using RedisInfra.Model.Takeover.Sources;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>A workload that runs nothing but servers, Sentinels or proxies of the source.</summary>

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;

@@ -1,6 +1,7 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Takeover.Releases;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Takeover;

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Model.Takeover;
 

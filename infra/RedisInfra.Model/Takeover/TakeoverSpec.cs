@@ -1,3 +1,5 @@
+using RedisInfra.Model.Takeover.Services;
+
 namespace RedisInfra.Model.Takeover;
 
 /// <summary>The input record of a takeover's DataImportCheck and DataImport.</summary>

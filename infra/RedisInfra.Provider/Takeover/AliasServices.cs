@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Waiting;
 

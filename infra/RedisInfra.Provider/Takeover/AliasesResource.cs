@@ -3,10 +3,10 @@ using Pulumi;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
-using Alias = RedisInfra.Model.Takeover.Alias;
+using Alias = RedisInfra.Model.Takeover.Services.Alias;
 
 namespace RedisInfra.Provider.Takeover;
 

@@ -4,6 +4,7 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Takeover;

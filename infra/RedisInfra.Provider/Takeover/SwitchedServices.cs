@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;

@@ -2,6 +2,7 @@ using Pulumi;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 

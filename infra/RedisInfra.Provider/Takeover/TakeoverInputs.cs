@@ -3,6 +3,7 @@ using Pulumi;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Components;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Takeover;

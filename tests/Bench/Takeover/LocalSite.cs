@@ -1,5 +1,8 @@
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Bench.Takeover;
 

@@ -6,6 +6,8 @@ using Redis.Tests.Sentinel;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 using StackExchange.Redis;
 using static RedisInfra.Model.Backups.Format.BackupTopology;

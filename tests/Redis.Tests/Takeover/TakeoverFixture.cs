@@ -3,7 +3,7 @@ using Redis.Tests.Backups;
 using Redis.Tests.Servers;
 using RedisInfra.Admin.Takeover;
 using RedisInfra.Model.Backups.Format;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Resp;
 using static RedisInfra.Model.Backups.Format.BackupTopology;
 

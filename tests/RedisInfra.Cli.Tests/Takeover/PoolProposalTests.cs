@@ -4,6 +4,7 @@ using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Cli.Takeover;
 using RedisInfra.Components;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Info;

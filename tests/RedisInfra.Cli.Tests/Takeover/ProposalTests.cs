@@ -1,5 +1,5 @@
 using RedisInfra.Cli.Takeover;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Cli.Tests.Takeover;

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Addresses;
 
 namespace RedisInfra.Model.Tests.Addresses;

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 using static RedisInfra.Model.Tests.Takeover.ProxiedSource;
 
 namespace RedisInfra.Model.Tests.Takeover;

@@ -1,4 +1,4 @@
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Services;
 
 namespace RedisInfra.Model.Tests.Takeover;
 

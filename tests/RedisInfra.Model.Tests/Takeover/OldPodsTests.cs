@@ -1,6 +1,8 @@
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Tests.Takeover;

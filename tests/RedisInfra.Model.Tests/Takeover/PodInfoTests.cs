@@ -1,4 +1,4 @@
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Tests.Takeover;
 

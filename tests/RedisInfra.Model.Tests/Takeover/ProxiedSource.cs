@@ -1,5 +1,8 @@
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Tests.Takeover;

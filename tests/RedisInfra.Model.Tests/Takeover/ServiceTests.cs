@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Takeover;
+using RedisInfra.Model.Takeover.Planning;
+using RedisInfra.Model.Takeover.Services;
+using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Tests.Takeover;
 
