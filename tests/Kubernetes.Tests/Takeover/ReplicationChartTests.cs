@@ -15,8 +15,8 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
         (await UpAsync()).Says("data: orders: rehearses the takeover", "None differs");
         EditStackFile("rehearse: true", "");
         await SwitchAsync();
-        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await DisturbAsync();
+        (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         await FinishAsync();
     }
 
@@ -31,8 +31,10 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
     [LabFact]
     public async Task Release_ForcedBackWithNewStatefulSets_NeedsConsent()
     {
+        // The selector of a single server has a further label, which Helm keeps, so its Service would lead nowhere.
+        const string Set = "sentinel; replicasPerShard: 1";
         await InstallAsync();
-        Write("standalone");
+        Write(Set);
         await SwitchAsync();
 
         await Project.KubectlAsync("delete", "statefulset", "-l", Chart.Replication.Servers, "--cascade=foreground");
@@ -43,7 +45,7 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
         var refusal = (await Project.UpAsync()).Failed("RI8016");
         await Old.WorkAsync();
 
-        Write($"standalone; allowDataLoss: [ {refusal.Consent} ]");
+        Write($"{Set}; allowDataLoss: [ {refusal.Consent} ]");
         (await UpAsync()).Says("RI8018");
         await Old.AreStoppedAsync();
         await AliasesLeadToUsAsync();
