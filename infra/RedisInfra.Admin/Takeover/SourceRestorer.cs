@@ -45,7 +45,9 @@ internal sealed class SourceRestorer(
             throw new IOException($"{unready} doesn't become ready");
 
         var keys = answers.Where(answer => answer.Server.IsMaster).Sum(answer => answer.Info!.PersistentKeyCount);
-        if (keys < record.PersistentKeys && !record.WasWritableAgain)
+        // Clients that have written to the old servers may have deleted keys, but a new, empty volume must not pass.
+        var expected = record.WasWritableAgain ? (record.PersistentKeys + 1) / 2 : record.PersistentKeys;
+        if (keys < expected)
         {
             throw new IOException(
                 $"the old servers had {Amounts.Count(record.PersistentKeys, "key")} without an expiry time at the "

@@ -42,11 +42,14 @@ internal sealed class SourceShutdown(
 
     /// <summary>Lets the old servers save their keys, and stops the old workloads. A failure is a warning.</summary>
     /// <param name="running">The old servers that run. They must be fenced.</param>
-    public Task StopAsync(
+    /// <returns>The record, in which a workload keeps running if a master couldn't save its keys.</returns>
+    public async Task<TakeoverRecord> StopAsync(
         TakeoverRecord record, IEnumerable<OldServer> running, OldServers oldServers,
         CancellationToken cancellationToken)
     {
-        return Task.WhenAll(record.Workloads.Select(async workload =>
+        return record with { Workloads = await Task.WhenAll(record.Workloads.Select(StopWorkloadAsync)) };
+
+        async Task<OldWorkload> StopWorkloadAsync(OldWorkload workload)
         {
             var servers = running.Where(server => server.Workload == workload.Name).ToList();
             var unsaved = workload.KeepsRunning
@@ -55,7 +58,9 @@ internal sealed class SourceShutdown(
             var unsavedMasters = unsaved.Where(server => server.IsMaster).ToList();
             if (unsavedMasters.Count > 0)
             {
-                await WarnAsync(workload, $"{OldServer.Names(unsavedMasters)} couldn't save its keys");
+                await WarnAsync(
+                    workload, $"{OldServer.Names(unsavedMasters)} couldn't save its keys",
+                    remedy: "Its servers stay fenced. Finish the takeover soon.");
                 workload = workload with { KeepsRunning = true };
             }
 
@@ -67,16 +72,19 @@ internal sealed class SourceShutdown(
             {
                 await WarnAsync(workload, failure.Message.TrimEnd('.'));
             }
-        }));
+
+            return workload;
+        }
     }
 
     public async Task<SourceState> ObserveAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         var pods = new OldPods(record, await site.SourcePodsAsync(cancellationToken));
+        var drifts = await site.FindDriftAsync(record, cancellationToken);
         var state = new SourceState
         {
             NotStopped = [.. pods.NotStopped.Select(pod => pod.Name)],
-            Services = await site.FindDriftAsync(record, cancellationToken),
+            Services = [.. drifts.Select(pods.IncludeRemovedPods)],
         };
 
         // The Secret with the source's certificates may be gone together with its servers.
@@ -98,6 +106,12 @@ internal sealed class SourceShutdown(
     {
         var state = await ObserveAsync(record, cancellationToken);
         state.RequireConsent(request);
+        if (state.Writable.Count > 0 || state.Diversions.Any())
+        {
+            record = record with { WasWritableAgain = true };
+            await site.WriteAsync(record, cancellationToken);
+        }
+
         if (state.Services.Count > 0)
             await site.RouteAsync(record, ClientRoute.Target, cancellationToken);
         if (!state.HasReturned)
@@ -105,26 +119,27 @@ internal sealed class SourceShutdown(
 
         if (state.Writable.Count > 0)
         {
-            await site.WriteAsync(record with { WasWritableAgain = true }, cancellationToken);
             var names = Amounts.List(state.Writable.Select(server => $"{server}"));
             await warn(TakeoverErrors.FenceRenewed.At(
                 request.Target.Name, $"The old server {names} had lost its fence, and is fenced again."));
         }
 
-        await CloseAndStopAsync(record, cancellationToken);
+        await site.WriteAsync(await CloseAndStopAsync(record, cancellationToken), cancellationToken);
     }
 
     /// <summary>Fences the old servers that run, disconnects their clients, and stops the old workloads.</summary>
-    public async Task CloseAndStopAsync(TakeoverRecord record, CancellationToken cancellationToken)
+    /// <inheritdoc cref="StopAsync" path="/returns"/>
+    public async Task<TakeoverRecord> CloseAndStopAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         var access = await site.SourceAsync(cancellationToken);
         await using var oldServers = new OldServers(access, record.Fence);
         var running = new OldPods(record, access.Directory).RunningServers;
         var unreachable = await new ClientDisconnector(oldServers, request, time, warn)
             .RunAsync(running, cancellationToken);
-        await StopAsync(record, running.Except(unreachable), oldServers, cancellationToken);
+        return await StopAsync(record, running.Except(unreachable), oldServers, cancellationToken);
     }
 
-    private Task WarnAsync(OldWorkload workload, string reason) =>
-        warn(TakeoverErrors.OldServerMayReturn.At(request.Target.Name, $"The {workload} isn't stopped: {reason}."));
+    private Task WarnAsync(OldWorkload workload, string reason, string? remedy = null) =>
+        warn(TakeoverErrors.OldServerMayReturn.At(
+            request.Target.Name, $"The {workload} isn't stopped: {reason}.", remedy: remedy));
 }

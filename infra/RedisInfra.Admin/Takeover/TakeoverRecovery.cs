@@ -69,7 +69,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     /// <summary>Reverts a rollback that hasn't yet made the source the valid side.</summary>
-    /// <exception cref="IOException">The fence of the target can't be lifted.</exception>
+    /// <exception cref="DiagnosticException">Consent is missing, or the fence of the target can't be lifted.</exception>
     public async Task<TakeoverRecord> ReturnToTargetAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         // The rollback may only be hanging. After this write, it can no longer record that the source is valid.
@@ -81,9 +81,13 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
         await using var target = new OldServers(access, record.Fence);
         var fenced = await target.LiftAsync(record.FencedTarget, cancellationToken);
         await site.RouteAsync(record, ClientRoute.Target, cancellationToken);
-        await Shutdown.CloseAndStopAsync(record, cancellationToken);
+        record = await Shutdown.CloseAndStopAsync(record, cancellationToken);
         if (fenced.Count > 0)
-            throw new IOException($"the fence of {OldServer.Names(fenced)} couldn't be lifted");
+        {
+            throw new DiagnosticException(TakeoverErrors.FenceNotLifted.At(
+                request.Target.Name, $"A rollback has fenced {OldServer.Names(fenced)}, which is unreachable now.",
+                remedy: "Bring these pods back, and run `redisinfra up`."));
+        }
 
         record = record with { Stage = TakeoverStage.Switched, FencedTarget = [] };
         await site.WriteAsync(record, cancellationToken);
@@ -143,7 +147,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
             unreachable = await disconnector.RunAsync(record.Old, cancellationToken);
             DisconnectedAt = disconnector.DisconnectedAt;
             await marking;
-            await Shutdown.StopAsync(record, record.Old.Except(unreachable), oldServers, cancellationToken);
+            record = await Shutdown.StopAsync(record, record.Old.Except(unreachable), oldServers, cancellationToken);
             await site.WriteAsync(record with { Stage = TakeoverStage.Switched }, cancellationToken);
         }
         catch (Exception failure)

@@ -81,7 +81,7 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         if (record.Workloads.Count == 0)
             yield return "Keep the old servers, because no workload is known that runs nothing else.";
         if (record.WasWritableAgain)
-            yield return "DATA LOSS: an old server took writes after the switch, and may have the only copy of them.";
+            yield return "DATA LOSS: the old servers may have writes from after the switch that exist nowhere else.";
         yield return plan.Deleted.Count > 0
             ? "This deletes the data of the old servers, and ends the way back."
             : "This ends the way back.";

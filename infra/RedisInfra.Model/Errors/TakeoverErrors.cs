@@ -147,7 +147,7 @@ public static class TakeoverErrors
         Text: "A takeover is removed while its old pods are still stopped.",
         Cause: "The takeover's record is kept, because only that record can make the old servers work again.",
         Remedy: "End the takeover with `redisinfra takeover finish NAME` or `redisinfra takeover rollback NAME`. Then "
-            + "run the command again.");
+            + "run the command again: see docs/how-to/take-over.md#5-finish.");
 
     public static readonly DiagnosticDescriptor RollbackImpossible = new(
         "RI8035",

@@ -1,4 +1,5 @@
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 
 namespace RedisInfra.Model.Takeover;
@@ -14,9 +15,12 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
     public IEnumerable<PodInfo> NotStopped =>
         Record.Workloads.Where(workload => !workload.KeepsRunning).SelectMany(PodsOf).Where(pod => !pod.IsStopped);
 
-    /// <summary>The old servers in pods that aren't stopped. Nothing proves that a host is still the old one.</summary>
+    /// <summary>
+    /// The old servers in pods that aren't stopped, or whose kubelet hasn't confirmed the stop. Hosts are left out,
+    /// because nothing proves that a host is still the old server.
+    /// </summary>
     public IReadOnlyList<OldServer> RunningServers =>
-        [.. Servers.Where(server => Directory.Pod(server.Location) is { IsStopped: false })];
+        [.. Servers.Where(server => Directory.Pod(server.Location) is { IsStopped: false } or { IsDown: false })];
 
     /// <summary>The old servers at their current locations, without those whose pods belong to others now.</summary>
     public IReadOnlyList<OldServer> Servers => [.. Record.Old.Select(Relocate).Where(server => !IsReplaced(server))];
@@ -50,6 +54,20 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
         return down is null ? null : $"the {down}";
     }
 
+    /// <summary>
+    /// Only stopped pods prove that a reverted Service has led nowhere. If the pods of the old masters are gone, they
+    /// may have run before, and their PVCs may have writes.
+    /// </summary>
+    public ServiceDrift IncludeRemovedPods(ServiceDrift drift)
+    {
+        var removed = Record.Old.Where(server => server.IsMaster).Select(WorkloadOf).OfType<OldWorkload>().Distinct()
+            .Where(workload => workload.Pvcs.Count > 0 && !PodsOf(workload).Any())
+            .Select(workload => $"the former pods of the {workload}").ToList();
+        if (removed.Count == 0 || drift is not { Diversion: null, Version: { } version })
+            return drift;
+        return drift with { Diversion = new(drift.Service, removed, version) };
+    }
+
     /// <summary>The reasons why the source can't serve its keys again, each as a clause.</summary>
     /// <param name="missing">The recorded workloads and PVCs that no longer exist, each with its kind.</param>
     public IEnumerable<string> RollbackObstacles(IEnumerable<string> missing)
@@ -62,9 +80,7 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
             var pod = Directory.Pod(Relocate(master).Location);
             var isSamePod = pod is not null && pod.Uid == master.PodUid;
             var workload = WorkloadOf(master);
-            // A successor that runs may have writes of its own, and the user may want to keep these.
-            var hasLostData = workload is { Pvcs: [] } && !isSamePod && pod is not { IsStopped: false };
-            if (hasLostData)
+            if (workload is { Pvcs: [] } && !isSamePod)
                 yield return $"the pod {master.Location.Host} was deleted, and had no PVC for its keys";
             else if (workload is null && (pod is null || IsReplaced(master)))
                 yield return $"the pod {master.Location.Host} no longer exists";

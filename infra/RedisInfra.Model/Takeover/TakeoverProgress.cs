@@ -105,7 +105,7 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
         if (Record is { IsFromMarker: true })
             yield return new(HealthLevel.Unknown, TakeoverErrors.RecordLost.At(Where));
 
-        foreach (var (service, diversion) in Source.Services)
+        foreach (var (service, diversion, _) in Source.Services)
         {
             var reverted = TakeoverErrors.ServiceReverted.At(
                 Where, $"The Service {service} was changed or deleted after the switch.");

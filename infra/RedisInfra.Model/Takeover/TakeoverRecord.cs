@@ -41,8 +41,7 @@ public sealed record TakeoverRecord(string Source, TakeoverStage Stage, WriteFen
     /// <summary>The number of the source's keys without an expiry time, at the switch.</summary>
     public long PersistentKeys { get; set; }
 
-    /// <summary>Whether an old master was seen to take writes after the switch, so that it may have newer keys.
-    /// </summary>
+    /// <summary>Whether clients could write to an old master after the switch.</summary>
     public bool WasWritableAgain { get; set; }
 
     /// <summary>The servers of the target that a rollback may have fenced, as they were before.</summary>

@@ -38,7 +38,7 @@ internal sealed class SwitchedServices(KubeClient client, AliasServices aliases,
     {
         var changed = (await ReadAsync(record, cancellationToken)).Where(alias => alias.IsForeign || !alias.IsUpToDate);
         return await Concurrently.SelectAsync(changed, async alias => new ServiceDrift(
-            $"{alias}", await aliases.FindDiversionAsync(alias, oldRoutes: null, cancellationToken)));
+            $"{alias}", await aliases.FindDiversionAsync(alias, oldRoutes: null, cancellationToken), alias.Version));
     }
 
     public async Task RouteToTargetAsync(TakeoverRecord record, CancellationToken cancellationToken)

@@ -79,9 +79,33 @@ public sealed class OldPodsTests
     public void RollbackObstacles_MasterWasReplaced_NeedsAPvc(string uid, bool hasPvc, int obstacles)
     {
         var record = RecordOf(new("StatefulSet", "old") { Pvcs = hasPvc ? ["data"] : [] });
-        var pods = new OldPods(record, new("shop", [Pod("old-0") with { Uid = uid, IsStopped = true }], []));
+        var pods = new OldPods(record, new("shop", [Pod("old-0") with { Uid = uid }], []));
 
         Assert.Equal(obstacles, pods.RollbackObstacles([]).Count());
+    }
+
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public void RunningServers_StoppedPod_CountsUntilItsKubeletConfirms(bool isDown, int running)
+    {
+        var pod = Pod("old-0") with { IsStopped = true, IsDown = isDown };
+        var pods = new OldPods(RecordOf(new("StatefulSet", "old")), new("shop", [pod], []));
+
+        Assert.Equal(running, pods.RunningServers.Count);
+    }
+
+    [Theory]
+    [InlineData(true, "7", false)]
+    [InlineData(false, null, false)]
+    [InlineData(false, "7", true)]
+    public void IncludeRemovedPods_RevertedServiceWithoutStoppedPods_MayHaveLedToWrites(
+        bool hasPod, string? version, bool isDiverted)
+    {
+        PodInfo[] stopped = hasPod ? [Pod("old-0") with { IsStopped = true }] : [];
+        var pods = new OldPods(RecordOf(new("StatefulSet", "old") { Pvcs = ["data"] }), new("shop", stopped, []));
+
+        Assert.Equal(isDiverted, pods.IncludeRemovedPods(new("shop/old", null, version)).Diversion is not null);
     }
 
     [Theory]
