@@ -57,6 +57,7 @@ public partial class MessageOptionTests
         ($"{Cli}Previews/", ["up", "preview", "destroy"]),
         ($"{Cli}Status/StackRecords.cs", ["failover", "takeover finish", "takeover rollback"]),
         ($"{Cli}Storage/", ["repair data"]),
+        ($"{Cli}Takeover/FinishCommand.cs", ["takeover finish"]),
         ($"{Cli}Takeover/RollbackCommand.cs", ["takeover rollback"]),
         ($"{Cli}Takeover/", ["inspect"]),
 

@@ -61,7 +61,8 @@ public interface ITakeoverSite
     Task StartAsync(TakeoverRecord record, CancellationToken cancellationToken);
 
     /// <summary>Reverts all that is left of <see cref="StopAsync"/>. It can be repeated.</summary>
-    Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken);
+    /// <returns>False if rollouts stay suspended, because a pending rollout would lose the data of the pods.</returns>
+    Task<bool> ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken);
 
     /// <summary>The old workloads and the PVCs of old masters that no longer exist, each with its kind.</summary>
     Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken);

@@ -84,6 +84,7 @@ internal sealed class SourceShutdown(
         var state = new SourceState
         {
             NotStopped = [.. pods.NotStopped.Select(pod => pod.Name)],
+            HasRemovedPods = pods.Removed.Any(),
             Services = [.. drifts.Select(pods.IncludeRemovedPods)],
         };
 
@@ -106,14 +107,21 @@ internal sealed class SourceShutdown(
     {
         var state = await ObserveAsync(record, cancellationToken);
         state.RequireConsent(request);
-        if (state.Writable.Count > 0 || state.Diversions.Any())
+        if (state.MayHaveNewWrites)
         {
             record = record with { WasWritableAgain = true };
             await site.WriteAsync(record, cancellationToken);
         }
 
         if (state.Services.Count > 0)
+        {
             await site.RouteAsync(record, ClientRoute.Target, cancellationToken);
+
+            // Whoever has replaced a Service may have replaced the workloads, too, and so removed their gates.
+            foreach (var workload in record.Workloads)
+                await site.StopAsync(workload with { KeepsRunning = true }, cancellationToken);
+        }
+
         if (!state.HasReturned)
             return;
 

@@ -135,7 +135,10 @@ public sealed class TakeoverRollback(
         await new ClientDisconnector(targetServers, request, time, warn)
             .RunAsync(record.FencedTarget, cancellationToken);
         foreach (var workload in record.Workloads)
-            await site.ReleaseAsync(workload, cancellationToken);
+        {
+            if (!await site.ReleaseAsync(workload, cancellationToken))
+                await warn(TakeoverErrors.RolloutSuspended.At($"{workload}"));
+        }
 
         // A master has to answer, but a replica may be on a node that is gone for good.
         var left = fenced.Union(unsaved).ToList();

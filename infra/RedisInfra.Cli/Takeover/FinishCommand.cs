@@ -13,13 +13,18 @@ namespace RedisInfra.Cli.Takeover;
 /// <summary><c>redisinfra takeover finish NAME</c>: docs/reference/command-line.md#finish-a-takeover.</summary>
 internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands parent)
 {
+    private readonly Option<bool> _acceptDataLoss = new("--accept-data-loss")
+    {
+        Description = "Also finish if clients may have written to the old servers after the switch.",
+    };
+
     private readonly Option<bool> _yes = Approval.CreateYesOption();
 
     public Command Create()
     {
         var command = new Command("finish", "List the objects of the old installation, and delete them.")
         {
-            parent.Name, _yes,
+            parent.Name, _acceptDataLoss, _yes,
         };
         command.SetAction(RunAsync);
         return command;
@@ -34,6 +39,14 @@ internal sealed class FinishCommand(IAnsiConsole console, TakeoverCommands paren
         var work = await run.PrepareAsync(cancellationToken);
         foreach (var line in Describe(work))
             console.WriteLine(line);
+        var mayLoseWrites = work.Record.WasWritableAgain && work.Plan.Deleted.Count > 0;
+        if (mayLoseWrites && !parsed.GetValue(_acceptDataLoss))
+        {
+            throw new DiagnosticException(CommandLineErrors.NeedsConfirmation.At(
+                deployment.Name, "Nothing was deleted, because the old servers may have newer writes.", cause: "",
+                remedy: "Copy their files if you may need these writes. Then add --accept-data-loss."));
+        }
+
         if (!parsed.GetValue(_yes))
             work = await ConfirmAsync(deployment.Name, run, work, cancellationToken);
 

@@ -91,7 +91,8 @@ public static class SourceNamespace
         [.. (container.Ports ?? []).Select(port => new ServicePort(port.Name ?? "", port.ContainerPort, ""))],
         [.. (container.VolumeMounts ?? []).Select(mount => mount.MountPath)]);
 
-    private static bool IsStopped(V1Pod pod)
+    /// <inheritdoc cref="PodInfo.IsStopped"/>
+    public static bool IsStopped(V1Pod pod)
     {
         var isGated = (pod.Spec?.SchedulingGates ?? []).Any(gate => gate.Name == OldWorkload.Gate);
         var images = pod.Containers().Select(container => container.Image ?? "").DefaultIfEmpty("");

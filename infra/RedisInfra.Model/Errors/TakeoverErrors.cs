@@ -179,4 +179,12 @@ public static class TakeoverErrors
         Text: "The deployment has no takeover in the stack's state.",
         Cause: "",
         Remedy: "Name the deployment that has takeOver, after `redisinfra up` has switched its clients.");
+
+    public static readonly DiagnosticDescriptor RolloutSuspended = new(
+        "RI8040",
+        Text: "The pod template of this old workload has changed, and its rollout stays suspended after the rollback.",
+        Cause: "The pods have no PVC, so new pods would start without any keys.",
+        Remedy: "Revert the template before you apply the release again: see "
+            + "docs/how-to/take-over.md#back-to-the-old-servers.",
+        Severity.Warning);
 }

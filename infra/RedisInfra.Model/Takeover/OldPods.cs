@@ -11,6 +11,10 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
     /// <summary>The pods of all old workloads.</summary>
     public IEnumerable<PodInfo> All => Record.Workloads.SelectMany(PodsOf);
 
+    /// <summary>The workloads of old masters whose pods are gone, but whose PVCs may still exist.</summary>
+    public IEnumerable<OldWorkload> Removed => Record.Old.Where(server => server.IsMaster).Select(WorkloadOf)
+        .OfType<OldWorkload>().Distinct().Where(workload => workload.Pvcs.Count > 0 && !PodsOf(workload).Any());
+
     /// <summary>The pods that should be stopped, but may run.</summary>
     public IEnumerable<PodInfo> NotStopped =>
         Record.Workloads.Where(workload => !workload.KeepsRunning).SelectMany(PodsOf).Where(pod => !pod.IsStopped);
@@ -60,9 +64,7 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
     /// </summary>
     public ServiceDrift IncludeRemovedPods(ServiceDrift drift)
     {
-        var removed = Record.Old.Where(server => server.IsMaster).Select(WorkloadOf).OfType<OldWorkload>().Distinct()
-            .Where(workload => workload.Pvcs.Count > 0 && !PodsOf(workload).Any())
-            .Select(workload => $"the former pods of the {workload}").ToList();
+        var removed = Removed.Select(workload => $"the former pods of the {workload}").ToList();
         if (removed.Count == 0 || drift is not { Diversion: null, Version: { } version })
             return drift;
         return drift with { Diversion = new(drift.Service, removed, version) };

@@ -22,6 +22,12 @@ public sealed record SourceState
     public IEnumerable<DivertedAlias> Diversions =>
         Services.Select(service => service.Diversion).OfType<DivertedAlias>();
 
+    /// <summary>Whether the pods of an old master are gone, so that nothing shows whether they have run.</summary>
+    public bool HasRemovedPods { get; init; }
+
+    /// <summary>Whether the old servers or their PVCs may have writes that the target lacks.</summary>
+    public bool MayHaveNewWrites => Writable.Count > 0 || Diversions.Any() || (HasRemovedPods && Services.Count > 0);
+
     /// <summary>Whether old servers have to be fenced or stopped again.</summary>
     public bool HasReturned => NotStopped.Count > 0 || Writable.Count > 0;
 

@@ -4,6 +4,7 @@ using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Rollout;
@@ -63,6 +64,7 @@ internal static class ObservedModels
             Container = container,
             IsRunning = PodDiagnosis.IsRunning(pod, container),
             IsReady = PodDiagnosis.IsServing(pod),
+            IsStopped = SourceNamespace.IsStopped(pod),
             WasReady = PodDiagnosis.WasReady(pod),
             IsTerminating = pod.IsTerminating(),
             State = reason ?? PodDiagnosis.Describe(pod),

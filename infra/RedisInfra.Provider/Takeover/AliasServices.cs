@@ -176,7 +176,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     {
         var selector = string.Join(',', service.Selector.Select(label => $"{label.Key}={label.Value}"));
         var pods = await client.ListAsync("v1", "Pod", @namespace, new KubeSelector(selector), cancellationToken);
-        var foreign = pods.Items.Where(pod => !IsOwnPod(pod) && !SourceNamespace.ReadPod(pod.As<V1Pod>()).IsStopped);
+        var foreign = pods.Items.Where(pod => !IsOwnPod(pod) && !SourceNamespace.IsStopped(pod.As<V1Pod>()));
         return [.. foreign.Select(pod => pod.Name()).Order(StringComparer.Ordinal)];
 
         bool IsOwnPod(JsonObject pod) => @namespace == routes.Namespace

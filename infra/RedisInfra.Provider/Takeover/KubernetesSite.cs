@@ -185,7 +185,7 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             record.Workloads, workload => _workloads.StartAsync(workload, later, cancellationToken));
     });
 
-    public Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+    public Task<bool> ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken) =>
         CallApiAsync(() => _workloads.ReleaseAsync(workload, cancellationToken));
 
     public Task<IReadOnlyList<string>> FindMissingAsync(TakeoverRecord record, CancellationToken cancellationToken) =>

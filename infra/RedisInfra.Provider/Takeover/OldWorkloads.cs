@@ -23,7 +23,7 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
         var dryRun = new ApplyOptions { DryRun = true };
         await KeepSecretsAsync(workload, dryRun, cancellationToken);
         foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner), dryRun, cancellationToken);
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: true), dryRun, cancellationToken);
         foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
             await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, null), dryRun, cancellationToken);
 
@@ -36,7 +36,7 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     {
         await KeepSecretsAsync(workload, new(), cancellationToken);
         foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner), new(), cancellationToken);
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: true), new(), cancellationToken);
 
         var revision = await ReadRevisionAsync(workload, cancellationToken);
         foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
@@ -55,8 +55,9 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     public async Task StartAsync(
         OldWorkload workload, IReadOnlyList<string> except, CancellationToken cancellationToken)
     {
+        // Helm may have resumed rollouts, which would replace the pods as soon as the template loses its gate.
         foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.RemoveGate(owner), new(), cancellationToken);
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: false), new(), cancellationToken);
 
         var revision = await ReadRevisionAsync(workload, cancellationToken);
         var pods = await ReadPodsAsync(workload, cancellationToken);
@@ -65,13 +66,18 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     }
 
     /// <summary>Starts the remaining pods, lets rollouts resume, and gives the Secrets back to their owner.</summary>
-    public async Task ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken)
+    /// <returns>False if rollouts stay suspended, because a pending rollout would lose the data of the pods.</returns>
+    public async Task<bool> ReleaseAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
         await StartAsync(workload, except: [], cancellationToken);
-        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.ResumeRollouts(owner), new(), cancellationToken);
         foreach (var secret in await ReadSecretsAsync(workload, cancellationToken))
             await PatchAsync(Kinds.Secret, secret, KeepAnnotations.RemoveFrom(secret), new(), cancellationToken);
+        if (workload.Pvcs.Count == 0 && await HasOutdatedPodsAsync(workload, cancellationToken))
+            return false;
+
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.ResumeRollouts(owner), new(), cancellationToken);
+        return true;
     }
 
     /// <summary>The workloads and PVCs of old masters that are deleted, each with its kind.</summary>
@@ -106,6 +112,25 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
         var secrets = await Concurrently.SelectAsync(
             workload.Secrets, name => GetAsync(Kinds.Secret, name, cancellationToken));
         return [.. secrets.OfType<JsonObject>()];
+    }
+
+    private async Task<bool> HasOutdatedPodsAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        var pods = (await ReadPodsAsync(workload, cancellationToken)).Select(Describe).ToList();
+        if (await ReadRevisionAsync(workload, cancellationToken) is { } revision)
+            return pods.Any(pod => pod.Labels.GetValueOrDefault(StopPatches.RevisionLabel) != revision);
+        if (await ReadOwnersAsync(workload, cancellationToken) is not [var (_, deployment), .. var sets])
+            return false;
+
+        var active = sets.Select(set => set.Owner).Where(set => pods.Any(pod => pod.Owner?.Name == set.Name()));
+        return active.Any(set => !JsonNode.DeepEquals(TemplateOf(set), TemplateOf(deployment)));
+
+        static JsonNode TemplateOf(JsonObject owner)
+        {
+            var template = owner["spec"]!["template"]!.DeepClone();
+            template["metadata"]?["labels"]?.AsObject().Remove("pod-template-hash");
+            return template;
+        }
     }
 
     /// <summary>The objects that create the workload's pods. A Deployment comes before its ReplicaSets.</summary>

@@ -10,14 +10,16 @@ namespace RedisInfra.Provider.Takeover;
 /// </summary>
 internal static class StopPatches
 {
+    public const string RevisionLabel = "controller-revision-hash";
+
     /// <summary>The annotation with the earlier value of what a patch has replaced.</summary>
     private const string Before = "redisinfra.io/before-takeover";
 
-    private const string RevisionLabel = "controller-revision-hash";
     private const string OnDelete = """{ "type": "OnDelete", "rollingUpdate": null }""";
 
-    /// <summary>Keeps a StatefulSet, a Deployment or a ReplicaSet from replacing pods, and from starting any.</summary>
-    public static JsonObject Hold(string kind, JsonObject owner)
+    /// <summary>Keeps a StatefulSet, a Deployment or a ReplicaSet from replacing its pods.</summary>
+    /// <param name="isGated">Whether new pods are kept from starting, too.</param>
+    public static JsonObject Hold(string kind, JsonObject owner, bool isGated)
     {
         var (field, value) = kind switch
         {
@@ -26,7 +28,8 @@ internal static class StopPatches
             _ => (null, null),
         };
         var gates = OtherGates(owner["spec"]?["template"]);
-        gates.Add(new JsonObject { ["name"] = OldWorkload.Gate });
+        if (isGated)
+            gates.Add(new JsonObject { ["name"] = OldWorkload.Gate });
         var patch = WithTemplateGates(gates);
         if (field is null)
             return patch;
@@ -37,8 +40,6 @@ internal static class StopPatches
         return patch;
     }
 
-    public static JsonObject RemoveGate(JsonObject owner) => WithTemplateGates(OtherGates(owner["spec"]?["template"]));
-
     public static JsonObject ResumeRollouts(JsonObject owner) =>
         new() { ["metadata"] = Remember(null), ["spec"] = JsonNode.Parse(Remembered(owner) ?? "{}") };
 
@@ -48,7 +49,7 @@ internal static class StopPatches
     /// </param>
     public static JsonObject StopPod(JsonObject pod, OldWorkload workload, string? revision)
     {
-        var patch = WithImageSuffix(pod, workload.KeepsRunning ? "" : OldWorkload.StoppedSuffix);
+        var patch = workload.KeepsRunning ? [] : WithImageSuffix(pod, OldWorkload.StoppedSuffix);
         var current = (string?)pod["metadata"]?["labels"]?[RevisionLabel];
         if (revision is null || revision == current)
             return patch;

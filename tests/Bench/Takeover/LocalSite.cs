@@ -82,7 +82,7 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
 
     Task ITakeoverSite.StartAsync(TakeoverRecord record, CancellationToken token) => Task.CompletedTask;
 
-    Task ITakeoverSite.ReleaseAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
+    Task<bool> ITakeoverSite.ReleaseAsync(OldWorkload workload, CancellationToken token) => Task.FromResult(true);
 
     private static Task<IReadOnlyList<T>> None<T>() => Task.FromResult<IReadOnlyList<T>>([]);
 }

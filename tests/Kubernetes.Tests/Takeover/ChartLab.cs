@@ -109,17 +109,21 @@ public abstract class ChartLab(ITestOutputHelper output, Chart chart) : Takeover
     }
 
     /// <summary>Switches, goes back, and checks that the release is as it was, also after a restart.</summary>
-    protected async Task SwitchAndRollBackAsync()
+    protected async Task SwitchAndRollBackAsync(bool forcesRelease = false)
     {
         var settings = await Old.SettingsAsync();
         await StartClientsAsync();
+        var pods = await OldPodUidsAsync();
         await SwitchAsync();
+        if (forcesRelease)
+            await Helm.ForceAsync();
 
-        (await Project.RunAsync("takeover rollback", "orders", "--accept-data-loss", "--yes")).Succeeded();
+        await RollBackAsync();
         foreach (var pod in await Project.PodsAsync(Ours))
             Assert.NotEqual("OK", await Old.AskAsync(pod.Address, "SET probe new"));
         await IsAsBeforeAsync();
         await Task.WhenAll(Clients.Select(client => client.GoesOnAsync()));
+        Assert.Equal(pods, await OldPodUidsAsync());
 
         await Old.RestartAsync();
         await IsAsBeforeAsync();
@@ -158,6 +162,12 @@ public abstract class ChartLab(ITestOutputHelper output, Chart chart) : Takeover
         _rolesAtSwitch = await OurRolesAsync();
         return result;
     }
+
+    protected Task<string> OldPodUidsAsync() =>
+        Project.KubectlAsync("get", "pods", "-l", chart.Servers, "-o", "jsonpath={.items[*].metadata.uid}");
+
+    private protected async Task<CliResult> RollBackAsync() =>
+        (await Project.RunAsync("takeover rollback", "orders", "--accept-data-loss", "--yes")).Succeeded();
 
     private protected async Task<CliResult> InspectAsync(params string[] options)
     {

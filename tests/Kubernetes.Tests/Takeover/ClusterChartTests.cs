@@ -23,6 +23,6 @@ public sealed class ClusterChartTests(ITestOutputHelper output) : ChartLab(outpu
     {
         await InstallAsync();
         Write("cluster; shards: 3; replicasPerShard: 0");
-        await SwitchAndRollBackAsync();
+        await SwitchAndRollBackAsync(forcesRelease: true);
     }
 }

@@ -50,6 +50,7 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
         await Old.AreStoppedAsync();
         await AliasesLeadToUsAsync();
         await HasAllKeysAsync();
+        (await Project.RunAsync("takeover finish", "orders", "--yes")).Refused("--accept-data-loss");
     }
 
     /// <summary>Replaces the project with what <c>inspect</c> writes, and lets this machine connect.</summary>

@@ -43,4 +43,19 @@ public sealed class ValkeyChartTests(ITestOutputHelper output) : ChartLab(output
 
         (await Project.RunAsync("preview")).Failed("RI8009", elsewhere.Namespace, "CONFIG GET", "EVALSHA");
     }
+
+    [LabFact]
+    public async Task Rollback_AfterTheTemplateHasChanged_KeepsThePodWithTheKeys()
+    {
+        await InstallAsync();
+        var pods = await OldPodUidsAsync();
+        Write(Server);
+        await SwitchAsync();
+        await Project.KubectlAsync("set", "env", "deployment/shop-valkey", "CHANGED=yes");
+
+        (await RollBackAsync()).Says("RI8040");
+
+        await Old.WorkAsync();
+        Assert.Equal(pods, await OldPodUidsAsync());
+    }
 }

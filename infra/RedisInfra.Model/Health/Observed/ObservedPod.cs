@@ -29,6 +29,9 @@ public sealed record ObservedPod(string Name, string Uid, IReadOnlyDictionary<st
 
     public bool IsTerminating { get; init; }
 
+    /// <summary>Whether it is an old pod that a takeover keeps from running.</summary>
+    public bool IsStopped { get; init; }
+
     /// <summary>What Kubernetes says about a pod that isn't ready, such as "Pending".</summary>
     public string State { get; init; } = "";
 

@@ -133,7 +133,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         var own = roster.All.Select(pod => pod.Name).ToHashSet();
         var endpoints = observation.Endpoints.Where(endpoint => endpoint.Service == service.Name).ToList();
         var pods = observation.Pods
-            .Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating)
+            .Where(pod => !own.Contains(pod.Name) && !pod.IsTerminating && !pod.IsStopped)
             .Where(pod => service.Selects(pod.Labels) || endpoints.Any(endpoint => endpoint.Pod == pod.Name))
             .Select(pod => (pod.Name, pod.Uid));
         var addresses = endpoints.Where(endpoint => endpoint.Pod is null).Select(endpoint => endpoint.Address);
