@@ -69,7 +69,7 @@ internal sealed class TakeoverRecovery(ITakeoverSite site, TakeoverRequest reque
     }
 
     /// <summary>Reverts a rollback that hasn't yet made the source the valid side.</summary>
-    /// <exception cref="DiagnosticException">Consent is missing, or the fence of the target can't be lifted.</exception>
+    /// <exception cref="DiagnosticException">Consent is missing, or the target stays fenced.</exception>
     public async Task<TakeoverRecord> ReturnToTargetAsync(TakeoverRecord record, CancellationToken cancellationToken)
     {
         // The rollback may only be hanging. After this write, it can no longer record that the source is valid.

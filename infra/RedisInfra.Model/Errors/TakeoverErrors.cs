@@ -187,4 +187,11 @@ public static class TakeoverErrors
         Remedy: "Revert the template before you apply the release again: see "
             + "docs/how-to/take-over.md#back-to-the-old-servers.",
         Severity.Warning);
+
+    public static readonly DiagnosticDescriptor FormerPodsRun = new(
+        "RI8041",
+        Text: "The Service of an alias was switched away from other servers, which have no fence.",
+        Cause: "Clients that are still connected to these servers go on writing there.",
+        Remedy: "Restart the clients now: see docs/how-to/take-over.md#after-the-takeover-is-finished.",
+        Severity.Warning);
 }

@@ -12,8 +12,8 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
     public IEnumerable<PodInfo> All => Record.Workloads.SelectMany(PodsOf);
 
     /// <summary>The workloads of old masters whose pods are gone, but whose PVCs may still exist.</summary>
-    public IEnumerable<OldWorkload> Removed => Record.Old.Where(server => server.IsMaster).Select(WorkloadOf)
-        .OfType<OldWorkload>().Distinct().Where(workload => workload.Pvcs.Count > 0 && !PodsOf(workload).Any());
+    public IEnumerable<OldWorkload> Removed =>
+        OfMasters.Where(workload => workload.Pvcs.Count > 0 && !PodsOf(workload).Any());
 
     /// <summary>The pods that should be stopped, but may run.</summary>
     public IEnumerable<PodInfo> NotStopped =>
@@ -77,6 +77,12 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
         foreach (var name in missing)
             yield return $"the {name} no longer exists";
 
+        // The further pod of a Deployment would be a second master behind the Service.
+        var deployments = OfMasters.Where(workload => workload.Kind == Kinds.Deployment);
+        var withoutRole = WithoutRole();
+        foreach (var rolling in deployments.Where(item => PodsOf(item).Any(pod => withoutRole.Contains(pod.Name))))
+            yield return $"the {rolling} has further pods since a rollout or a scaling, which you must revert first";
+
         foreach (var master in Record.Old.Where(server => server is { IsMaster: true, Location.IsPod: true }))
         {
             var pod = Directory.Pod(Relocate(master).Location);
@@ -88,6 +94,9 @@ public sealed record OldPods(TakeoverRecord Record, PodDirectory Directory)
                 yield return $"the pod {master.Location.Host} no longer exists";
         }
     }
+
+    private IEnumerable<OldWorkload> OfMasters =>
+        Record.Old.Where(server => server.IsMaster).Select(WorkloadOf).OfType<OldWorkload>().Distinct();
 
     private IEnumerable<PodInfo> PodsOf(OldWorkload workload) => Directory.Pods.Where(workload.Has);
 

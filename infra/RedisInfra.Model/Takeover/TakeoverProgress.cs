@@ -39,7 +39,8 @@ public sealed record TakeoverProgress(TakeoverRequest Request, TakeoverRecord? R
             if (Releases is [{ Kind: ReleaseKind.NoRedis } upgraded])
                 return $"{upgraded.Description} Now {finish}.";
 
-            var step = $"When your applications work, {finish}. Until then, {RollbackCommand} goes back.";
+            var step = $"When your applications work, {finish}. "
+                + $"As long as the old servers have their data, {RollbackCommand} goes back.";
             var release = Record?.Workloads.Select(workload => workload.Release).OfType<string>().FirstOrDefault();
             return release is null
                 ? step

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Takeover;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover.Services;
 using RedisInfra.Model.Takeover.Sources;
 using RedisInfra.Provider.Shared;
@@ -90,6 +91,14 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
         var options = new ApplyOptions { DryRun = isDryRun };
         await (alias.Service is null ? client.ApplyAsync(service, options, cancellationToken)
             : client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, service, options, cancellationToken));
+    }
+
+    /// <summary>Notes on a Service where it leads now, so that status can watch these pods afterwards.</summary>
+    public Task NoteFormerPodsAsync(Alias alias, DivertedAlias diversion, CancellationToken cancellationToken)
+    {
+        var note = new JsonObject { [DeclaredObject.FormerPodsAnnotation] = string.Join(',', diversion.Targets) };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = note } };
+        return client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, patch, null, cancellationToken);
     }
 
     /// <summary>Waits until the endpoints of a Service are pods of this deployment only.</summary>

@@ -50,7 +50,12 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         var aliases = await services.ReadAsync(isTls: null, cancellationToken);
         foreach (var warning in Foreign(change.Inputs, aliases))
             await log.WarnAsync(change.Urn, $"{warning}");
-        await RequireConsentAsync(change, services, aliases, cancellationToken);
+        foreach (var (alias, diversion) in await RequireConsentAsync(change, services, aliases, cancellationToken))
+        {
+            await services.NoteFormerPodsAsync(alias, diversion, cancellationToken);
+            await log.WarnAsync(change.Urn, $"{TakeoverErrors.FormerPodsRun.At($"{alias}")}");
+        }
+
         foreach (var alias in aliases.Where(alias => !alias.IsForeign))
             await services.ApplyAsync(alias, isDryRun: false, cancellationToken);
         await services.DeleteAsync(Removed(change), cancellationToken);
@@ -68,15 +73,18 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
 
     /// <summary>Reports each Service that leads to other servers as a loss, and throws unless that is allowed.
     /// </summary>
-    private async Task RequireConsentAsync(
+    /// <returns>These Services.</returns>
+    private async Task<List<(Alias Alias, DivertedAlias Diversion)>> RequireConsentAsync(
         Change<Inputs<AliasRoutes>> change, AliasServices services, IEnumerable<Alias> aliases,
         CancellationToken cancellationToken)
     {
         var refusals = new List<Diagnostic>();
+        var diversions = new List<(Alias, DivertedAlias)>();
         foreach (var alias in aliases.Where(alias => !alias.IsForeign))
         {
             if (await services.FindDiversionAsync(alias, change.OldInputs?.Spec, cancellationToken) is not { } diverted)
                 continue;
+            diversions.Add((alias, diverted));
             await log.WarnAsync(change.Urn, EffectKind.DataLoss, $"switching back leaves behind {diverted.Loss}");
             if (diverted.Refusal(change.Inputs.Id, change.Inputs.Spec.AllowDataLoss ?? "") is { } refusal)
                 refusals.Add(refusal);
@@ -84,6 +92,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
 
         if (refusals.Count > 0)
             throw new DiagnosticException(refusals);
+        return diversions;
     }
 
     private static AliasServices ServicesOf(KubeClient client, Inputs<AliasRoutes> inputs) =>

@@ -37,6 +37,7 @@ public sealed class SubchartTests(ITestOutputHelper output) : ChartLab(output, C
         Assert.Equal(address, await Project.AddressAsync("shop-redis-master"));
         // The new pod only becomes ready after a write with the password of the Secret.
         await Project.ReplacePodsAsync($"{Application}-0");
+        await RedisReturnsAsync();
     }
 
     [LabFact]
@@ -54,5 +55,21 @@ public sealed class SubchartTests(ITestOutputHelper output) : ChartLab(output, C
             "create", "secret", "generic", "shop-redis", $"--from-literal=redis-password={password}");
         (await Project.UpAsync()).Succeeded();
         await AliasesLeadToUsAsync();
+    }
+
+    /// <summary>Without a takeover, nothing fences the old servers, so status must go on reporting them.</summary>
+    private async Task RedisReturnsAsync()
+    {
+        (await Helm.UpgradeAsync("--set", "redis.enabled=true", "--take-ownership", "--server-side=true",
+            "--force-conflicts", "--wait")).Succeeded();
+        (await Project.UpAsync()).Failed("RI8016");
+
+        EditStackFile("topology: standalone", "topology: standalone\n      allowDataLoss: [ always ]");
+        (await Project.UpAsync()).Succeeded().Says("RI8041");
+        (await Project.RunAsync("status")).ExitedWith(1, "RI8041");
+
+        (await Helm.UpgradeAsync("--set", "redis.enabled=false")).Succeeded();
+        await Poll.UntilAsync(async () => await OldPodUidsAsync() == "", Poll.Healing, () => "the end of the old pods");
+        (await Project.RunAsync("status")).Succeeded();
     }
 }

@@ -72,6 +72,16 @@ public sealed class OldPodsTests
         Assert.Single(pods.NotStopped);
     }
 
+    [Fact]
+    public void RollbackObstacles_DeploymentHasBegunARollout_NamesIt()
+    {
+        var first = Pod("old-0") with { Uid = "first", Owner = new("Deployment", "old") };
+        var second = first with { Name = "old-1", Uid = "second" };
+        var pods = new OldPods(RecordOf(new("Deployment", "old")), new("shop", [first, second], []));
+
+        Assert.Contains("has further pods", Assert.Single(pods.RollbackObstacles([])));
+    }
+
     [Theory]
     [InlineData("first", false, 0)]
     [InlineData("second", true, 0)]

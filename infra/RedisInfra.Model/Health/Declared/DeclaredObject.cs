@@ -12,6 +12,9 @@ public sealed record DeclaredObject(string Kind, string Name)
     /// <summary>The field manager with which Pulumi's Kubernetes provider applies the objects.</summary>
     public const string FieldManager = "pulumi-redisinfra";
 
+    /// <summary>The annotation of an alias with the pods from which up has switched it away, without a fence.</summary>
+    public const string FormerPodsAnnotation = "redisinfra.io/former-pods";
+
     /// <summary>The object's namespace; null for the deployment's namespace, and for a cluster-wide kind.</summary>
     public string? Namespace { get; init; }
 

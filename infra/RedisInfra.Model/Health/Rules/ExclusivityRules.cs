@@ -14,6 +14,7 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         .. roster.Undeclared.Where(pod => !pod.IsTerminating).Select(UndeclaredPod),
         .. declaration.Workloads.SelectMany(SurplusServers),
         .. declaration.OfKind(Kinds.Service).Select(MisledService).OfType<Finding>(),
+        .. declaration.Objects.Where(declared => declared.IsAlias).Select(FormerPods).OfType<Finding>(),
         .. ForeignVolumeUsers(),
         .. SecondBudgets(),
     ];
@@ -160,6 +161,18 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
             $"{service}", HealthLevel.Failing, HealthErrors.SelectorChanged,
             "Its selector matches no pod of the deployment.");
         return dead with { Action = UpAction.Revert };
+    }
+
+    /// <summary>A changed Service only leads new connections elsewhere. Open connections stay at their pods.</summary>
+    private Finding? FormerPods(DeclaredObject alias)
+    {
+        var annotations = observation.Find(Kinds.Service, alias.Name)?.Content["metadata"]?["annotations"];
+        var former = $"{annotations?[DeclaredObject.FormerPodsAnnotation]}".Split(',');
+        var running = observation.Pods.Where(pod => former.Contains(pod.Name) && !pod.IsStopped).ToList();
+        if (running.Count == 0)
+            return null;
+        var text = $"The Service has led to {Amounts.List(running.Select(pod => pod.Name))}, which still runs.";
+        return Finding.About($"{alias}", HealthLevel.Failing, TakeoverErrors.FormerPodsRun, text);
     }
 
     private IEnumerable<Finding> ForeignVolumeUsers()
