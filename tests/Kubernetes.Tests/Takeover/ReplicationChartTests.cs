@@ -45,7 +45,7 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
         var refusal = (await Project.UpAsync()).Failed("RI8016");
         await Old.WorkAsync();
 
-        Write($"{Set}; allowDataLoss: [ {refusal.Consent} ]");
+        Write($"{Set}; allowDataLoss: {refusal.Consent}");
         (await UpAsync()).Says("RI8018");
         await Old.AreStoppedAsync();
         await AliasesLeadToUsAsync();

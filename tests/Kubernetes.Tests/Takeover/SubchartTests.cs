@@ -64,7 +64,7 @@ public sealed class SubchartTests(ITestOutputHelper output) : ChartLab(output, C
             "--force-conflicts", "--wait")).Succeeded();
         (await Project.UpAsync()).Failed("RI8016");
 
-        EditStackFile("topology: standalone", "topology: standalone\n      allowDataLoss: [ always ]");
+        EditStackFile("topology: standalone", "topology: standalone\n      allowDataLoss: always");
         (await Project.UpAsync()).Succeeded().Says("RI8041");
         (await Project.RunAsync("status")).ExitedWith(1, "RI8041");
 
