@@ -13,7 +13,7 @@ public class WaitingTests
         // A fixed time passes, because there is no condition that could be checked.
         "Redis/Copying/DurabilityWait", "Admin/Cluster/Migration/ForeignMoveCheck", "Admin/Takeover/OldServers",
         "Admin/Takeover/SourceSurveyor", "Admin/Takeover/ClientDisconnector", "Agent/Sentinel/SetMemberSupervisor",
-        "Admin/Takeover/OldClusterClients", "Provider/Takeover/KubernetesSite", "Redis/Resp/StreamedWord",
+        "Admin/Takeover/RemainingClients", "Provider/Takeover/KubernetesSite", "Redis/Resp/StreamedWord",
 
         // Throttling.
         "Admin/Cluster/Migration/LatencyWatch", "Admin/Cluster/Migration/MoveContext",

@@ -21,6 +21,9 @@ internal sealed class ClientDisconnector(
     /// </summary>
     private static readonly TimeSpan s_disconnectInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Whether clients that stay are also looked for at masters outside of a cluster.</summary>
+    public bool WatchesMasters { get; init; }
+
     /// <summary>The timestamp at which the clients were first disconnected.</summary>
     public long DisconnectedAt { get; private set; }
 
@@ -28,13 +31,14 @@ internal sealed class ClientDisconnector(
     public async Task<List<OldServer>> RunAsync(IReadOnlyList<OldServer> servers, CancellationToken cancellationToken)
     {
         var unreachable = await CloseAsync(servers, cancellationToken);
-        var clusterClients = new OldClusterClients(oldServers, time);
-        var inUse = await clusterClients.MoveAsync(servers.Except(unreachable), cancellationToken);
+        var watched = servers.Except(unreachable)
+            .Where(server => server.Slots is not null || (WatchesMasters && server.IsMaster));
+        var inUse = await new RemainingClients(oldServers, time).MoveAsync(watched, cancellationToken);
         if (inUse.Count > 0)
         {
             await warn(TakeoverErrors.ClientsStayBehind.At(
                 request.Target.Name,
-                $"Some clients still send commands to {OldServer.Names(inUse)}, and get CLUSTERDOWN."));
+                $"Some clients still send commands to {OldServer.Names(inUse)}, and get errors."));
         }
 
         return unreachable;

@@ -205,7 +205,7 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         }
     }
 
-    /// <returns>For each member that answers, how many commands it has refused with CLUSTERDOWN so far.</returns>
+    /// <returns>For each member that answers, how many commands it has refused so far.</returns>
     public async Task<IReadOnlyDictionary<OldServer, long>> CountRefusalsAsync(
         IEnumerable<OldServer> members, CancellationToken cancellationToken)
     {
@@ -213,7 +213,8 @@ internal sealed class OldServers(ServerAccess access, WriteFence fence) : IAsync
         await FindFailuresAsync(members, async member =>
         {
             var replies = await SendAsync(member.Location, [Create("INFO", "errorstats")], cancellationToken);
-            counts[member] = InfoText.Parse(replies[0].Text).Errors("CLUSTERDOWN");
+            var info = InfoText.Parse(replies[0].Text);
+            counts[member] = info.Errors("CLUSTERDOWN") + info.Errors("NOREPLICAS");
             return true;
         });
         return counts;

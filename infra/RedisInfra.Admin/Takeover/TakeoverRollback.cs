@@ -132,7 +132,8 @@ public sealed class TakeoverRollback(
         // The switch has written the fence into the servers' config files.
         var unsaved = await oldServers.RewriteConfigAsync(servers, cancellationToken);
         await site.RouteAsync(record, ClientRoute.Source, cancellationToken);
-        await new ClientDisconnector(targetServers, request, time, warn)
+        // Unlike old pods, the target keeps running, so a client that has come back to it would stay there.
+        await new ClientDisconnector(targetServers, request, time, warn) { WatchesMasters = true }
             .RunAsync(record.FencedTarget, cancellationToken);
         foreach (var workload in record.Workloads)
         {

@@ -110,9 +110,9 @@ public static class TakeoverErrors
 
     public static readonly DiagnosticDescriptor ClientsStayBehind = new(
         "RI8026",
-        Text: "Clients still send commands to the old cluster after the switch, and get CLUSTERDOWN.",
+        Text: "Clients still send commands to fenced servers after a switch or a rollback, and get errors.",
         Cause: "",
-        Remedy: "Restart these clients, with the address of this deployment or of one of its aliases: see "
+        Remedy: "Restart these clients, with the address of one of the switched Services: see "
             + "docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.",
         Severity.Warning);
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Takeover;
@@ -45,7 +46,8 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
         var refusal = (await Project.UpAsync()).Failed("RI8016");
         await Old.WorkAsync();
 
-        Write($"{Set}; allowDataLoss: {refusal.Consent}");
+        var codes = Regex.Matches(refusal.Output, "change-[0-9a-f]{8}").Select(code => code.Value).Distinct();
+        Write($"{Set}; allowDataLoss: {string.Join(',', codes)}");
         (await UpAsync()).Says("RI8018");
         await Old.AreStoppedAsync();
         await AliasesLeadToUsAsync();

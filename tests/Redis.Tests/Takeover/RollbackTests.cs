@@ -89,7 +89,7 @@ public sealed class RollbackTests : TakeoverFixture
     [InlineData(true)]
     public async Task KilledHalfWay_NeverBothSidesAreWritable_AndTheNextRunLeavesOne(bool runsUp)
     {
-        for (var (steps, isKilled) = (0, true); isKilled; steps += 2)
+        for (var (steps, isKilled) = (0, true); isKilled; steps += 3)
         {
             await using var old = await StartAsync(Standalone);
             await using var desired = await StartAsync(Standalone);

@@ -86,6 +86,8 @@ spec:
         - name: haproxy
           command: [ haproxy, -W, -f, /scripts/haproxy.cfg ]
           ports: [ { name: redis, containerPort: 6379 } ]
+          # Until its first checks, HAProxy also sends clients to replicas, and they stay there.
+          readinessProbe: { tcpSocket: { port: redis }, initialDelaySeconds: 5, periodSeconds: 3 }
           image: docker.io/lab/haproxy:default
           env: [ { name: PASSWORD, valueFrom: { secretKeyRef: { name: {{ $name }}, key: auth } } } ]
           volumeMounts: [ { name: scripts, mountPath: /scripts } ]

@@ -3,10 +3,10 @@ using RedisInfra.Model.Takeover;
 namespace RedisInfra.Admin.Takeover;
 
 /// <summary>
-/// Follows up on the clients of an old cluster after they were disconnected, until none of them sends it commands.
+/// Follows up on the clients of fenced servers after they were disconnected, until the servers refuse no commands.
 /// See docs/explanation/takeover.md#clients-that-stay-at-an-old-cluster.
 /// </summary>
-internal sealed class OldClusterClients(OldServers oldServers, TimeProvider time)
+internal sealed class RemainingClients(OldServers oldServers, TimeProvider time)
 {
     private const int MaxRounds = 10;
 
@@ -15,11 +15,11 @@ internal sealed class OldClusterClients(OldServers oldServers, TimeProvider time
 
     private static readonly TimeSpan s_refreshInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <param name="servers">The old servers that have answered. Only members of a cluster are observed.</param>
+    /// <param name="servers">The servers to observe.</param>
     /// <returns>The members that still get commands from clients after the last round.</returns>
     public async Task<List<OldServer>> MoveAsync(IEnumerable<OldServer> servers, CancellationToken cancellationToken)
     {
-        var members = servers.Where(server => server.Slots is not null).ToList();
+        var members = servers.ToList();
         if (members.Count == 0)
             return [];
 
