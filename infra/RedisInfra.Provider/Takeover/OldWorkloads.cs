@@ -21,9 +21,7 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     public async Task<OldWorkload> CheckAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
         var dryRun = new ApplyOptions { DryRun = true };
-        await KeepSecretsAsync(workload, dryRun, cancellationToken);
-        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: true), dryRun, cancellationToken);
+        await HoldAsync(workload, dryRun, cancellationToken);
         foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
             await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, null), dryRun, cancellationToken);
 
@@ -34,10 +32,7 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     /// <exception cref="TimeoutException">A container doesn't stop, for example because its node is off.</exception>
     public async Task StopAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
-        await KeepSecretsAsync(workload, new(), cancellationToken);
-        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
-            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: true), new(), cancellationToken);
-
+        await HoldAsync(workload, new(), cancellationToken);
         var revision = await ReadRevisionAsync(workload, cancellationToken);
         foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
             await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, revision), new(), cancellationToken);
@@ -100,11 +95,14 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
 
     private static PodInfo Describe(JsonObject pod) => SourceNamespace.ReadPod(pod.As<V1Pod>());
 
-    /// <summary>Applications and the stack may need these Secrets after the release has dropped Redis.</summary>
-    private async Task KeepSecretsAsync(OldWorkload workload, ApplyOptions options, CancellationToken cancellationToken)
+    /// <summary>Keeps the workload from starting pods, and its Secrets from being deleted.</summary>
+    private async Task HoldAsync(OldWorkload workload, ApplyOptions options, CancellationToken cancellationToken)
     {
+        // Applications and the stack may need these Secrets after the release has dropped Redis.
         foreach (var secret in await ReadSecretsAsync(workload, cancellationToken))
             await PatchAsync(Kinds.Secret, secret, KeepAnnotations.AddTo(secret), options, cancellationToken);
+        foreach (var (kind, owner) in await ReadOwnersAsync(workload, cancellationToken))
+            await PatchAsync(kind, owner, StopPatches.Hold(kind, owner, isGated: true), options, cancellationToken);
     }
 
     private async Task<List<JsonObject>> ReadSecretsAsync(OldWorkload workload, CancellationToken cancellationToken)
