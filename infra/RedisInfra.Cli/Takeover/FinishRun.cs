@@ -25,7 +25,7 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
     /// <exception cref="DiagnosticException">The takeover can't be finished now.</exception>
     public async Task<FinishWork> PrepareAsync(CancellationToken cancellationToken)
     {
-        // The site remembers this version of the record, and refuses to overwrite that of a rollback or an update.
+        // The site remembers this version of the record, and refuses to overwrite a newer version.
         var progress = await new TakeoverRun(_site, takeover.Request, client.Time).ReadProgressAsync(cancellationToken);
         var status = await DeploymentStatus.ReadAsync(deployment, cancellationToken);
         var findings = status.Health.Findings;

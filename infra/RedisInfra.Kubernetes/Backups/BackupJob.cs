@@ -230,7 +230,9 @@ public sealed record BackupJob(string Namespace, string Name, JsonNode Spec)
         var hasFindings = lastLine is { Diagnostics.Count: > 0 };
         // If the agent has closed the tunnel because of its findings, the tunnel's end says nothing new.
         var isClosedByAgent = hasFindings && tunnelFailure is EndOfStreamException;
-        string?[] reasons = [isClosedByAgent ? null : tunnelFailure?.Message, hasFindings ? null : reasonOfKubernetes];
+        var tunnelReason = isClosedByAgent ? null : tunnelFailure?.Message;
+        var podReason = hasFindings ? null : reasonOfKubernetes;
+        string?[] reasons = [tunnelReason, podReason];
         return Failure(job, reasons.OfType<string>(), lastLine);
     }
 

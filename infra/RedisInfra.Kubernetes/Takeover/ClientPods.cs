@@ -12,7 +12,7 @@ public static class ClientPods
 {
     private const string AllNamespaces = "";
 
-    /// <summary>Reads the pods of all namespaces, or only those of the source if RBAC allows no more.</summary>
+    /// <summary>Reads the pods of all namespaces, or of the source's namespace if RBAC allows no more.</summary>
     /// <exception cref="KubeException">The server refused for another reason.</exception>
     public static async Task<ClientCensus> CensusAsync(
         this KubeClient client, PodDirectory directory, IReadOnlyList<Alias> aliases, ClientAdmission? admission,

@@ -135,7 +135,7 @@ public class FinishPlannerTests
         Assert.Empty(plan.Deleted);
     }
 
-    /// <summary>The usual installation, with objects that are added, or replace those of the same name.</summary>
+    /// <summary>The usual installation. A given object is added, or replaces the object with its name.</summary>
     private static FinishPlanner Planner(params LiveObject[] changes)
     {
         var pod = s_servers with { Id = new("Pod", "old-0"), Uid = "pod", Owner = s_servers.Id, Uses = [s_pvc.Id] };

@@ -6,7 +6,7 @@ public sealed record ReleaseRevision(int Number, string Status, IReadOnlyList<Re
 {
     public string ChartVersion { get; init; } = "";
 
-    /// <summary>The enabled dependencies of the chart itself. Helm doesn't store those of subcharts.</summary>
+    /// <summary>The enabled dependencies of the chart itself. Helm stores no dependencies of subcharts.</summary>
     public IReadOnlyList<ChartDependency> Dependencies { get; init; } = [];
 
     /// <summary>The Secret in which Helm stores this revision.</summary>

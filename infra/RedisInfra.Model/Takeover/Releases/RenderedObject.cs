@@ -10,7 +10,7 @@ public sealed record RenderedObject(string ApiVersion, ObjectName Id, string Tem
     /// <summary>Null if the manifest leaves the namespace to the release.</summary>
     public string? Namespace { get; init; }
 
-    /// <summary>The images of a workload's containers, without those of init containers.</summary>
+    /// <summary>The images of a workload's containers. Init containers are left out.</summary>
     public IReadOnlyList<string> Images { get; init; } = [];
 
     /// <summary>The path of its chart: "shop", or "shop/charts/redis". A subchart appears under its alias.</summary>
