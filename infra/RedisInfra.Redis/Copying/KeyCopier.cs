@@ -24,22 +24,26 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
     /// <summary>
     /// Passes all keys on in parts, one at a time. The next keys are listed meanwhile, so the source is never idle.
     /// </summary>
+    /// <param name="copy">Gets the caller's token, so the writes that it starts may outlast this method.</param>
     public async Task EachPartAsync(Func<KeyPart, CancellationToken, Task> copy, CancellationToken cancellationToken)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var stopListing = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var ready = Channel.CreateBounded<KeyPart>(PartsAhead);
-        var listing = ListAsync(ready.Writer, stop.Token);
+        var listing = ListAsync(ready.Writer, stopListing.Token);
         try
         {
             // ReadAllAsync would continue on the thread pool, and so leave the one thread of a simulation.
-            while (await ready.Reader.WaitToReadAsync(stop.Token))
-                await copy(await ready.Reader.ReadAsync(stop.Token), stop.Token);
+            while (await ready.Reader.WaitToReadAsync(cancellationToken))
+                await copy(await ready.Reader.ReadAsync(cancellationToken), cancellationToken);
+        }
+        catch
+        {
+            // Listing is only cancelled if copying has failed, because cancelling closes the connection.
+            stopListing.Cancel();
+            throw;
         }
         finally
         {
-            // Listing is only cancelled if copying has failed, because cancelling closes the connection.
-            if (!listing.IsCompleted)
-                stop.Cancel();
             await listing;
         }
     }
@@ -106,7 +110,6 @@ internal sealed class KeyCopier(KeyServer source, KeyRouter route, long partByte
                         keys = [];
                         waiting.Add(owner, keys);
                     }
-
 
                     keys.Add(key);
                 }
