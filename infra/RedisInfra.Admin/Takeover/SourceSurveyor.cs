@@ -14,7 +14,7 @@ namespace RedisInfra.Admin.Takeover;
 public static class SourceSurveyor
 {
     private const int MaxLargestKeys = 3;
-    private const int Pings = 3;
+    private const int Pings = 10;
     private const string MissingKey = "redisinfra:no-key";
 
     /// <summary>The time for which the keys of a master are measured.</summary>
@@ -42,6 +42,10 @@ public static class SourceSurveyor
     {
         var surveys = await Task.WhenAll(
             source.Masters.Select(master => ReadMasterAsync(access, master, time, cancellationToken)));
+
+        // The round trips come last. Earlier, they would wait behind the survey of another master.
+        var roundTrips = await Task.WhenAll(
+            source.Masters.Select(master => MeasureRoundTripAsync(access, master, time, cancellationToken)));
         return new()
         {
             Blocked = Union(survey => survey.Blocked),
@@ -54,7 +58,7 @@ public static class SourceSurveyor
             Users = Union(survey => survey.Users),
             Acl = await ReadAclAsync(access, source.Masters[0], cancellationToken),
             Fences = Union(survey => survey.Fences),
-            RoundTrip = surveys.Max(survey => survey.RoundTrip),
+            RoundTrip = roundTrips.Max(),
         };
 
         T[] Union<T>(Func<SourceSurvey, IEnumerable<T>> part) => [.. surveys.SelectMany(part).Distinct()];
@@ -69,13 +73,11 @@ public static class SourceSurveyor
         await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
         var server = KeyServer.From(connection);
         var survey = await ReadModulesAndUsersAsync(server, cancellationToken);
-        var roundTrip = await MeasureRoundTripAsync(server, time, cancellationToken);
         var fence = await OldServers.ReadFenceAsync(connection, cancellationToken);
         survey = survey with
         {
             Blocked = await FindBlockedCommandsAsync(server, master, fence, cancellationToken),
             Fences = fence is { IsClosed: true } ? [fence] : [],
-            RoundTrip = roundTrip,
         };
         var canReadKeys = !survey.Blocked.Except(survey.BlockedForSwitch).Any();
         if (!canReadKeys)
@@ -137,14 +139,19 @@ public static class SourceSurveyor
         return new(users, pairs.ToLookup(pair => pair.command.Text.ToLowerInvariant(), pair => pair.category));
     }
 
+    /// <summary>
+    /// The fastest of several round trips, so that a busy moment causes no refusal. An estimate that is too low does no
+    /// harm, because the switch measures a real round before it pauses the writers.
+    /// </summary>
     private static async Task<TimeSpan> MeasureRoundTripAsync(
-        KeyServer server, TimeProvider time, CancellationToken cancellationToken)
+        ServerAccess access, FoundServer master, TimeProvider time, CancellationToken cancellationToken)
     {
+        await using var connection = await access.ConnectAsync(master.Location, cancellationToken);
         var roundTrips = new List<TimeSpan>();
         while (roundTrips.Count < Pings)
         {
             var start = time.GetTimestamp();
-            await server.ExecuteAsync(Create("PING"), cancellationToken);
+            await connection.ExecuteAsync(Create("PING"), cancellationToken);
             roundTrips.Add(time.GetElapsedTime(start));
         }
 
