@@ -52,7 +52,8 @@ public abstract class ChartLab(ITestOutputHelper output, Chart chart) : Takeover
         storage: { claims: { size: 1Gi } }
         aliases: [ {{string.Join(", ", chart.Aliases)}} ]
         takeOver:
-          {{string.Join("\n  ", takeOver.Prepend($"service: {chart.Source}"))}}
+          service: {{chart.Source}}
+          {{string.Join("\n  ", takeOver.Prepend(LongPause))}}
         """);
 
     protected void EditStackFile(string text, string replacement)

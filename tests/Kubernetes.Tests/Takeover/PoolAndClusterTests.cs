@@ -26,8 +26,8 @@ public sealed class PoolAndClusterTests(ITestOutputHelper output) : OwnDeploymen
         Write(
             pool,
             old,
-            ("from-pool", $"{cluster}\ntakeOver: {{ deployment: pool, allowClientChanges: true }}"),
-            ("renamed", $"{renamed}\ntakeOver: {{ deployment: old }}"));
+            ("from-pool", $"{cluster}\ntakeOver: {{ deployment: pool, allowClientChanges: true, {LongPause} }}"),
+            ("renamed", $"{renamed}\ntakeOver: {{ deployment: old, {LongPause} }}"));
         (await UpAsync()).Says("they need support for Redis Cluster");
         await poolClient.ConnectAsync("from-pool");
         await OldPodsStayFencedAfterARestartAsync();

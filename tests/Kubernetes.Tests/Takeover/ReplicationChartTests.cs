@@ -64,5 +64,6 @@ public sealed class ReplicationChartTests(ITestOutputHelper output) : ChartLab(o
             File.Move(file, Path.Combine(Project.Folder, Path.GetFileName(file)), overwrite: true);
         Output.WriteLine(await File.ReadAllTextAsync(Project.StackFile));
         EditStackFile("topology: sentinel", "topology: sentinel\n      clients: [ { cidr: 10.250.0.0/24 } ]");
+        EditStackFile("takeOver:", $"takeOver:\n        {LongPause}");
     }
 }

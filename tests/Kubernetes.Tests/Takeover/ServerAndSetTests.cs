@@ -27,18 +27,19 @@ public sealed class ServerAndSetTests(ITestOutputHelper output) : OwnDeploymentL
         await StartClientsAsync($"set:6379,password={Password}");
 
         server += "\nkeepServices: true";
-        Write(("server", server), ("set", set), ("new-set", $"{newSet}\ntakeOver: {{ deployment: server }}"));
+        var withoutConsent = ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {LongPause} }}");
+        Write(("server", server), ("set", set), withoutConsent);
         (await Project.RunAsync("preview")).Failed("RI8009", "a new CA");
 
         const string Consent = "allowClientChanges: true";
-        var takesServer = ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent} }}");
+        var takesServer = ("new-set", $"{newSet}\ntakeOver: {{ deployment: server, {Consent}, {LongPause} }}");
         Write(("server", server), ("set", set), takesServer);
         await UpAsync();
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
 
         // A fenced Sentinel set is a change in every preview, so this takeover comes second.
         var source = $"deployment: set, namespace: {Project.Namespace}";
-        var takesSet = ("new-server", $"{newServer}\ntakeOver: {{ {source}, {Consent} }}");
+        var takesSet = ("new-server", $"{newServer}\ntakeOver: {{ {source}, {Consent}, {LongPause} }}");
         Write(("server", server), ("set", set), takesServer, takesSet);
         (await UpAsync()).Says("the Service set-read isn't in aliases");
         (await UpAsync()).Says("RI8012");

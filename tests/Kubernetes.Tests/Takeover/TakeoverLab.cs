@@ -5,6 +5,12 @@ namespace Kubernetes.Tests.Takeover;
 /// <summary>A project, and applications with two client libraries that write during a takeover.</summary>
 public abstract class TakeoverLab(ITestOutputHelper output) : ProjectFixture
 {
+    /// <summary>
+    /// A setting for every <c>takeOver</c>. On a busy machine, a round trip through a tunnel can take 150 ms, and the
+    /// default pause is then refused (RI8008).
+    /// </summary>
+    protected const string LongPause = "maxPause: 20s";
+
     private protected List<ClientApp> Clients { get; } = [];
 
     protected ITestOutputHelper Output => output;

@@ -22,7 +22,7 @@ public sealed class TwemproxySourceTests(ITestOutputHelper output) : TakeoverLab
             {{OpenPool(3)}}
             passwordSecret: { name: shard, key: password }
             aliases: [ twemproxy ]
-            takeOver: { nutcrackerFile: nutcracker.yml }
+            takeOver: { nutcrackerFile: nutcracker.yml, {{LongPause}} }
             """);
         await UpAsync();
 
