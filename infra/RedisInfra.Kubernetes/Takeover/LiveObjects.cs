@@ -126,10 +126,8 @@ public static class LiveObjects
         if (metadata.OwnerReferences is not [var owner, ..])
             return null;
 
-        // The ReplicaSet of a Deployment is called "DEPLOYMENT-HASH".
-        var suffix = $"-{metadata.Labels.Find("pod-template-hash")}";
-        var isOfDeployment = owner.Kind == "ReplicaSet" && owner.Name.EndsWith(suffix, StringComparison.Ordinal);
-        return isOfDeployment ? new(Kinds.Deployment, owner.Name[..^suffix.Length]) : new(owner.Kind, owner.Name);
+        var (kind, name) = PodWorkload.FromOwner(owner.Kind, owner.Name, metadata.Labels.OrEmpty());
+        return new(kind, name);
     }
 
     private static string? ControllerOf(V1ObjectMeta metadata)

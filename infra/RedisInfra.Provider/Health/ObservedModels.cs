@@ -16,7 +16,6 @@ namespace RedisInfra.Provider.Health;
 internal static class ObservedModels
 {
     private const string ServiceLabel = "kubernetes.io/service-name";
-    private const string TemplateHashLabel = "pod-template-hash";
 
     public static ObservedObject FromObject(string kind, JsonObject json)
     {
@@ -131,12 +130,9 @@ internal static class ObservedModels
         return [.. plain.Concat(projected).Concat(variables).Concat(environments).OfType<string>().Distinct()];
     }
 
-    /// <summary>A ReplicaSet has the name of its Deployment, followed by the hash of its template.</summary>
     private static string? WorkloadOf(V1Pod pod)
     {
         var owner = pod.OwnerReferences()?.FirstOrDefault(reference => reference.Controller is true);
-        var suffix = $"-{pod.GetLabel(TemplateHashLabel)}";
-        var isOfDeployment = owner is { Kind: "ReplicaSet" } && owner.Name.EndsWith(suffix, StringComparison.Ordinal);
-        return isOfDeployment ? owner!.Name[..^suffix.Length] : owner?.Name;
+        return owner is null ? null : PodWorkload.FromOwner(owner.Kind, owner.Name, pod.Labels().OrEmpty()).Name;
     }
 }

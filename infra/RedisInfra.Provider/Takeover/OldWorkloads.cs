@@ -126,7 +126,7 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
         static JsonNode TemplateOf(JsonObject owner)
         {
             var template = owner["spec"]!["template"]!.DeepClone();
-            template["metadata"]?["labels"]?.AsObject().Remove("pod-template-hash");
+            template["metadata"]?["labels"]?.AsObject().Remove(PodWorkload.TemplateHashLabel);
             return template;
         }
     }

@@ -23,4 +23,17 @@ public class PodInfoTests
 
         Assert.Equal(expected, pod.IsProxy);
     }
+
+    [Theory]
+    [InlineData("ReplicaSet", "shop-abc", "Deployment", "shop")]
+    [InlineData("ReplicaSet", "shop-abc-redis-abc", "Deployment", "shop-abc-redis")]
+    [InlineData("ReplicaSet", "by-hand", "ReplicaSet", "by-hand")]
+    [InlineData("StatefulSet", "shop-abc", "StatefulSet", "shop-abc")]
+    public void Workload_WithATemplateHash_IsOnlyADeploymentIfItsReplicaSetEndsWithIt(
+        string ownerKind, string ownerName, string kind, string name)
+    {
+        var labels = new Dictionary<string, string> { ["pod-template-hash"] = "abc" };
+
+        Assert.Equal((kind, name), new PodInfo("old", labels) { Owner = new(ownerKind, ownerName) }.Workload);
+    }
 }

@@ -11,14 +11,8 @@ public sealed record PodInfo(string Name, IReadOnlyDictionary<string, string> La
     public ObjectOwner? Owner { get; init; }
 
     /// <summary>The kind and the name of the pod's workload. A pod without an owner is its own workload.</summary>
-    public (string Kind, string Name) Workload => Owner switch
-    {
-        null => (Kinds.Pod, Name),
-        // The ReplicaSet of a Deployment is called "DEPLOYMENT-HASH".
-        { Kind: Kinds.ReplicaSet } when Labels.TryGetValue("pod-template-hash", out var hash) =>
-            (Kinds.Deployment, Owner.Name.Replace($"-{hash}", "")),
-        _ => (Owner.Kind, Owner.Name),
-    };
+    public (string Kind, string Name) Workload =>
+        Owner is null ? (Kinds.Pod, Name) : PodWorkload.FromOwner(Owner.Kind, Owner.Name, Labels);
 
     public IReadOnlyList<ContainerInfo> Containers { get; init; } = [];
 
