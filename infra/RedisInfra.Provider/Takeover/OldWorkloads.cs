@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Kubernetes.Takeover;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Takeover;
@@ -114,13 +115,13 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
 
     private async Task<bool> HasOutdatedPodsAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
-        var pods = (await ReadPodsAsync(workload, cancellationToken)).Select(Describe).ToList();
-        if (await ReadRevisionAsync(workload, cancellationToken) is { } revision)
-            return pods.Any(pod => pod.Labels.GetValueOrDefault(StopPatches.RevisionLabel) != revision);
+        var pods = (await ReadPodsAsync(workload, cancellationToken)).Select(pod => pod.As<V1Pod>()).ToList();
+        if (await ReadObservedSetAsync(workload, cancellationToken) is { } statefulSet)
+            return pods.Any(pod => StuckPods.IsOutdated(pod, statefulSet));
         if (await ReadOwnersAsync(workload, cancellationToken) is not [var (_, deployment), .. var sets])
             return false;
 
-        var active = sets.Select(set => set.Owner).Where(set => pods.Any(pod => pod.Owner?.Name == set.Name()));
+        var active = sets.Select(set => set.Owner).Where(set => pods.Any(pod => pod.HasOwner(set.Uid()!)));
         return active.Any(set => !JsonNode.DeepEquals(TemplateOf(set), TemplateOf(deployment)));
 
         static JsonNode TemplateOf(JsonObject owner)
@@ -153,7 +154,11 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
     }
 
     /// <summary>The revision of a StatefulSet's current template; null for other workloads.</summary>
-    private async Task<string?> ReadRevisionAsync(OldWorkload workload, CancellationToken cancellationToken)
+    private async Task<string?> ReadRevisionAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+        (await ReadObservedSetAsync(workload, cancellationToken))?.Status.UpdateRevision;
+
+    /// <summary>Reads a StatefulSet once its status describes its current template; null for other workloads.</summary>
+    private async Task<V1StatefulSet?> ReadObservedSetAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
         if (workload.Kind != Kinds.StatefulSet)
             return null;
@@ -162,8 +167,8 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
         while (true)
         {
             var set = await client.GetAsync<V1StatefulSet>(@namespace, workload.Name, cancellationToken);
-            if (set is null || set.Status?.ObservedGeneration >= set.Generation())
-                return set?.Status.UpdateRevision;
+            if (set is null || ReadinessRules.IsObserved(set))
+                return set;
             await wait.PauseAsync(cancellationToken);
         }
     }

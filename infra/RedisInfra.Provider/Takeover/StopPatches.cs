@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Takeover;
 /// </summary>
 internal static class StopPatches
 {
-    public const string RevisionLabel = "controller-revision-hash";
+    private const string RevisionLabel = "controller-revision-hash";
 
     /// <summary>The annotation with the earlier value of what a patch has replaced.</summary>
     private const string Before = "redisinfra.io/before-takeover";
