@@ -55,6 +55,11 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
         return observation.Plan;
     }
 
+    /// <summary>Reads the record without observing the source; null if there is none.</summary>
+    /// <exception cref="DiagnosticException">The deployment has already taken over another source.</exception>
+    public Task<TakeoverRecord?> ReadRecordAsync(CancellationToken cancellationToken) =>
+        _recovery.ReadAsync(cancellationToken);
+
     /// <summary>Reads how far the takeover has come, and changes nothing.</summary>
     public async Task<TakeoverProgress> ReadProgressAsync(CancellationToken cancellationToken)
     {

@@ -26,15 +26,15 @@ internal sealed class FinishRun(Stack stack, DeployedComponent deployment, Deplo
     public async Task<FinishWork> PrepareAsync(CancellationToken cancellationToken)
     {
         // The site remembers this version of the record, and refuses to overwrite a newer version.
-        var progress = await new TakeoverRun(_site, takeover.Request, client.Time).ReadProgressAsync(cancellationToken);
+        var stored = await new TakeoverRun(_site, takeover.Request, client.Time).ReadRecordAsync(cancellationToken);
         var status = await DeploymentStatus.ReadAsync(deployment, cancellationToken);
         var findings = status.Health.Findings;
-        if (FinishReadiness.Check(deployment.Name, progress.Record?.Stage, findings) is [_, ..] refusals)
+        if (FinishReadiness.Check(deployment.Name, stored?.Stage, findings) is [_, ..] refusals)
             throw new DiagnosticException(refusals);
 
         try
         {
-            var record = progress.Record!;
+            var record = stored!;
             var usage = await StackUsage.ReadAsync(stack, deployment.Name, takeover, record, client, cancellationToken);
             var plan = await _old.PlanAsync(deployment.Name, record, usage, cancellationToken);
             if (plan.Refusals.Count > 0)
