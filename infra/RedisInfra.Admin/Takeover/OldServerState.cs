@@ -65,8 +65,6 @@ internal static class OldServerState
         var replies = await server.SendAsync(
             [Create("CONFIG", "GET", "*"), Create("ACL", "LIST"), Create("CLUSTER", "NODES")], cancellationToken);
         var config = replies[0].ToFields();
-        // A line of ACL LIST is "user NAME RULES".
-        var users = replies[1].Items.Select(line => line.Text.Split(' ', 3));
         var members = replies[2].IsError ? [] : ClusterNodesText.Parse(replies[2].Text);
         var isReplica = info.Text("master_host") != "";
         return known with
@@ -75,7 +73,7 @@ internal static class OldServerState
             Slots = members.FirstOrDefault(member => member.IsMyself)?.Slots.ToString(),
             Folder = config.GetValueOrDefault("dir"),
             Config = config.IntersectBy(ServerRestorePlanner.ServerSettings, setting => setting.Key).ToDictionary(),
-            Users = users.ToDictionary(words => words[1], words => words[2]),
+            Users = AclList.Parse(replies[1]),
         };
     }
 }

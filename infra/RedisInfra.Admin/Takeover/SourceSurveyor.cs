@@ -125,13 +125,7 @@ public static class SourceSurveyor
         if (lists.Any(list => list.Items.Count == 0))
             return null;
 
-        var users = new Dictionary<string, CommandRules>();
-        foreach (var line in lists[0].Items)
-        {
-            if (line.Text.Split(' ', 3) is ["user", var name, var rules])
-                users[name] = CommandRules.Parse(rules);
-        }
-
+        var users = AclList.Parse(lists[0]).ToDictionary(user => user.Key, user => CommandRules.Parse(user.Value));
         var categories = lists[1].Items.Select(category => category.Text).ToList();
         var members = await connection.ExecuteManyAsync(
             [.. categories.Select(category => Create("ACL", "CAT", category))], cancellationToken);
