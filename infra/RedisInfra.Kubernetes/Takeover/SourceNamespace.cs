@@ -50,7 +50,6 @@ public static class SourceNamespace
             ClusterIps = [.. spec.ClusterIPs ?? []],
             LoadBalancerHosts = [.. balancers.Select(ingress => ingress.Ip ?? ingress.Hostname).OfType<string>()],
             ExternalName = spec.ExternalName,
-            HelmRelease = service.GetAnnotation("meta.helm.sh/release-name"),
             IsSynced = metadata.Contains("argocd.argoproj.io/") || metadata.Contains("toolkit.fluxcd.io/"),
             PortManifests = [.. (json["spec"]?["ports"] as JsonArray ?? []).OfType<JsonObject>()],
         };

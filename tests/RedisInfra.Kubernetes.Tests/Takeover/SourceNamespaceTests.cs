@@ -11,7 +11,7 @@ public sealed class SourceNamespaceTests
     {
         var service = SourceNamespace.ReadService(JsonNode.Parse("""
             { "metadata": { "name": "old", "ownerReferences": [ { "kind": "Redis", "name": "shop", "uid": "1" } ],
-                "annotations": { "meta.helm.sh/release-name": "app", "argocd.argoproj.io/tracking-id": "x" } },
+                "annotations": { "argocd.argoproj.io/tracking-id": "x" } },
               "spec": { "type": "NodePort", "clusterIP": "10.1.0.1", "clusterIPs": [ "10.1.0.1" ],
                 "selector": { "app": "old" },
                 "ports": [ { "name": "tcp", "port": 7000, "targetPort": "redis", "future": 1 }, { "port": 26379 },
@@ -22,7 +22,7 @@ public sealed class SourceNamespaceTests
         Assert.Equal(1, (int?)service.PortManifests[0]["future"]);
         Assert.Equal("old", service.Selector["app"]);
         Assert.Equal(["10.1.0.1"], service.ClusterIps);
-        Assert.True(service is { IsExposed: true, IsHeadless: false, IsSynced: true, HelmRelease: "app" });
+        Assert.True(service is { IsExposed: true, IsHeadless: false, IsSynced: true });
         Assert.Equal(new("Redis", "shop", "1"), service.Owner);
     }
 

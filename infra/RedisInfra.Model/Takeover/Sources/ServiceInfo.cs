@@ -26,8 +26,6 @@ public sealed record ServiceInfo(
     /// <summary>The DNS name for which it is an alias; null for a Service of another type.</summary>
     public string? ExternalName { get; init; }
 
-    public string? HelmRelease { get; init; }
-
     /// <summary>Whether Argo CD or Flux manages it.</summary>
     public bool IsSynced { get; init; }
 
