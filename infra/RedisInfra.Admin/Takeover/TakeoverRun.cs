@@ -127,7 +127,8 @@ public sealed class TakeoverRun(ITakeoverSite site, TakeoverRequest request, Tim
             ReadSourceAsync, problems => TakeoverPlanner.Unhealthy(request, problems), timeout, cancellationToken);
         var survey = await SourceSurveyor.ReadAsync(access, source, time, cancellationToken);
         var clients = await site.CheckClientsAsync(access, source, cancellationToken);
-        var stop = await _recovery.Shutdown.PlanAsync(access, source, clients.Switched, cancellationToken);
+        var switched = clients.Census.LocalAliases.Select(alias => alias.Name).ToList();
+        var stop = await _recovery.Shutdown.PlanAsync(access, source, switched, cancellationToken);
         clients = clients with
         {
             Notes = [.. clients.Notes, .. stop.Notes],

@@ -17,6 +17,9 @@ public sealed record ClientCensus(PodDirectory Directory, IReadOnlyList<Alias> A
     /// <summary>Whether RBAC has allowed listing the pods of all namespaces.</summary>
     public bool HasAllPods { get; init; } = true;
 
+    /// <summary>The aliases in the namespace of the source.</summary>
+    public IEnumerable<Alias> LocalAliases => Aliases.Where(alias => alias.Namespace == Directory.Namespace);
+
     /// <summary>All that are connected, and all other pods, which may connect later or through a proxy.</summary>
     internal List<SourceClient> FindClients(Installation source)
     {
@@ -71,8 +74,7 @@ public sealed record ClientCensus(PodDirectory Directory, IReadOnlyList<Alias> A
 
     private Dictionary<(string Namespace, string Pod), ClientOrigin> FindOrigins(Installation source)
     {
-        var aliased = Aliases.Where(alias => alias.Namespace == Directory.Namespace)
-            .Select(alias => alias.Service).OfType<ServiceInfo>().SelectMany(Directory.PodsOf);
+        var aliased = LocalAliases.Select(alias => alias.Service).OfType<ServiceInfo>().SelectMany(Directory.PodsOf);
         var origins = Directory.ProxiesOf(source).Union(aliased.Where(pod => pod.IsProxy))
             .ToDictionary(pod => (Directory.Namespace, pod.Name), _ => ClientOrigin.Proxy);
         var locations = source.Servers.Select(server => server.Location)

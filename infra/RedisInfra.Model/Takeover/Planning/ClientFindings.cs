@@ -20,7 +20,4 @@ public sealed record ClientFindings(
 
     /// <inheritdoc cref="TakeoverRecord.PoolPorts"/>
     public IReadOnlyList<int>? PoolPorts { get; init; }
-
-    /// <summary>The names of the aliases in the source's namespace.</summary>
-    public IReadOnlyList<string> Switched { get; init; } = [];
 }

@@ -32,7 +32,6 @@ public sealed record ClientRules(
 
         return new([.. Refusals(existing)], changes, [.. Notes()])
         {
-            Switched = [.. Aliases.Where(alias => alias.Namespace == Directory.Namespace).Select(alias => alias.Name)],
             Proxies = Source.Ring is null ? [] : [.. SwitchedServices.Where(LeadsOnlyToProxies).Select(FormatSelector)],
         };
     }
