@@ -51,9 +51,11 @@ public interface ITakeoverSite
     /// <exception cref="DiagnosticException">Kubernetes would refuse to stop the workload.</exception>
     Task<OldWorkload> CheckStopAsync(OldWorkload workload, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Keeps an old workload from starting pods, and stops its containers unless it keeps running. It can be repeated.
-    /// </summary>
+    /// <summary>Keeps an old workload from starting pods, and stops no container. It can be repeated.</summary>
+    /// <exception cref="IOException">The workload can't be changed.</exception>
+    Task GateAsync(OldWorkload workload, CancellationToken cancellationToken);
+
+    /// <summary>Gates an old workload, and stops its containers unless it keeps running. It can be repeated.</summary>
     /// <exception cref="IOException">The workload can't be changed, or its containers don't stop.</exception>
     Task StopAsync(OldWorkload workload, CancellationToken cancellationToken);
 

@@ -119,7 +119,7 @@ internal sealed class SourceShutdown(
 
             // Whoever has replaced a Service may have replaced the workloads, too, and so removed their gates.
             foreach (var workload in record.Workloads)
-                await site.StopAsync(workload with { KeepsRunning = true }, cancellationToken);
+                await site.GateAsync(workload, cancellationToken);
         }
 
         if (!state.HasReturned)

@@ -175,6 +175,9 @@ internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, T
             }
         });
 
+    public Task GateAsync(OldWorkload workload, CancellationToken cancellationToken) =>
+        CallApiAsync(() => _workloads.GateAsync(workload, cancellationToken));
+
     public Task StopAsync(OldWorkload workload, CancellationToken cancellationToken) =>
         CallApiAsync(() => _workloads.StopAsync(workload, cancellationToken));
 

@@ -24,22 +24,36 @@ internal sealed class OldWorkloads(KubeClient client, string @namespace, TimePro
         var dryRun = new ApplyOptions { DryRun = true };
         await HoldAsync(workload, dryRun, cancellationToken);
         foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
-            await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, null), dryRun, cancellationToken);
+        {
+            // An empty patch still checks the permission to label a pod that keeps running.
+            var patch = workload.KeepsRunning ? [] : StopPatches.StopPod(pod);
+            await PatchAsync(Kinds.Pod, pod, patch, dryRun, cancellationToken);
+        }
 
         var found = await GetAsync(workload.Kind, workload.Name, cancellationToken);
         return workload with { Release = found?.Metadata().Annotations.Find("meta.helm.sh/release-name") };
     }
 
+    /// <summary>Keeps the workload from starting or replacing pods. Its containers keep running.</summary>
+    public async Task GateAsync(OldWorkload workload, CancellationToken cancellationToken)
+    {
+        await HoldAsync(workload, new(), cancellationToken);
+        if (await ReadRevisionAsync(workload, cancellationToken) is not { } revision)
+            return;
+
+        foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Pod, pod, StopPatches.HoldPod(pod, revision), new(), cancellationToken);
+    }
+
     /// <exception cref="TimeoutException">A container doesn't stop, for example because its node is off.</exception>
     public async Task StopAsync(OldWorkload workload, CancellationToken cancellationToken)
     {
-        await HoldAsync(workload, new(), cancellationToken);
-        var revision = await ReadRevisionAsync(workload, cancellationToken);
-        foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
-            await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod, workload, revision), new(), cancellationToken);
+        await GateAsync(workload, cancellationToken);
         if (workload.KeepsRunning)
             return;
 
+        foreach (var pod in await ReadPodsAsync(workload, cancellationToken))
+            await PatchAsync(Kinds.Pod, pod, StopPatches.StopPod(pod), new(), cancellationToken);
         var wait = new Wait("its containers to end", s_stopTimeout, s_pollInterval, time);
         await wait.UntilAsync(AreAllDownAsync, cancellationToken);
 

@@ -44,20 +44,21 @@ internal static class StopPatches
         new() { ["metadata"] = Remember(null), ["spec"] = JsonNode.Parse(Remembered(owner) ?? "{}") };
 
     /// <param name="revision">
-    /// The revision of the StatefulSet's template with the gate; null for other pods. The pod gets its label, because
-    /// Helm reverts OnDelete. The StatefulSet would then replace the pod, or create a successor without the gate.
+    /// The revision of the StatefulSet's template with the gate. The pod gets its label, because Helm reverts OnDelete.
+    /// The StatefulSet would then replace the pod, or create a successor without the gate.
     /// </param>
-    public static JsonObject StopPod(JsonObject pod, OldWorkload workload, string? revision)
+    public static JsonObject HoldPod(JsonObject pod, string revision)
     {
-        var patch = workload.KeepsRunning ? [] : WithImageSuffix(pod, OldWorkload.StoppedSuffix);
         var current = (string?)pod["metadata"]?["labels"]?[RevisionLabel];
-        if (revision is null || revision == current)
-            return patch;
+        if (revision == current)
+            return [];
 
-        patch["metadata"] = Remember(Remembered(pod) ?? current);
-        patch["metadata"]!["labels"] = new JsonObject { [RevisionLabel] = revision };
-        return patch;
+        var metadata = Remember(Remembered(pod) ?? current);
+        metadata["labels"] = new JsonObject { [RevisionLabel] = revision };
+        return new() { ["metadata"] = metadata };
     }
+
+    public static JsonObject StopPod(JsonObject pod) => WithImageSuffix(pod, OldWorkload.StoppedSuffix);
 
     /// <param name="revision">The revision of the StatefulSet's template without the gate; null for other pods.</param>
     public static JsonObject StartPod(JsonObject pod, string? revision)

@@ -78,6 +78,8 @@ public sealed class LocalSite(TakeoverRequest target) : ITakeoverSite
     Task<OldWorkload> ITakeoverSite.CheckStopAsync(OldWorkload workload, CancellationToken token) =>
         Task.FromResult(workload);
 
+    Task ITakeoverSite.GateAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
+
     Task ITakeoverSite.StopAsync(OldWorkload workload, CancellationToken token) => Task.CompletedTask;
 
     Task ITakeoverSite.StartAsync(TakeoverRecord record, CancellationToken token) => Task.CompletedTask;
