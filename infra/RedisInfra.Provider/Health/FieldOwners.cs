@@ -26,6 +26,10 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
     /// <summary>The last manager other than Pulumi and our provider that has written the spec or the data.</summary>
     public string? LastEditor => Editors.MaxBy(entry => entry.Time)?.Manager;
 
+    /// <summary>Whether our provider has written the object later than <see cref="LastEditor"/>.</summary>
+    public bool IsProviderLast =>
+        entries.Where(IsProvider).Max(entry => entry.Time) > Editors.Max(entry => entry.Time);
+
     /// <summary>
     /// What each manager that has written a workload's declared pod template still owns of it, in the format FieldsV1;
     /// null for nothing. That is Pulumi, or the tool that has restored the workload, so such a manager is known by the
@@ -41,7 +45,7 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
     public IEnumerable<ObservedEditor> SpecEditors => Editors.Select(ReadSpecEditor).OfType<ObservedEditor>();
 
     private IEnumerable<V1ManagedFieldsEntry> Editors =>
-        entries.Where(entry => !IsPulumi(entry) && entry.Manager != s_providerManager && ContentOf(entry).Any());
+        entries.Where(entry => !IsPulumi(entry) && !IsProvider(entry) && ContentOf(entry).Any());
 
     /// <param name="path">The path of a field in the spec: "spec.replicas".</param>
     public bool IsOwnedByPulumi(string path) => entries.Where(IsPulumi).SelectMany(ContentOf).Contains(path);
@@ -58,6 +62,8 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
             WroteWholeObject = s_labelsOfWholeObjects.Any(label => labels?[label] is not null),
         };
     }
+
+    private static bool IsProvider(V1ManagedFieldsEntry entry) => entry.Manager == s_providerManager;
 
     /// <summary>Some versions of the Kubernetes provider create objects under its own name.</summary>
     private static bool IsPulumi(V1ManagedFieldsEntry entry) =>

@@ -31,6 +31,7 @@ internal static class ObservedModels
             IsEditedAfterProvider = WrittenContent.IsEdited(json),
             WrittenByProvider = WrittenContent.ManifestOf(json),
             ChangedBy = owners.LastEditor,
+            IsLastWrittenByProvider = owners.IsProviderLast,
             Editors = [.. owners.SpecEditors],
         };
         return kind switch

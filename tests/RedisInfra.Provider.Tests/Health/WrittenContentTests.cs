@@ -5,6 +5,7 @@ using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Health;
 
@@ -38,6 +39,23 @@ public sealed class WrittenContentTests
         service["spec"]!["ports"]!.AsArray().RemoveAt(0);
 
         Assert.Equal("RI4906", Assert.Single(Codes(service)));
+    }
+
+    [Theory]
+    [InlineData("2026-01-01T10:00:00Z", "Its content was changed.")]
+    [InlineData("2026-01-01T11:00:00Z", "Its content was changed by helm.")]
+    [InlineData("2026-01-01T12:00:00Z", "Its content was changed by helm.")]
+    public void Evaluate_HelmOwnsFields_IsOnlyNamedIfOurProviderHasNotWrittenSince(string helmTime, string expected)
+    {
+        var service = Service();
+
+        service["spec"]!["ports"]!.AsArray().RemoveAt(0);
+        service["metadata"]!["managedFields"] = JsonNode.Parse($$"""
+            [ { "manager": "helm", "time": "{{helmTime}}", "fieldsV1": { "f:spec": { "f:ports": {} } } },
+              { "manager": "redisinfra", "time": "2026-01-01T11:00:00Z", "fieldsV1": { "f:spec": { "f:type": {} } } } ]
+            """);
+
+        Assert.Equal(expected, Assert.Single(Messages(service)).Text);
     }
 
     [Fact]
@@ -113,13 +131,15 @@ public sealed class WrittenContentTests
         value["metadata"]!["managedFields"] = new JsonArray(entry);
     }
 
-    private static List<string> Codes(JsonObject value)
+    private static List<string> Codes(JsonObject value) => [.. Messages(value).Select(message => message.Code)];
+
+    private static List<Diagnostic> Messages(JsonObject value)
     {
         var declaration = new Declaration([new DeclaredObject(value.Kind(), value.Name())]);
         var observation = new Observation(DateTimeOffset.UnixEpoch)
         {
             Objects = [ObservedModels.FromObject(value.Kind(), value)],
         };
-        return [.. DeploymentHealth.Evaluate(declaration, observation).Findings.Select(found => found.Message.Code)];
+        return [.. DeploymentHealth.Evaluate(declaration, observation).Findings.Select(found => found.Message)];
     }
 }

@@ -55,6 +55,9 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
     /// <summary>The field manager that has last changed the content, such as "kubectl-edit"; null if unknown.</summary>
     public string? ChangedBy { get; init; }
 
+    /// <summary>Whether our provider has written the object later than <see cref="ChangedBy"/>.</summary>
+    public bool IsLastWrittenByProvider { get; init; }
+
     /// <summary>The other managers that own fields in the spec.</summary>
     public ImmutableArray<ObservedEditor> Editors { get; init; } = [];
 

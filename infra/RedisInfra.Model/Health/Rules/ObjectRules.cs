@@ -142,9 +142,14 @@ internal static class ObjectRules
     }
 
     /// <summary>This finding needs no action: the resource that has written the object reverts the change.</summary>
-    public static Finding Edited(ObservedObject found) => Finding.About(
-        $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, $"Its content was changed{By(found)}.",
-        remedy: "Run `redisinfra up`, which reverts that.");
+    public static Finding Edited(ObservedObject found)
+    {
+        // Helm still owns fields of an alias, but it hasn't made a change that came after its last write.
+        var by = found.IsLastWrittenByProvider ? "" : By(found);
+        return Finding.About(
+            $"{found}", HealthLevel.AtRisk, HealthErrors.ObjectChanged, $"Its content was changed{by}.",
+            remedy: "Run `redisinfra up`, which reverts that.");
+    }
 
     private static Finding Suspended(ObservedObject found)
     {
