@@ -15,6 +15,7 @@ internal static class ClusterPod
         var zones = new SecretVolumeSourceArgs { SecretName = $"{scope.Name}-{PodLayout.Zones}", Optional = true };
         var pod = new AgentPod(scope, args.Resources, ServerKind.Cluster)
         {
+            HasMemoryGuard = ServerConfig.IsGuarded(args),
             Set = (scope.Layout.SetName, scope.Domain),
             Env =
             [

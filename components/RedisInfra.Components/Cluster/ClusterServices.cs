@@ -42,6 +42,6 @@ internal static class ClusterServices
             network.Clients(
                 [scope.Args.Service.Type, scope.Args.External?.Type ?? RedisServiceType.ClusterIP],
                 ServerDefaults.Ports),
-            scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
+            scope.FromExporter(ServerDefaults.Ports), scope.FromJobs(), network.AgentMetrics());
     }
 }

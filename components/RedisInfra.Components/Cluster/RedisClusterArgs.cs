@@ -62,5 +62,7 @@ public sealed class RedisClusterArgs : RedisServerArgs
 
     internal override int GraceSeconds => RedisClusterDefaults.GraceSeconds;
 
+    private protected override bool HasReplicas => ReplicasPerShard > 0;
+
     private int DefaultShardsAtOnce => ReplicasPerShard == 0 ? 1 : Math.Max(1, Shards / 10);
 }

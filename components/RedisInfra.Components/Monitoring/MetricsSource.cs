@@ -22,6 +22,15 @@ internal sealed record MetricsSource(
     /// <summary>How Prometheus reaches the pods' exporter; null if the pods publish their metrics themselves.</summary>
     public ExporterRoute? Route { get; init; }
 
+    /// <summary>Whether the pods' agents publish metrics, too. Prometheus reads them as a job of its own.</summary>
+    public bool HasAgentMetrics { get; init; }
+
+    /// <summary>The name of the agents' job in Prometheus.</summary>
+    public static string AgentJobOf(string component) => $"{component}-agents";
+
+    /// <summary>The PromQL selector of the agents' metrics.</summary>
+    public static string AgentSeries(string component, string ns) => SeriesOf(AgentJobOf(component), ns);
+
     /// <summary>The name of the ServiceMonitor.</summary>
     public string NameOf(string component) => Role.Length == 0 ? component : $"{component}-{Role}";
 
@@ -29,7 +38,7 @@ internal sealed record MetricsSource(
     public string ServiceOf(string component) => $"{NameOf(component)}-metrics";
 
     /// <summary>The PromQL selector of the metrics. The operator uses the name of the Service as the job.</summary>
-    public string Series(string component, string ns) => $"{{namespace=\"{ns}\",job=\"{ServiceOf(component)}\"}}";
+    public string Series(string component, string ns) => SeriesOf(ServiceOf(component), ns);
 
     /// <summary>The selector of the Service, which matches no other object of the component.</summary>
     public Dictionary<string, string> ServiceSelector()
@@ -38,4 +47,6 @@ internal sealed record MetricsSource(
         labels.Remove("app.kubernetes.io/managed-by");
         return labels;
     }
+
+    private static string SeriesOf(string job, string ns) => $"{{namespace=\"{ns}\",job=\"{job}\"}}";
 }

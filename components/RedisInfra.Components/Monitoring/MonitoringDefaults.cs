@@ -8,6 +8,8 @@ internal static class MonitoringDefaults
 
     public const string PortName = "metrics";
 
+    public const string AgentPortName = "agent-metrics";
+
     public const int MinMemoryMebibytes = 16;
 
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);

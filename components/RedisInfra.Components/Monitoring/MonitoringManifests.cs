@@ -17,11 +17,7 @@ internal static class MonitoringManifests
     public static JsonObject ServiceMonitor(
         MonitoringOwner owner, MetricsSource source, TimeSpan interval, string target)
     {
-        var endpoint = new JsonObject
-        {
-            ["port"] = MonitoringDefaults.PortName,
-            ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
-        };
+        var endpoint = Endpoint(MonitoringDefaults.PortName, interval);
         if (source.Route is not null)
         {
             // Prometheus discovers the pods, so each series has the labels of its pod, but it scrapes the exporter.
@@ -33,11 +29,20 @@ internal static class MonitoringManifests
                 Relabeling(ExporterRoute.PodName, "__address__", exporter));
         }
 
+        var endpoints = new JsonArray(endpoint);
+        if (source.HasAgentMetrics)
+        {
+            var agents = Endpoint(MonitoringDefaults.AgentPortName, interval);
+            agents["relabelings"] = new JsonArray(
+                Relabeling(ExporterRoute.PodName, "job", MetricsSource.AgentJobOf(owner.Name)));
+            endpoints.Add(agents);
+        }
+
         var spec = new JsonObject
         {
             ["namespaceSelector"] = new JsonObject { ["matchNames"] = new JsonArray(owner.Namespace) },
             ["selector"] = new JsonObject { ["matchLabels"] = MonitoringJson.Texts(source.ServiceSelector()) },
-            ["endpoints"] = new JsonArray(endpoint),
+            ["endpoints"] = endpoints,
         };
         return Object("ServiceMonitor", source.NameOf(owner.Name), owner, spec);
     }
@@ -60,6 +65,12 @@ internal static class MonitoringManifests
     /// </summary>
     public static string NameIn(string objectNamespace, string componentNamespace, string name) =>
         objectNamespace == componentNamespace ? name : $"{componentNamespace}-{name}";
+
+    private static JsonObject Endpoint(string port, TimeSpan interval) => new()
+    {
+        ["port"] = port,
+        ["interval"] = string.Create(CultureInfo.InvariantCulture, $"{(int)interval.TotalSeconds}s"),
+    };
 
     private static JsonObject Relabeling(string from, string to, string value) => new()
     {

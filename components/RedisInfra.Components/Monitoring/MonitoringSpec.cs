@@ -16,9 +16,11 @@ internal sealed record MonitoringSpec(
 {
     /// <summary>Redis servers, with the route to their exporter.</summary>
     public static MonitoringSpec Servers(string name, MonitoredServers monitored, ExporterRoute route) => new(
-        "Redis", what => Labels.Create(name, what), [MetricsSource.Servers(name) with { Route = route }],
-        ns => RedisAlerts.Create(name, ns, monitored),
-        ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored));
+        "Redis", what => Labels.Create(name, what),
+        [MetricsSource.Servers(name) with { Route = route, HasAgentMetrics = true }],
+        ns => RedisAlerts.Create(name, ns, monitored).AddRange(MemoryGuardMonitoring.Alerts(name, ns)),
+        ns => RedisPanels.Create(MetricsSource.Servers(name).Series(name, ns), monitored)
+            .AddRange(MemoryGuardMonitoring.Panels(name, ns)));
 
     /// <summary>Adds the metrics, alerts and panels of other pods of the same component.</summary>
     public MonitoringSpec And(MonitoringSpec other) => this with

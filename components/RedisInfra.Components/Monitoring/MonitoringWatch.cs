@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Monitoring;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
@@ -79,12 +80,17 @@ internal static class MonitoringWatch
     /// The headless Service by which Prometheus discovers the pods. It includes pods that aren't ready, so that metrics
     /// can show the reason.
     /// </summary>
-    private static Service Service(ComponentScope scope, MetricsSource source, Resource[] dependsOn) => new(
-        scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),
-        ServiceBuilder.Headless(
-            scope.Meta(source.ServiceOf(scope.Name), source.Labels), source.Selector, policy: null,
-            ServiceBuilder.Port(MonitoringDefaults.PortName, source.Port)),
-        scope.Child(dependsOn));
+    private static Service Service(ComponentScope scope, MetricsSource source, Resource[] dependsOn)
+    {
+        List<ServicePortArgs> ports = [ServiceBuilder.Port(MonitoringDefaults.PortName, source.Port)];
+        if (source.HasAgentMetrics)
+            ports.Add(ServiceBuilder.Port(MonitoringDefaults.AgentPortName, PodLayout.ProbePort));
+        return new(
+            scope.ChildName(source.Role.Length == 0 ? "metrics" : $"{source.Role}-metrics"),
+            ServiceBuilder.Headless(
+                scope.Meta(source.ServiceOf(scope.Name), source.Labels), source.Selector, policy: null, [.. ports]),
+            scope.Child(dependsOn));
+    }
 
     private static void DeclareDashboard(ComponentScope scope, MonitoringArgs args, MonitoringSpec watched)
     {

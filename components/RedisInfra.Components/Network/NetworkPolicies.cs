@@ -3,6 +3,7 @@ using Pulumi;
 using Pulumi.Kubernetes.Networking.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Kubernetes.Types.Inputs.Networking.V1;
+using RedisInfra.Model.Pods;
 using RedisInfra.Model.Takeover;
 
 namespace RedisInfra.Components;
@@ -99,6 +100,10 @@ internal sealed class NetworkPolicies(ComponentScope scope)
     /// <summary>Allows connections from Prometheus; null if no client is named, so the ports stay closed.</summary>
     public NetworkPolicyIngressRuleArgs? Metrics(params IEnumerable<int> ports) =>
         scope.Args.MetricsClients.Count == 0 ? null : Rule(ports, scope.Args.MetricsClients.Select(Peer));
+
+    /// <summary>Lets Prometheus read the metrics of the pods' agents; null without monitoring.</summary>
+    public NetworkPolicyIngressRuleArgs? AgentMetrics() =>
+        scope is RedisScope { Args.Monitoring: not null } ? Metrics(PodLayout.ProbePort) : null;
 
     /// <summary>
     /// Warns if nobody may read the declared metrics. A shard of a twemproxy pool doesn't warn, because the pool does.

@@ -13,6 +13,8 @@ public sealed class RedisSentinelArgs : RedisServerArgs
     /// <summary>The number of Redis servers: the master and its replicas.</summary>
     internal int Members => 1 + ReplicasPerShard;
 
+    private protected override bool HasReplicas => ReplicasPerShard > 0;
+
     /// <summary>The name by which clients ask the Sentinels for the master, such as mymaster.</summary>
     /// <value>At most 128 letters, digits, dots, hyphens and underscores; the component's name unless set.</value>
     [OnChange(ChangeKind.Refused)]

@@ -70,7 +70,8 @@ internal static class SentinelServices
             NetworkPolicies.Pods([members, sentinels, proxies], ServerDefaults.Ports),
             NetworkPolicies.Pods([members, sentinels], PodLayout.PeerPort),
             NetworkPolicies.Pods([proxies], PodLayout.ProbePort),
-            network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromJobs());
+            network.Clients([], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports), scope.FromJobs(),
+            network.AgentMetrics());
         network.Declare(
             "sentinel-policy", layout.SentinelName, Labels.ForSentinels(name), sentinels,
             NetworkPolicies.Pods([members, sentinels], [.. SentinelDefaults.Ports, PodLayout.PeerPort]),

@@ -57,7 +57,10 @@ internal static class SentinelWorkloads
         var layout = scope.Layout;
         var labels = Labels.Create(scope.Name, Labels.NodeComponent);
         var selector = Labels.Selector(scope.Name);
-        var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain);
+        var pod = Pod(scope, args.Resources, ServerKind.Member, scope.Domain) with
+        {
+            HasMemoryGuard = ServerConfig.IsGuarded(args),
+        };
         var spec = pod.RedisSpec(SentinelDefaults.GraceSeconds, scope.PlacementOf(selector), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin, SystemUser.Replica));
         var podLabels = new Dictionary<string, string>(labels);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using RedisInfra.Model.Memory;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 
@@ -37,9 +38,10 @@ internal sealed class RedisConf
         Line(
             "client-output-buffer-limit",
             $"normal {budget.Clients} 0 0 replica {budget.Replication} 0 0 pubsub {budget.Clients} 0 0");
-        // SETBIT and SETRANGE make a string of this size from a few bytes.
-        Line("proto-max-bulk-len", Math.Min(budget.Data, 512 << 20));
+        Line("proto-max-bulk-len", budget.LargestString);
         Line("repl-backlog-size", MemoryBudget.Backlog(budget.Data));
+        if (budget.IsGuarded)
+            _text.Append(new GuardLimits(values.Memory.Bytes, budget.Data).ConfigLine).Append('\n');
     }
 
     public void Persistence(RedisStorage storage, RedisPersistence persistence)

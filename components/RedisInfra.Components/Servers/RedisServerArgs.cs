@@ -23,9 +23,17 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
     public RedisResourcesArgs Resources { get; set; } = new();
 
     /// <summary>The percentage of the memory limit that data can use (maxmemory).</summary>
-    /// <value>Percent, 10 to 90; the share in the memory budget unless set, 35 for 512Mi.</value>
+    /// <value>Percent, 10 to 90; the share in the memory budget unless set, 65 for 512Mi and 75 for 4Gi.</value>
     [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
     public Input<int>? MaxMemoryPercent { get; set; }
+
+    /// <summary>
+    /// Whether the agent keeps each server below its memory limit, by defragmenting the server and by slowing writers
+    /// during a save. Without the guard, data gets about 35 % of the limit by default, and no writer is ever slowed.
+    /// </summary>
+    /// <value>true unless set.</value>
+    [OnChange(ChangeKind.Restart | ChangeKind.LosesData)]
+    public bool MemoryGuard { get; set; } = true;
 
     /// <summary>The policy when maxmemory is reached (maxmemory-policy).</summary>
     /// <value>A policy of redis.conf; noeviction unless set: writes fail, and no key is evicted.</value>
@@ -76,5 +84,9 @@ public abstract class RedisServerArgs : RedisComponentArgs, IRedisServer
 
     bool IRedisServer.IsBehindTwemproxy => IsShardOfPool;
 
+    bool IRedisServer.HasReplicas => HasReplicas;
+
     private protected virtual bool IsShardOfPool => false;
+
+    private protected virtual bool HasReplicas => false;
 }

@@ -12,11 +12,19 @@ internal sealed record ServerConfigValues(
     /// <summary>Whether the server belongs to a shard of a twemproxy pool.</summary>
     public bool IsBehindTwemproxy { get; init; }
 
+    /// <inheritdoc cref="RedisServerArgs.MemoryGuard"/>
+    public bool MemoryGuard { get; init; } = true;
+
+    /// <summary>Whether an AOF or a replica keeps the keys if the server is killed.</summary>
+    public bool SurvivesKill { get; init; } = true;
+
     public MemoryBudget Budget
     {
         get
         {
-            var budget = MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent);
+            var budget = MemoryGuard
+                ? MemoryBudget.Create(Memory.Bytes, MaxMemoryPercent, SurvivesKill)
+                : MemoryBudget.Unguarded(Memory.Bytes, MaxMemoryPercent);
             return IsBehindTwemproxy ? budget.BehindTwemproxy() : budget;
         }
     }
@@ -88,7 +96,17 @@ internal static class ServerConfig
                     memory, maxMemoryPercent, LiveSettings.RestartDirectives(config), server.Modules)
                 {
                     IsBehindTwemproxy = server.IsBehindTwemproxy,
+                    MemoryGuard = server.MemoryGuard,
+                    SurvivesKill = SurvivesKill(server),
                 };
             });
     }
+
+    /// <summary>Whether the server has the memory guard. Only an unknown memory limit makes that unknown.</summary>
+    public static Output<bool> IsGuarded(IRedisServer server) => server.Resources.Memory.Apply(memory =>
+        server.MemoryGuard
+        && MemoryBudget.NeedsGuard(memory.Bytes, server.MaxMemoryPercent is not null, SurvivesKill(server)));
+
+    private static bool SurvivesKill(IRedisServer server) =>
+        server.HasReplicas || server.Persistence.AppendOnly != AofSync.Off;
 }

@@ -43,6 +43,6 @@ internal static class RedisStandaloneServices
         network.Declare(
             "policy", scope.Name, Labels.Create(scope.Name, "policy"), Labels.Selector(scope.Name),
             network.Clients([scope.Args.Service.Type], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
-            scope.FromJobs());
+            scope.FromJobs(), network.AgentMetrics());
     }
 }

@@ -97,7 +97,7 @@ internal static class RedisStandaloneWorkloads
         // folder.
         var isDeployment = scope.Spec.Workload == RedisStandaloneWorkload.Deployment;
         var guard = isDeployment ? new FolderGuard(scope.Name, scope.Spec.Folder) : new FolderGuard(scope.Name);
-        var pod = new AgentPod(scope, args.Resources) { Guard = guard };
+        var pod = new AgentPod(scope, args.Resources) { Guard = guard, HasMemoryGuard = ServerConfig.IsGuarded(args) };
         var data = new DataMount(args.Storage, RedisStandaloneVolumes.Mount(scope), scope.Spec.Folder);
         var spec = pod.RedisSpec(args.GraceSeconds, new Placement(args.Pod, scope.Spec.Selector), config, args, data);
         spec.Volumes.Add(scope.Credentials.VolumeForServer(SystemUser.Admin));

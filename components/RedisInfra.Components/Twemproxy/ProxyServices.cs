@@ -1,6 +1,5 @@
 using Pulumi;
 using Pulumi.Kubernetes.Core.V1;
-using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Components;
 
@@ -57,11 +56,10 @@ internal static class ProxyServices
         network.Declare(
             "shards-policy", layout.ShardsName, Labels.Create(name, "policy"), shards,
             NetworkPolicies.Pods([shards, proxies], ServerDefaults.Ports), scope.FromExporter(ServerDefaults.Ports),
-            scope.FromJobs());
-        int[] agentMetricsPorts = scope.Args.Monitoring is null ? [] : [PodLayout.ProbePort];
+            scope.FromJobs(), network.AgentMetrics());
         network.Declare(
             "proxy-policy", layout.ProxyName, Labels.ForTwemproxy(name), proxies,
             network.Clients([scope.Args.Service.Type], scope.Spec.Rings.Select(ring => ring.PodPort)),
-            network.Metrics([scope.Spec.StatsPort, .. agentMetricsPorts]));
+            network.Metrics(scope.Spec.StatsPort), network.AgentMetrics());
     }
 }

@@ -92,6 +92,7 @@ internal static class ReplicatedShards
         to.Config = from.Config;
         to.Modules = from.Modules;
         to.MaxMemoryPercent = from.MaxMemoryPercent;
+        to.MemoryGuard = from.MemoryGuard;
         to.MaxMemoryPolicy = from.MaxMemoryPolicy;
         to.AllowDataLoss = from.AllowDataLoss;
     }

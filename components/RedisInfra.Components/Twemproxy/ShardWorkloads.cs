@@ -71,7 +71,11 @@ internal static class ShardWorkloads
         var labels = Labels.Create(scope.Name, Labels.NodeComponent, pool: ring.Spec.Name);
         var selector = Labels.Selector(scope.Name, pool: ring.Spec.Name);
         var data = scope.DataOf(ring);
-        var pod = new AgentPod(scope, scope.ArgsOf(ring).Resources) { Guard = new FolderGuard(ring.WorkloadName) };
+        var pod = new AgentPod(scope, scope.ArgsOf(ring).Resources)
+        {
+            Guard = new FolderGuard(ring.WorkloadName),
+            HasMemoryGuard = ServerConfig.IsGuarded(scope.ArgsOf(ring)),
+        };
         var spec = pod.RedisSpec(
             TwemproxyDefaults.ShardGraceSeconds, scope.PlacementOf(selector), config, scope.Args, data);
         spec.Volumes.Add(TwemproxyUsers.ForRing(scope, ring).VolumeForServer(SystemUser.Admin));

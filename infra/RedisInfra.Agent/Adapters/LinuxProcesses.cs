@@ -21,14 +21,7 @@ internal sealed class LinuxProcesses : IProcesses
 
     private static Pod Pod => CurrentPod.Instance;
 
-    public IEnumerable<ProcessEntry> List()
-    {
-        foreach (var folder in Directory.EnumerateDirectories("/proc"))
-        {
-            if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id))
-                yield return new(id, Read(id, "cmdline").Split('\0', StringSplitOptions.RemoveEmptyEntries));
-        }
-    }
+    public IEnumerable<ProcessEntry> List() => ListIds().Select(Describe);
 
     public ServerProcess? Find(int id)
     {
@@ -85,7 +78,36 @@ internal sealed class LinuxProcesses : IProcesses
         return new(Signal: status & 0x7f, ExitCode: (status >> 8) & 0xff, ReadOomKills(parent));
     }
 
-    public void Kill(int id) => SystemCalls.Kill(id);
+    public long? MeasureMemory(int id, long limit)
+    {
+        if (ProcessMemory.OfGroup(id, limit) is { } used)
+            return used;
+
+        var ofChild = FindChild(id) is { } child ? ProcessMemory.OfProcess(child.Id) : null;
+        return ProcessMemory.OfProcess(id) + (ofChild ?? 0);
+    }
+
+    public ProcessEntry? FindChild(int id)
+    {
+        // Only some kernels list the children of a process.
+        var list = $"task/{id}/children";
+        var candidates = File.Exists($"/proc/{id}/{list}")
+            ? Read(id, list).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)
+            : ListIds();
+        return candidates.Where(IsRunningChild).Select(Describe).FirstOrDefault();
+
+        bool IsRunningChild(int other) => ReadStatFields(other) is [not "Z", var parent, ..] && parent == $"{id}";
+    }
+
+    public void EnlargePipes(int id)
+    {
+        var pipes = Directory.EnumerateFileSystemEntries($"/proc/{id}/fd")
+            .Where(link => new FileInfo(link).LinkTarget?.StartsWith("pipe:", StringComparison.Ordinal) is true);
+        foreach (var pipe in pipes)
+            SystemCalls.TryResizePipe(pipe, bytes: 1 << 20);
+    }
+
+    public void Signal(int id, ProcessSignal signal) => SystemCalls.Signal(id, (int)signal);
 
     public bool WaitForExit(ServerProcess? process, TimeSpan timeout) =>
         SpinWait.SpinUntil(() => process is null || Find(process.Id) != process, timeout);
@@ -99,6 +121,18 @@ internal sealed class LinuxProcesses : IProcesses
             context.Cancel |= preventsExit;
             handler();
         });
+
+    private static ProcessEntry Describe(int id) =>
+        new(id, Read(id, "cmdline").Split('\0', StringSplitOptions.RemoveEmptyEntries));
+
+    private static IEnumerable<int> ListIds()
+    {
+        foreach (var folder in Directory.EnumerateDirectories("/proc"))
+        {
+            if (int.TryParse(Path.GetFileName(folder), CultureInfo.InvariantCulture, out var id))
+                yield return id;
+        }
+    }
 
     /// <summary>A link counts, because its target may only exist in the server's container.</summary>
     private static bool IsLoadable(FileInfo module) =>
@@ -120,11 +154,14 @@ internal sealed class LinuxProcesses : IProcesses
         return counter is null ? null : long.Parse(counter[OomKillsPrefix.Length..], CultureInfo.InvariantCulture);
     }
 
-    private static string Read(int id, string file)
+    /// <summary>The content of a file in the folder of a process; "" if it can't be read.</summary>
+    public static string Read(int id, string file)
     {
         try
         {
-            return File.ReadAllText($"/proc/{id}/{file}");
+            // The memory guard asks for missing files many times a second, and an exception each time costs CPU.
+            var path = $"/proc/{id}/{file}";
+            return File.Exists(path) ? File.ReadAllText(path) : "";
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

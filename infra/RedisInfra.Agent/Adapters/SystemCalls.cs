@@ -9,7 +9,8 @@ internal static class SystemCalls
 {
     private const int OwnerOnly = 0x180;
     private const int WriteWithoutBlocking = 0x801;
-    private const int Sigkill = 9;
+    private const int ReadWithoutBlocking = 0x800;
+    private const int SetPipeSize = 1031;
 
     public static uint UserId => getuid();
 
@@ -30,9 +31,20 @@ internal static class SystemCalls
         return null;
     }
 
-    public static void Kill(int process)
+    /// <summary>Sets the capacity of a pipe. Nothing happens if the pipe is gone, or belongs to another user.</summary>
+    public static void TryResizePipe(string path, int bytes)
     {
-        if (kill(process, Sigkill) != 0)
+        var descriptor = open(path, ReadWithoutBlocking);
+        if (descriptor < 0)
+            return;
+        using var pipe = new SafeFileHandle(descriptor, ownsHandle: true);
+        _ = fcntl(descriptor, SetPipeSize, bytes);
+    }
+
+    /// <summary>Sends a signal, unless the process has ended.</summary>
+    public static void Signal(int process, int signal)
+    {
+        if (kill(process, signal) != 0)
             ThrowUnless(ErrorNumbers.NoSuchProcess, $"process {process}");
     }
 
@@ -51,6 +63,9 @@ internal static class SystemCalls
 
     [DllImport("libc", SetLastError = true)]
     private static extern int kill(int process, int signal);
+
+    [DllImport("libc")]
+    private static extern int fcntl(int descriptor, int command, int argument);
 
     [DllImport("libc")]
     private static extern uint getuid();

@@ -1,3 +1,4 @@
+using System.Net;
 using RedisInfra.Model.Cluster.Members;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -71,7 +72,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
     protected override string? OtherCopy => _state.OtherCopy;
 
     public override async Task RunAsync() => await await Task.WhenAny(
-        _responder.ListenAsync(), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
+        ServePeersAsync(_responder.AnswerAsync), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
         new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
 
     public override Task<AgentReply> AnswerAsync(AgentCall call) =>
@@ -84,6 +85,14 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         IsStopped = _state.StoppedAt is not null,
         IsStoppedWithoutData = _state.StatusWithoutServer.IsEmpty,
     };
+
+    protected override async Task<EndPoint?> FindMasterAgentAsync()
+    {
+        var nodes = await Server.ReadNodesAsync();
+        return nodes.Find(nodes.Self?.Master) is { } master
+            ? _peers.EndPointOf(_clusterFiles.Names.HostOf(master), PodLayout.PeerPort)
+            : null;
+    }
 
     /// <summary>
     /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and

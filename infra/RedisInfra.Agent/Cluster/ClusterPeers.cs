@@ -110,7 +110,7 @@ internal sealed class ClusterPeers(ServerFiles files)
     /// Shortens a host to "POD.SERVICE" where the DNS search list completes that name, so that it resolves even if the
     /// configured cluster domain is wrong.
     /// </summary>
-    private DnsEndPoint EndPointOf(string host, int port)
+    public DnsEndPoint EndPointOf(string host, int port)
     {
         if (host.Split('.') is not [var name, var service, _, ..])
             return new(host, port);

@@ -29,11 +29,7 @@ internal sealed class ClusterResponder(
     private readonly Pod _pod = files.Pod;
     private string _ticket = NewTicket();
 
-    public Task ListenAsync() => _pod.ServePeersAsync(AnswerAsync);
-
-    private static string NewTicket() => $"{Guid.NewGuid():N}";
-
-    private async Task<PeerMessage> AnswerAsync(PeerMessage question)
+    public async Task<PeerMessage> AnswerAsync(PeerMessage question)
     {
         if (question.AsksForRole)
             return new(_pod.Host) { Role = await roles.ReportAsync(question.ChecksClients), Ticket = _ticket };
@@ -49,6 +45,8 @@ internal sealed class ClusterResponder(
 
         return new(_pod.Host) { ClusterMember = await ReadStatusAsync(), Ticket = _ticket };
     }
+
+    private static string NewTicket() => $"{Guid.NewGuid():N}";
 
     private async Task<ClusterMemberStatus> ReadStatusAsync()
     {

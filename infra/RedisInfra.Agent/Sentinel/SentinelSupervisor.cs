@@ -29,7 +29,8 @@ internal sealed class SentinelSupervisor : RedisSupervisor
 
     private string MasterName => Pod.Variable(PodLayout.MasterName);
 
-    public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
+    public override async Task RunAsync() =>
+        await await Task.WhenAny(Pod.ServePeersAsync(_peers.AnswerAsync), base.RunAsync());
 
     /// <summary>Tells the agent of a twemproxy the address of a member, because Sentinels only tell names.</summary>
     public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken)

@@ -1,3 +1,4 @@
+using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
@@ -71,10 +72,13 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     private int Port => Files.Access.InternalPort(PodLayout.ServerPort);
 
-    public override async Task RunAsync() => await await Task.WhenAny(_peers.ListenAsync(), base.RunAsync());
+    public override async Task RunAsync() =>
+        await await Task.WhenAny(ServePeersAsync(_peers.AnswerAsync), base.RunAsync());
 
     public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
-        ProxyCheck.Parse(path) is { } check ? _proxies.RespondAsync(check, cancellationToken) : null;
+        ProxyCheck.Parse(path) is { } check
+            ? _proxies.RespondAsync(check, cancellationToken)
+            : base.RespondAsync(path, cancellationToken);
 
     public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
     {
@@ -90,6 +94,12 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         MinReplicas = MinReplicas,
         StalePromotionAt = _promotions.StalePromotionAt,
     };
+
+    protected override async Task<EndPoint?> FindMasterAgentAsync()
+    {
+        var master = (await Server.InfoAsync("replication")).Text("master_host");
+        return _peers.FindAddress(master) is { } address ? new IPEndPoint(address, PodLayout.PeerPort) : null;
+    }
 
     protected override async Task<TimeSpan> StepAsync()
     {

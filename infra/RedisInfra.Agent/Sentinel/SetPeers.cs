@@ -56,7 +56,13 @@ internal sealed class SetPeers
     /// <inheritdoc cref="PeerDirectory.FindConfirmed"/>
     public IPAddress? FindAddress(string host) => _directory.FindConfirmed(host);
 
-    public Task ListenAsync() => _pod.ServePeersAsync(AnswerAsync);
+    public Task<PeerMessage> AnswerAsync(PeerMessage question)
+    {
+        _directory.Learn(question);
+        if (question.HasNews)
+            NoteNews(question.Host);
+        return _report();
+    }
 
     /// <summary>Queries all peers at the same time.</summary>
     /// <param name="own">This pod's report, and whether it is news for the peers.</param>
@@ -100,14 +106,6 @@ internal sealed class SetPeers
         foreach (var host in hosts.Where(host => !_peers.ContainsKey(host)))
             _peers[host] = new SetPeer(_files, _directory, host);
         return hosts;
-    }
-
-    private Task<PeerMessage> AnswerAsync(PeerMessage question)
-    {
-        _directory.Learn(question);
-        if (question.HasNews)
-            NoteNews(question.Host);
-        return _report();
     }
 
     private void NoteNews(string host)

@@ -8,6 +8,8 @@ namespace RedisInfra.Agent;
 /// <summary>Answers <see cref="AgentCall.CheckHealth"/> for a Redis server or a Sentinel.</summary>
 internal sealed class ServerHealth(ServerFiles files, LocalServer server)
 {
+    public const string WritesPaused = "writes are paused, as by CLIENT PAUSE";
+
     /// <summary>Each refused partial sync becomes a full sync. Unlike sync_full, this doesn't count backups.</summary>
     private const string FullSyncs = "sync_partial_err";
 
@@ -147,7 +149,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         catch (OperationCanceledException)
         {
             // The server has just answered PING, so only writes wait. Switchovers and backups rarely pause this long.
-            return "writes are paused, as by CLIENT PAUSE";
+            return WritesPaused;
         }
     }
 

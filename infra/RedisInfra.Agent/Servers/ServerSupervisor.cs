@@ -1,4 +1,6 @@
+using System.Net;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Memory;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Model.Storage;
@@ -10,14 +12,19 @@ namespace RedisInfra.Agent;
 /// <summary>Supervises a Redis server, and executes the decisions of <see cref="ServerPlanner"/>.</summary>
 internal class ServerSupervisor : RedisSupervisor
 {
+    private static readonly TimeSpan s_masterTimeout = TimeSpan.FromSeconds(1);
+
     private readonly ServerPlanner _planner;
     private readonly HeadroomKeeper _headroom;
+    private readonly MemoryGuard? _guard;
     private State _state;
 
     public ServerSupervisor(Pod pod, ServerKind kind, ServerPlanner planner) : base(pod, kind)
     {
         _planner = planner;
         _headroom = new HeadroomKeeper(Files, Server);
+        if (kind != ServerKind.TestPod && GuardLimits.In(Files.Config) is { } limits)
+            _guard = new MemoryGuard(Files, limits, AskMasterToSlowWritersAsync);
         // A server must not lose its clients only because its agent has restarted.
         var isServing = Files.State is { HasLoaded: true, Conversion: Conversion.None } && Files.IsServerRunning;
         _state = new(new ServerDecision(isServing ? ServerStep.Serve : ServerStep.Wait, "the agent has just started"));
@@ -41,6 +48,27 @@ internal class ServerSupervisor : RedisSupervisor
     /// <summary>The server's min-replicas-to-write, when the server last served; null before that.</summary>
     protected int? MinReplicas { get; private set; }
 
+    public override async Task RunAsync()
+    {
+        if (_guard is null)
+            await base.RunAsync();
+        else
+            await await Task.WhenAny(Pod.RunInBackground(_guard.RunAsync), base.RunAsync());
+    }
+
+    public override async Task<AgentReply> AnswerAsync(AgentCall call)
+    {
+        var reply = await base.AnswerAsync(call);
+        return reply.Server is { } report && _guard is { OwesRewrite: true }
+            ? reply with { Server = report with { OwesRewrite = true } }
+            : reply;
+    }
+
+    public override Task<HttpReply>? RespondAsync(string path, CancellationToken cancellationToken) =>
+        path.Split('?')[0] == PodLayout.MetricsPath
+            ? Task.FromResult(new HttpReply(HttpStatusCode.OK, _guard?.Metrics ?? ""))
+            : null;
+
     /// <summary>
     /// What a server needs in order to load this data; null unless the server has loaded all of the data.
     /// </summary>
@@ -51,6 +79,27 @@ internal class ServerSupervisor : RedisSupervisor
         var info = await Server.InfoAsync("server", "memory", "persistence", "keyspace");
         return info.IsLoading ? null : DataNeeds.From(info);
     }
+
+    protected override async Task<HealthReport> CheckHealthAsync()
+    {
+        var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report };
+        // A server whose writers are only slowed doesn't refuse writes.
+        var waitsForItsTurn = report is { WriteError: ServerHealth.WritesPaused, MemoryGuard.IsSlowing: true };
+        return waitsForItsTurn ? report with { WriteError = null } : report;
+    }
+
+    /// <summary>Answers other agents for as long as this agent runs.</summary>
+    /// <param name="answer">Answers the questions that aren't for the memory guard.</param>
+    protected Task ServePeersAsync(Func<PeerMessage, Task<PeerMessage>> answer) => Pod.ServePeersAsync(question =>
+    {
+        if (question.WriterWait is not { } wait)
+            return answer(question);
+        _guard?.SlowForReplica(wait);
+        return Task.FromResult(new PeerMessage(Pod.Host));
+    });
+
+    /// <summary>Where the agent of this replica's master listens; null if that isn't known.</summary>
+    protected virtual Task<EndPoint?> FindMasterAgentAsync() => Task.FromResult<EndPoint?>(null);
 
     protected override AgentReply Repair(bool discard)
     {
@@ -68,6 +117,7 @@ internal class ServerSupervisor : RedisSupervisor
 
     protected override async Task<TimeSpan> StepAsync()
     {
+        _guard?.Wake();
         var isSampleDue = Health.IsSampleDue;
         var server = await Server.ObserveAsync(includesStats: isSampleDue);
         if (server is ServerObservation.Answering { Persistence: var info })
@@ -167,6 +217,11 @@ internal class ServerSupervisor : RedisSupervisor
                 break;
         }
     }
+
+    private async Task AskMasterToSlowWritersAsync(TimeSpan wait) =>
+        await Requests.TryAsync(Pod.Time, s_masterTimeout, async deadline => await FindMasterAgentAsync() is { } master
+            ? await Pod.QueryPeerAsync(master, new(Pod.Host) { WriterWait = wait }, deadline)
+            : null);
 
     private void CheckFiles()
     {

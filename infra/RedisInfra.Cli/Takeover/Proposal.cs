@@ -139,7 +139,8 @@ internal sealed record Proposal(TakeoverRequest Request, Installation Source, So
             master => Math.Max(master.Info.Number("maxmemory"), master.Info.DataMemory * 3 / 2));
         var memory = Enumerable.Range(1, 1 << 12).Select(steps => steps * 512)
             .First(size => MemoryBudget.Create(size * Mebibyte).Data >= data);
-        var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)memory / 512));
+        var files = MemoryBudget.Files(MemoryBudget.Create(memory * Mebibyte).Data, persists: true);
+        var disk = Math.Max(8, BitOperations.RoundUpToPowerOf2((uint)(files >> 30) + 1));
         yield return new(
             "Resources", $"{{ memory: {memory}Mi }}", $"new() {{ Memory = Quantity.Mebibytes({memory}) }}");
         yield return new(

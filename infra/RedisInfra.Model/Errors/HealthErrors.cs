@@ -265,6 +265,20 @@ public static class HealthErrors
         Remedy: "Restart the pods of these Sentinels one at a time, and wait until each is ready again. A Sentinel "
             + "stores no data, and starts with its declared options.");
 
+    public static readonly DiagnosticDescriptor MemoryGuardActed = new(
+        "RI4956",
+        Text: "The memory guard has kept a server below its memory limit.",
+        Cause: "",
+        Remedy: "If writers wait too long, declare more memory or a lower maxMemoryPercent: see "
+            + "docs/explanation/memory.md#the-memory-guard.");
+
+    public static readonly DiagnosticDescriptor MemoryGuardInsufficient = new(
+        "RI4957",
+        Text: "The memory guard can't protect a server.",
+        Cause: "The server may be killed for its memory use, or its saves may not end.",
+        Remedy: "Declare more memory, together with a maxMemoryPercent that keeps maxmemory as it is: see "
+            + "docs/explanation/memory.md#what-the-guard-cant-do.");
+
     public static readonly DiagnosticDescriptor StaleReplicaPromoted = new(
         "RI4955",
         Text: "A replica was cut off, and became the master before it had caught up.",

@@ -21,6 +21,9 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
 
     private const long LargestBacklog = 16 << 20;
 
+    /// <summary>The default of proto-max-bulk-len.</summary>
+    private const long MaxString = 512 << 20;
+
     /// <summary>The most that <see cref="BehindTwemproxy"/> adds to the buffers of clients.</summary>
     private const long LargestExtraForProxies = 64 << 20;
 
@@ -30,19 +33,64 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
     /// </summary>
     private const int PeakPercent = 210;
 
+    /// <summary>The largest key that a server with a maxmemory of up to 432 MiB may move.</summary>
+    private const long LargestKeyOfSmallServers = 36 << 20;
+
+    /// <summary>
+    /// The share of data with the memory guard, by the smallest limit that gets it. A smaller server fills its room
+    /// faster than the guard can react, so its budget reserves the worst case.
+    /// </summary>
+    private static readonly (long Limit, int Percent)[] s_guardedShares =
+        [(4L << 30, 75), (1 << 30, 70), (512 << 20, 65), (384 << 20, 50)];
+
+    /// <summary>Whether the agent guards the server's memory.</summary>
+    public bool IsGuarded { get; private init; }
+
+    /// <summary>proto-max-bulk-len. SETBIT and SETRANGE make a string of this size from a few bytes.</summary>
+    public long LargestString { get; private init; }
+
+    /// <summary>The budget of a server without the memory guard. By default, it reserves the worst case.</summary>
     /// <param name="limit">The memory limit of the container.</param>
     /// <param name="percent">
     /// The percentage of the limit that is used for data; null unless the user has set it.
     /// </param>
-    public static MemoryBudget Create(long limit, int? percent = null)
+    public static MemoryBudget Unguarded(long limit, int? percent = null)
     {
         var buffers = limit / 10;
         var data = percent is { } share
-            ? (long)((Int128)limit * share / 100)
+            ? PercentOf(limit, share)
             : (long)((Int128)(limit - Reserve - (2 * buffers)) * 100 / PeakPercent);
         // A key that moves passes through the buffer of a client.
-        return new(data, Math.Max(buffers, data / 4), buffers);
+        return new(data, Math.Max(buffers, data / 4), buffers) { LargestString = Math.Min(data, MaxString) };
     }
+
+    /// <summary>The budget of a server that has the memory guard if it <see cref="NeedsGuard"/>.</summary>
+    /// <param name="limit">The memory limit of the container.</param>
+    /// <param name="percent">
+    /// The percentage of the limit that is used for data; null unless the user has set it.
+    /// </param>
+    /// <param name="survivesKill">Whether an AOF or a replica keeps the keys if the server is killed after all.</param>
+    public static MemoryBudget Create(long limit, int? percent = null, bool survivesKill = true)
+    {
+        if (!NeedsGuard(limit, isShareDeclared: percent is not null, survivesKill))
+            return Unguarded(limit);
+        if (GuardedPercent(limit) is not { } usualPercent)
+            return Unguarded(limit, percent) with { IsGuarded = true };
+
+        // Clients, replicas and copied pages each get a third of the room that the usual share of data leaves.
+        var room = limit - Reserve - PercentOf(limit, usualPercent);
+        var buffers = Math.Min(limit / 10, room / 3);
+        var data = PercentOf(limit, percent ?? usualPercent);
+        return new(data, Math.Max(buffers, LargestKey(data) * 5 / 4), buffers)
+        {
+            IsGuarded = true,
+            LargestString = Math.Min(Math.Min(data, room), MaxString),
+        };
+    }
+
+    /// <summary>False if the default budget reserves the worst case, so that the guard would never act.</summary>
+    public static bool NeedsGuard(long limit, bool isShareDeclared, bool survivesKill) =>
+        isShareDeclared || (survivesKill && GuardedPercent(limit) is not null);
 
     /// <summary>
     /// The budget for a shard of twemproxy. One connection carries the replies for all clients of a proxy, and closing
@@ -71,8 +119,15 @@ public sealed record MemoryBudget(long Data, long Clients, long Replication)
 
     /// <summary>
     /// The largest key that MIGRATE may move. The source needs room for two more copies of it, and the destination for
-    /// three.
+    /// three. That is a fifth of a small maxmemory, and a twelfth of a large maxmemory, which leaves less room.
     /// </summary>
     /// <param name="maxMemory">The servers' maxmemory; 0 for no limit.</param>
-    public static long LargestKey(long maxMemory) => maxMemory > 0 ? maxMemory / 5 : long.MaxValue;
+    public static long LargestKey(long maxMemory) => maxMemory > 0
+        ? Math.Clamp(LargestKeyOfSmallServers, maxMemory / 12, maxMemory / 5)
+        : long.MaxValue;
+
+    private static int? GuardedPercent(long limit) =>
+        s_guardedShares.Where(share => limit >= share.Limit).Max(share => (int?)share.Percent);
+
+    private static long PercentOf(long bytes, int percent) => (long)((Int128)bytes * percent / 100);
 }

@@ -24,7 +24,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
     private const string Rules = "+ping +info +acl|list +acl|setuser +acl|deluser";
     private const string ServerRules =
         $"{Rules} +config|get +config|set +bgsave +bgrewriteaof +client|no-evict +function|list"
-        + " +multi +discard +function|load";
+        + " +multi +discard +function|load +function|delete +client|pause +memory|purge +eval_ro";
 
     /// <summary>The folder that is prepended to the pod's paths; "" except in tests.</summary>
     public string Root { get; init; } = "";
@@ -65,7 +65,7 @@ public sealed record ServerConfiguration(string Config, MountedAccess Access, Se
         ServerKind.Sentinel => $"{Rules} +sentinel +publish &*",
         ServerKind.Member => $"{ServerRules} +replicaof +failover +replconf +client|kill +exists %R~redisinfra:*",
         ServerKind.Cluster => $"{ServerRules} +cluster|nodes +cluster|info +cluster|meet +cluster|replicate"
-            + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|pause +client|list",
+            + " +cluster|failover +cluster|saveconfig +cluster|setslot +client|list",
         _ => ServerRules,
     };
 

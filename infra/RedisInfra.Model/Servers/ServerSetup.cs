@@ -1,3 +1,4 @@
+using RedisInfra.Model.Memory;
 using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Model.Servers;
@@ -90,6 +91,8 @@ public sealed record ServerSetup(
         NoFailover => IsMarked || now.IsMarked,
         // In a cluster, only a takeover sets it. In a Sentinel set, drains and updates do, too.
         WriteFence.ReplicasSetting => !now.IsClusterMember || IsFenced || now.IsFenced,
+        _ when Defragmentation.Settings.ContainsKey(setting) =>
+            Defragmentation.IsIn(Settings) || Defragmentation.IsIn(now.Settings),
         _ => s_ignored.Any(setting.Contains),
     };
 }

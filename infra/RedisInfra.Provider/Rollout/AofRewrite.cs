@@ -35,7 +35,8 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
             {
                 var report = (await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken)).Server;
                 var info = InfoText.Parse(report?.Info ?? "");
-                if (info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0")
+                var isIdle = info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0";
+                if (isIdle && report is { OwesRewrite: false })
                     return info;
             }
             while (await wait.TryPauseAsync(cancellationToken));

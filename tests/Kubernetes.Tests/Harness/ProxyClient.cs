@@ -13,6 +13,9 @@ internal sealed class ProxyClient(string address, int port, string password, str
     /// <summary>The CA and the host name that the certificate must have; null for plain text.</summary>
     public (TlsSettings Settings, string Host)? Tls { get; init; }
 
+    /// <summary>The time for which the client waits for a reply.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>Writes KEY:0 to KEY:count-1 until every write is acknowledged.</summary>
     public async Task WriteAsync(string key, int count, TimeSpan limit)
     {
@@ -111,7 +114,7 @@ internal sealed class ProxyClient(string address, int port, string password, str
                 User = user,
                 Password = password,
                 ConnectTimeout = TimeSpan.FromSeconds(2),
-                CommandTimeout = TimeSpan.FromSeconds(5),
+                CommandTimeout = Timeout,
             });
         }
 

@@ -58,6 +58,14 @@ internal sealed class AgentProcess : IProcesses, IDecisionLog
 
     public IReadOnlyList<string> ListModules(int id) => [];
 
+    public long? MeasureMemory(int id, long limit) => throw new NotSupportedException();
+
+    public ProcessEntry? FindChild(int id) => throw new NotSupportedException();
+
+    public void EnlargePipes(int id) => throw new NotSupportedException();
+
+    public void Signal(int id, ProcessSignal signal) => throw new NotSupportedException();
+
     public ProcessEnd? ReadEnd(int id) => null;
 
     public void Kill(int id) => _pod.KillProcess(id);

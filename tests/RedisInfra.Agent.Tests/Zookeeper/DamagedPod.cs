@@ -111,7 +111,13 @@ internal sealed class DamagedPod : World, IProcesses, INetwork, IDecisionLog, ID
 
     ProcessEnd? IProcesses.ReadEnd(int id) => null;
 
-    void IProcesses.Kill(int id) => throw new NotSupportedException();
+    long? IProcesses.MeasureMemory(int id, long limit) => throw new NotSupportedException();
+
+    ProcessEntry? IProcesses.FindChild(int id) => throw new NotSupportedException();
+
+    void IProcesses.EnlargePipes(int id) => throw new NotSupportedException();
+
+    void IProcesses.Signal(int id, ProcessSignal signal) => throw new NotSupportedException();
 
     bool IProcesses.WaitForExit(ServerProcess? process, TimeSpan timeout) => throw new NotSupportedException();
 

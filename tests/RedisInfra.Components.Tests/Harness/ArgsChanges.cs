@@ -77,6 +77,7 @@ internal static class ArgsChanges
             (new MonitoringArgs(), [new RedisClientArgs { Namespace = "monitoring" }]),
         ["Image"] = args => args.Image = "redis:7.2.5",
         ["Engine"] = args => args.Engine = RedisEngine.Valkey,
+        ["MemoryGuard"] = args => args.MemoryGuard = false,
         ["MaxMemoryPercent"] = args => args.MaxMemoryPercent = 50,
         ["MaxMemoryPolicy"] = args => args.MaxMemoryPolicy = "allkeys-lru",
         ["AllowDataLoss"] = args => args.AllowDataLoss = "always",

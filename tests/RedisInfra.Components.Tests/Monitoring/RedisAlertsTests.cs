@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Model.Memory;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -8,9 +9,15 @@ public sealed class RedisAlertsTests
 {
     private static readonly MonitoredServers s_all = new(6, IsCluster: true, HasReplicas: true, IsPersistent: true);
 
-    /// <summary>What a redis_exporter told of a master and its replica with the rights that it has here.</summary>
+    /// <summary>
+    /// The metrics that a redis_exporter with our ACL permissions has published for a master and its replica, and the
+    /// metrics of the agents.
+    /// </summary>
     private static readonly HashSet<string> s_told =
-        [.. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "exporter-metrics.txt")), "up"];
+    [
+        .. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "exporter-metrics.txt")), "up",
+        GuardMetrics.Used, GuardMetrics.Threshold, GuardMetrics.Limit, GuardMetrics.SlowedSeconds,
+    ];
 
     [Fact]
     public void Of_Everything_UsesFiguresThatAnExporterTells() =>
@@ -39,5 +46,5 @@ public sealed class RedisAlertsTests
 
     [Fact]
     public Task PrometheusRule_Everything_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(RedisAlerts.Create("cache", "prod", s_all));
+        PromQl.ReadByPrometheusAsync(MonitoringSpec.Servers("cache", s_all, route: null!).Alerts("prod"));
 }

@@ -116,11 +116,36 @@ public sealed class DataRulesTests
     [InlineData(4096, "1.5 GiB")]
     public void MemoryBudget_SizesOfTheDocumentation_LeaveRoomForACopyAndForTheLargestKey(long limit, string data)
     {
-        var budget = MemoryBudget.Create(limit * Mi);
+        var budget = MemoryBudget.Unguarded(limit * Mi);
 
         Assert.Equal(data, Amounts.Bytes(budget.Data));
         Assert.True((2 * budget.Data) + budget.Clients + budget.Replication + MemoryBudget.Reserve < limit * Mi);
         Assert.True(MemoryBudget.LargestKey(budget.Data) < budget.Clients);
+    }
+
+    [Theory]
+    [InlineData(384, "192.0 MiB")]
+    [InlineData(512, "332.8 MiB")]
+    [InlineData(1024, "716.8 MiB")]
+    [InlineData(4096, "3.0 GiB")]
+    public void MemoryBudget_WithTheGuard_LeavesRoomForBuffersAndForTheLargestKey(long limit, string data)
+    {
+        var budget = MemoryBudget.Create(limit * Mi);
+        var room = (limit * Mi) - MemoryBudget.Reserve - budget.Data;
+
+        Assert.Equal((data, true), (Amounts.Bytes(budget.Data), budget.IsGuarded));
+        Assert.InRange(budget.Clients + budget.Replication, 0, room);
+        Assert.InRange(budget.LargestString, 0, room);
+        Assert.InRange(MemoryBudget.LargestKey(budget.Data), 0, Math.Min(room / 3, budget.Clients));
+    }
+
+    [Fact]
+    public void MemoryBudget_ThatReservesTheWorstCase_HasNoGuard_UnlessTheShareIsDeclared()
+    {
+        Assert.Equal(MemoryBudget.Unguarded(256 * Mi), MemoryBudget.Create(256 * Mi));
+        Assert.Equal(MemoryBudget.Unguarded(512 * Mi), MemoryBudget.Create(512 * Mi, survivesKill: false));
+        Assert.True(MemoryBudget.Create(256 * Mi, percent: 20).IsGuarded);
+        Assert.Equal(MemoryBudget.Create(512 * Mi, 60), MemoryBudget.Create(512 * Mi, 60, survivesKill: false));
     }
 
     [Fact]

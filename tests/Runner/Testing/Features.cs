@@ -27,6 +27,7 @@ internal static class Features
         new("nodes", "placement over nodes and zones, and their failures", ["Placement"]),
         new("agents", "pods and their agents",
             ["Agents", "Adapters", "Pods", "Servers", "RedisInfra.Agent", "RedisInfra.Agent.Loader"]),
+        new("memory", "the memory guard", ["Memory"]),
         new("security", "TLS, users, passwords, and access over the network",
             ["Security", "Network", "Secrets", "Users"]),
         new("engine", "the command line, the Pulumi engine and its stand-ins",

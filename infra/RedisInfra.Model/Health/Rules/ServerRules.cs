@@ -99,6 +99,9 @@ internal static class ServerRules
             yield return Finding.About(pod.Name, HealthLevel.Ok, HealthErrors.StaleReplicaPromoted, text);
         }
 
+        foreach (var finding in MemoryGuardRules.Check(pod.Name, health.MemoryGuard))
+            yield return finding;
+
         if (health.FoldersSetAside is { } folders)
         {
             var text = $"The server has set files aside in {folders}.";

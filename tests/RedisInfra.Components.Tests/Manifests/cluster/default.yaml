@@ -53,7 +53,7 @@ spec:
   hasReplicas: true
   image: docker.io/library/redis:8.8.2
   masters: 3
-  maxMemory: 188543951
+  maxMemory: 348966092
   members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
   memoryLimit: 536870912
   modules: []
@@ -141,7 +141,7 @@ template:
         postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
         preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
       restartPolicy: Always
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       terminationMessagePolicy: FallbackToLogsOnError
@@ -370,11 +370,12 @@ files:
     repl-diskless-sync-delay 0
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 188543951
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
-    proto-max-bulk-len 188543951
+    maxmemory 348966092
+    maxmemory-clients 51450129
+    client-output-buffer-limit normal 51450129 0 0 replica 51450129 0 0 pubsub 51450129 0 0
+    proto-max-bulk-len 154350388
     repl-backlog-size 16777216
+    # memory-guard 536870912 348966092
 
     # Persistence.
     dir /data
@@ -640,7 +641,7 @@ spec:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
           preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -789,7 +790,7 @@ spec:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
           preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -938,7 +939,7 @@ spec:
           postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}
           preStop: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, leave]}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError

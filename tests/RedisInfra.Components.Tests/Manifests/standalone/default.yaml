@@ -49,7 +49,7 @@ spec:
   hasReplicas: false
   image: docker.io/library/redis:8.8.2
   masters: 1
-  maxMemory: 188543951
+  maxMemory: 348966092
   members: [cache-0]
   memoryLimit: 536870912
   modules: []
@@ -107,7 +107,7 @@ template:
       imagePullPolicy: IfNotPresent
       lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
       restartPolicy: Always
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       terminationMessagePolicy: FallbackToLogsOnError
@@ -228,11 +228,12 @@ files:
     protected-mode no
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 188543951
-    maxmemory-clients 53687091
-    client-output-buffer-limit normal 53687091 0 0 replica 53687091 0 0 pubsub 53687091 0 0
-    proto-max-bulk-len 188543951
+    maxmemory 348966092
+    maxmemory-clients 51450129
+    client-output-buffer-limit normal 51450129 0 0 replica 51450129 0 0 pubsub 51450129 0 0
+    proto-max-bulk-len 154350388
     repl-backlog-size 16777216
+    # memory-guard 536870912 348966092
 
     # Persistence.
     dir /data
@@ -414,7 +415,7 @@ spec:
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError

@@ -57,7 +57,7 @@ spec:
   hasReplicas: false
   image: docker.io/library/redis:8.8.2
   masters: 3
-  maxMemory: 188543951
+  maxMemory: 348966092
   members: [cache-main-0, cache-main-1, cache-main-2]
   memoryLimit: 536870912
   modules: []
@@ -126,7 +126,7 @@ template:
       imagePullPolicy: IfNotPresent
       lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
       livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-      resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+      resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
       restartPolicy: Always
       securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       terminationMessagePolicy: FallbackToLogsOnError
@@ -285,7 +285,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
-maxMemory: 188543951
+maxMemory: 348966092
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main
@@ -438,11 +438,12 @@ files:
     protected-mode no
 
     # Memory: the parts of the limit of 512Mi.
-    maxmemory 188543951
-    maxmemory-clients 107374182
-    client-output-buffer-limit normal 107374182 0 0 replica 53687091 0 0 pubsub 107374182 0 0
-    proto-max-bulk-len 188543951
+    maxmemory 348966092
+    maxmemory-clients 102900258
+    client-output-buffer-limit normal 102900258 0 0 replica 51450129 0 0 pubsub 102900258 0 0
+    proto-max-bulk-len 154350388
     repl-backlog-size 16777216
+    # memory-guard 536870912 348966092
 
     # Persistence.
     dir /data
@@ -698,7 +699,7 @@ spec:
         imagePullPolicy: IfNotPresent
         lifecycle: {postStart: {exec: {command: [dotnet, /opt/redisinfra/redisinfra-agent.dll, gate]}}}
         livenessProbe: {failureThreshold: 3, httpGet: {path: /live, port: 6378, scheme: HTTP}, periodSeconds: 20, successThreshold: 1, timeoutSeconds: 5}
-        resources: {limits: {memory: 64Mi}, requests: {cpu: 10m, memory: 64Mi}}
+        resources: {limits: {memory: 64Mi}, requests: {cpu: 50m, memory: 64Mi}}
         restartPolicy: Always
         securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
         terminationMessagePolicy: FallbackToLogsOnError
@@ -760,7 +761,7 @@ kubernetes:
   claimPolicy: retain
   claimSelector: app.kubernetes.io/name=redis,app.kubernetes.io/instance=cache,redisinfra.io/pool=main,app.kubernetes.io/managed-by=redisinfra
   deployment: cache
-maxMemory: 188543951
+maxMemory: 348966092
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache/main

@@ -1,0 +1,68 @@
+using System.Globalization;
+using System.Text;
+using RedisInfra.Model.Memory;
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Agent;
+
+/// <summary>What the memory guard has done since the agent started, for status and for Prometheus.</summary>
+internal sealed record GuardRecord
+{
+    /// <summary>The guard acts up to 50 times a second, which would be too many samples for an hour.</summary>
+    private static readonly TimeSpan s_sampleInterval = TimeSpan.FromSeconds(10);
+
+    /// <summary>The memory in use at the last measurement, in bytes.</summary>
+    public long Used { get; init; }
+
+    public long SlowedMs { get; init; }
+
+    public long SavesGivenUp { get; init; }
+
+    public long Defragmentations { get; init; }
+
+    private DateTimeOffset SampledAt { get; init; }
+
+    private RecentCount RecentSlowedMs { get; init; } = new(GuardReport.Window);
+
+    private RecentCount RecentSavesGivenUp { get; init; } = new(GuardReport.Window);
+
+    private RecentCount RecentDefragmentations { get; init; } = new(GuardReport.Window);
+
+    /// <summary>Notes when the counters have grown, so that old actions leave the report.</summary>
+    public GuardRecord Sample(DateTimeOffset now) => (now - SampledAt).Duration() < s_sampleInterval ? this : this with
+    {
+        SampledAt = now,
+        RecentSlowedMs = RecentSlowedMs.Add(SlowedMs, now),
+        RecentSavesGivenUp = RecentSavesGivenUp.Add(SavesGivenUp, now),
+        RecentDefragmentations = RecentDefragmentations.Add(Defragmentations, now),
+    };
+
+    public GuardReport Report(DateTimeOffset now) => new()
+    {
+        SlowedMs = RecentSlowedMs.Count(SlowedMs, now),
+        SavesGivenUp = RecentSavesGivenUp.Count(SavesGivenUp, now),
+        Defragmentations = RecentDefragmentations.Count(Defragmentations, now),
+    };
+
+    /// <summary>The metrics in the text format of Prometheus.</summary>
+    public string Metrics(GuardLimits limits)
+    {
+        (string Name, double Value, string Help)[] metrics =
+        [
+            (GuardMetrics.Used, Used, "The memory of the server and its child that the kernel can't reclaim."),
+            (GuardMetrics.Threshold, limits.Threshold, "The memory above which writers are slowed."),
+            (GuardMetrics.Limit, limits.Limit, "The memory limit of the server's container."),
+            (GuardMetrics.SlowedSeconds, SlowedMs / 1000.0, "The time during which writers were slowed."),
+            (GuardMetrics.SavesGivenUp, SavesGivenUp, "The saves and syncs that were given up."),
+            (GuardMetrics.Defragmentations, Defragmentations, "The defragmentations that have begun."),
+        ];
+        var text = new StringBuilder();
+        foreach (var (name, value, help) in metrics)
+        {
+            var type = name.EndsWith("_total", StringComparison.Ordinal) ? "counter" : "gauge";
+            text.Append(CultureInfo.InvariantCulture, $"# HELP {name} {help}\n# TYPE {name} {type}\n{name} {value}\n");
+        }
+
+        return text.ToString();
+    }
+}

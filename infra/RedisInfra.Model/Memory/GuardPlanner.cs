@@ -1,0 +1,228 @@
+namespace RedisInfra.Model.Memory;
+
+/// <summary>
+/// Decides how the agent keeps a server below its memory limit: it defragments the server, slows writers, and as the
+/// last resort gives up a save. Writers wait twice as long in each further attempt, so every save ends. Pure.
+/// </summary>
+public sealed class GuardPlanner(GuardLimits limits)
+{
+    /// <summary>The interval of observations while the guard is busy.</summary>
+    public static readonly TimeSpan BusyInterval = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>
+    /// How long a loading server is suspended. Such a server refuses MEMORY PURGE, and its allocator only returns empty
+    /// pages after 10 s (dirty_decay_ms of jemalloc).
+    /// </summary>
+    public static readonly TimeSpan LoadingBreak = TimeSpan.FromSeconds(10);
+
+    /// <summary>The wait of writers at the threshold. It doubles five times until a save is given up.</summary>
+    private static readonly TimeSpan s_shortestWait = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
+    /// A stall must outlast <see cref="BusyInterval"/>, and must not look like a failure to other members.
+    /// </summary>
+    private static readonly TimeSpan s_shortestStall = TimeSpan.FromMilliseconds(32);
+    private static readonly TimeSpan s_longestStall = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>The time for a replica or a backup to ask again for a transfer that was given up.</summary>
+    private static readonly TimeSpan s_transferPatience = TimeSpan.FromSeconds(30);
+
+    /// <summary>A save starts again after this time, unless the server's own rules have started it before.</summary>
+    private static readonly TimeSpan s_repeatDelay = TimeSpan.FromSeconds(2);
+
+    private const int Doublings = 5;
+
+    /// <summary>About as fast as the kernel copies the pages that one thread changes.</summary>
+    private const double FastestBytesPerSecond = 1.5e9;
+
+    /// <summary>The fill of the replication buffer from which writers wait for a full sync.</summary>
+    private const double SyncThreshold = 0.5;
+
+    /// <summary>
+    /// The time until the next measurement; null if the server is too empty to need more than a routine.
+    /// </summary>
+    /// <param name="used">The memory in use, in bytes.</param>
+    /// <param name="hasChanged">Whether that amount has changed noticeably since the last measurement.</param>
+    public TimeSpan? IntervalAt(long used, bool hasChanged)
+    {
+        // Below a third of the limit, there is room for a copy of all data, and for as much new data.
+        if (!hasChanged && used < limits.Limit / 3)
+            return null;
+
+        var room = (hasChanged ? limits.Threshold : limits.Limit) - used;
+        var interval = TimeSpan.FromSeconds(room / FastestBytesPerSecond);
+        return interval > BusyInterval ? interval : BusyInterval;
+    }
+
+    /// <summary>Whether the server must be asked for details although its memory hasn't changed.</summary>
+    public bool IsCloseToLimit(long used) => used > limits.DefragmentAbove;
+
+    public GuardPlan Next(GuardState previous, MemoryObservation server)
+    {
+        var state = Advance(previous, server);
+        var stopsChild = server.Used > limits.GiveUpAbove && server.Child != state.GivenUp?.Child ? server.Child : null;
+        if (stopsChild is { } child)
+            state = state with { GivenUp = GiveUp(state.GivenUp, server, child) };
+
+        var suspendsLoading = NeedsLoadingBreak(state, server);
+        if (suspendsLoading)
+            state = state with { LowestSinceBreak = server.Used };
+
+        var needsDefragmentation = NeedsDefragmentation(server);
+        return new(state)
+        {
+            StopsChild = stopsChild,
+            SuspendsLoading = suspendsLoading,
+            Repeats = WorkToRepeat(state, server),
+            Slows = Slowdown(state, server),
+            Defragments = needsDefragmentation && server.CanDefragment,
+            LacksDefragmentation = needsDefragmentation && !server.CanDefragment,
+            Purges = IsCloseToLimit(server.Used) && server.Purgeable > limits.Step / 4 && !server.Info.IsLoading,
+        };
+    }
+
+    private static GuardState Advance(GuardState state, MemoryObservation server)
+    {
+        // A process loses its title just before it ends.
+        var hasLostTitle = server.Child == state.Child && server.ChildTitle == "";
+        var catchesUp = state.AwaitsReplica && server.ReplicationFill > SyncThreshold;
+        return new()
+        {
+            Child = server.Child,
+            ChildWork = hasLostTitle ? state.ChildWork : server.Work,
+            GivenUp = IsSettled(state, server) ? null : state.GivenUp,
+            LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : 0,
+            AwaitsReplica = server.IsMaster && server.AreReplicasAlive && (server.IsSyncing || catchesUp),
+        };
+    }
+
+    /// <summary>Whether the work that was given up has been done since, or nobody wants it any more.</summary>
+    private static bool IsSettled(GuardState state, MemoryObservation server)
+    {
+        if (state.GivenUp is not { } givenUp)
+            return false;
+
+        var hasChildFinished = state.Child is { } child && child != server.Child && child != givenUp.Child;
+        if (hasChildFinished && state.ChildWork == givenUp.Work)
+            return true;
+
+        var isOverdue = server.Child is null && server.Now - givenUp.At > s_transferPatience;
+        return givenUp.Work == ChildWork.Transfer && isOverdue;
+    }
+
+    private static GuardState.Unfinished GiveUp(GuardState.Unfinished? earlier, MemoryObservation server, int child)
+    {
+        // Writers aren't slowed during an atomic migration, so its failure says nothing about their wait.
+        var attempts = (earlier?.Attempts ?? 0) + (server.IsMigrating ? 0 : 1);
+        // A rewrite stays due if other work fails before it, because up may be waiting for the rewrite.
+        var work = earlier?.Work == ChildWork.Rewrite ? ChildWork.Rewrite : server.Work;
+        return new(work, child, attempts, server.Now);
+    }
+
+    private static ChildWork? WorkToRepeat(GuardState state, MemoryObservation server)
+    {
+        if (state.GivenUp is not { Work: not ChildWork.Transfer } givenUp || server.Child is not null)
+            return null;
+        return server.Now - givenUp.At >= s_repeatDelay && !server.Info.IsLoading ? givenUp.Work : null;
+    }
+
+    /// <summary>Each break needs new growth, so memory that can't be freed doesn't delay the start for long.</summary>
+    private bool NeedsLoadingBreak(GuardState state, MemoryObservation server)
+    {
+        var isWasteful = server.Used - server.Info.Number("used_memory") > limits.Limit / 10;
+        var isHigh = server.Used > limits.DefragmentAbove - limits.Step;
+        var hasGrown = server.Used > state.LowestSinceBreak + (limits.Step / 2);
+        return server.Info.IsLoading && isWasteful && isHigh && hasGrown;
+    }
+
+    private bool NeedsDefragmentation(MemoryObservation server)
+    {
+        var isUnderWay = Defragmentation.IsIn(server.Settings);
+        if (server.Fragmented < (isUnderWay ? limits.Step / 2 : limits.Step))
+            return false;
+
+        // An AOF repeats the history that has fragmented the memory, and nothing can slow its loading down later.
+        if (server.Info.IsLoading)
+            return true;
+        return server.Used > limits.DefragmentAbove - (isUnderWay ? limits.Step : 0);
+    }
+
+    private GuardPlan.Slowdown? Slowdown(GuardState state, MemoryObservation server)
+    {
+        // CLIENT PAUSE cancels an atomic migration, and can crash the source during the handoff (seen with Redis 8.6).
+        if (server.IsMigrating || server.Info.IsLoading)
+            return null;
+
+        GuardPlan.Slowdown?[] needs = [ForMemory(state, server), ForSync(state, server), ForReplica(server)];
+        var longest = needs.MaxBy(need => need?.Wait);
+        var slowdown = longest?.Wait > server.MaxWait ? longest with { Wait = server.MaxWait } : longest;
+        return slowdown is not null && server is { IsMaster: true, DoesPauseHangPipelines: true }
+            ? WithoutPause(slowdown, state, server)
+            : slowdown;
+    }
+
+    private static GuardPlan.Slowdown? WithoutPause(
+        GuardPlan.Slowdown slowdown, GuardState state, MemoryObservation server)
+    {
+        // The server itself forwards a transfer from its child, so longer stalls would slow the transfer just as much
+        // as the writers. Clients that hang until their timeout are better than a replica that never gets its data.
+        var isTransfer = server.Child is not null && state.ChildWork == ChildWork.Transfer;
+        if (isTransfer && state.GivenUp is { Attempts: >= 2 })
+            return slowdown;
+
+        // A stall would use up the time of a switchover or a backup, during which nobody writes anyway.
+        if (server.IsPaused)
+            return null;
+
+        var ticks = Math.Clamp(slowdown.Wait.Ticks / 4, s_shortestStall.Ticks, s_longestStall.Ticks);
+        return slowdown with { Stall = isTransfer ? s_shortestStall : TimeSpan.FromTicks(ticks) };
+    }
+
+    private GuardPlan.Slowdown? ForMemory(GuardState state, MemoryObservation server)
+    {
+        var fill = Math.Clamp((double)(server.Used - limits.Threshold) / (limits.GiveUpAbove - limits.Threshold), 0, 1);
+
+        // Writers are slowed from the start of another attempt, and before it, so that a replica can catch up.
+        if (state.GivenUp is { Attempts: > 0 } givenUp)
+        {
+            var isAboutToStart = server.Now - givenUp.At < 2 * s_repeatDelay;
+            if (server.Child is not null || isAboutToStart)
+                return new(WaitAt(fill, givenUp.Attempts), "a save that was given up is repeated");
+        }
+
+        var cause = server.Used > limits.Threshold ? CauseThatWaitingHelps(server) : null;
+        return cause is null ? null : new(WaitAt(fill), cause);
+    }
+
+    /// <summary>Null if only data and clients fill the memory. Slowing writers would then never end.</summary>
+    private string? CauseThatWaitingHelps(MemoryObservation server)
+    {
+        if (server.Child is not null)
+            return "the pages that change during a save or a sync are copied";
+        if (server.AofBuffer > limits.Step)
+            return "writes wait for the disk";
+
+        var isFragmented = server.Fragmented > limits.Step;
+        var isLastResort = server.Used > limits.GiveUpAbove;
+        return isFragmented && (server.CanDefragment || isLastResort) ? "the memory is fragmented" : null;
+    }
+
+    private static GuardPlan.Slowdown? ForSync(GuardState state, MemoryObservation server)
+    {
+        if (!state.AwaitsReplica || server.ReplicationFill <= SyncThreshold)
+            return null;
+
+        var fill = Math.Min(1, (server.ReplicationFill - SyncThreshold) / (1 - SyncThreshold));
+        return new(WaitAt(fill), "the writes during a full sync fill the replication buffer");
+    }
+
+    private static GuardPlan.Slowdown? ForReplica(MemoryObservation server) =>
+        server.IsMaster && server.RequestedWait > TimeSpan.Zero
+            ? new(server.RequestedWait, "a replica is close to its memory limit")
+            : null;
+
+    /// <param name="fill">How much of the room is used up: 0 where slowing begins, and 1 where no room is left.</param>
+    /// <param name="attempts">How often the save was given up.</param>
+    private static TimeSpan WaitAt(double fill, int attempts = 0) =>
+        s_shortestWait * Math.Pow(2, (Doublings * fill) + Math.Min(attempts, Doublings));
+}

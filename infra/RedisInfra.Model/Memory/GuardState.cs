@@ -1,0 +1,26 @@
+namespace RedisInfra.Model.Memory;
+
+/// <summary>What the memory guard remembers from one decision to the next.</summary>
+public sealed record GuardState
+{
+    /// <summary>The child process at the last observation; null if there was none.</summary>
+    public int? Child { get; init; }
+
+    /// <summary>What <see cref="Child"/> does.</summary>
+    public ChildWork ChildWork { get; init; }
+
+    /// <summary>The work that was given up, and that hasn't been finished since; null if there is none.</summary>
+    public Unfinished? GivenUp { get; init; }
+
+    /// <summary>Whether a replica is in a full sync, or still catches up with the writes from that time.</summary>
+    public bool AwaitsReplica { get; init; }
+
+    /// <summary>The least memory in use since the loading of files was last suspended; 0 if it wasn't.</summary>
+    public long LowestSinceBreak { get; init; }
+
+    /// <param name="Work">What the child did.</param>
+    /// <param name="Child">The id of the process that was stopped last.</param>
+    /// <param name="Attempts">How often the work was given up although writers were slowed.</param>
+    /// <param name="At">When the last attempt was given up, as <see cref="MemoryObservation.Now"/>.</param>
+    public sealed record Unfinished(ChildWork Work, int Child, int Attempts, TimeSpan At);
+}

@@ -1,0 +1,132 @@
+using RedisInfra.Model.Pods;
+using RedisInfra.Redis.Info;
+using Xunit.Abstractions;
+using static Kubernetes.Tests.Memory.StressedServer;
+
+namespace Kubernetes.Tests.Memory;
+
+/// <summary>
+/// A full master and its replica with the default share of data and real limits, under a writer at full speed. No
+/// process is killed, each save and sync ends while the writer goes on, and nothing fails over.
+/// </summary>
+public sealed class GuardTests(ITestOutputHelper output)
+{
+    private const string Name = "full";
+
+    /// <summary>A save takes at least this long, so that a writer could change every key meanwhile.</summary>
+    private static readonly TimeSpan s_saveTime = TimeSpan.FromSeconds(10);
+
+    private static readonly Dictionary<string, string> s_persistence = new()
+    {
+        ["both"] = "{}",
+        ["aof"] = "{ snapshots: false }",
+        ["snapshots"] = "{ appendOnly: off }",
+        ["none"] = "{ appendOnly: off, snapshots: false }",
+    };
+
+    public static IEnumerable<object[]> Cases =>
+        from memory in new[] { "384Mi", "512Mi", "1Gi", "4Gi" }
+        from engine in new[] { "redis", "valkey" }
+        from persistence in s_persistence.Keys
+        select new object[] { memory, engine, persistence };
+
+    [LabFact]
+    public Task Servers_WithTheDefaults_AreNeverKilled() => RunAsync("512Mi", "redis", "both");
+
+    [LabTheory(Timeout = 45 * 60 * 1000)]
+    [Trait("Category", "Soak")]
+    [MemberData(nameof(Cases))]
+    public Task Servers_OfEachSize_AreNeverKilled(string memory, string engine, string persistence) =>
+        RunAsync(memory, engine, persistence);
+
+    private async Task RunAsync(string memory, string engine, string persistence)
+    {
+        await using var project = await CliProject.CreateAsync();
+        project.WriteDeployment(Name, $$"""
+            topology: sentinel
+            engine: {{engine}}
+            replicasPerShard: 1
+            networkPolicy: false
+            maxMemoryPolicy: allkeys-lru
+            persistence: {{s_persistence[persistence]}}
+            storage: { size: 32Gi }
+            resources: { memory: {{memory}} }
+            sentinelResources: { cpu: 10m, memory: 48Mi }
+            proxy: { resources: { cpu: 10m, memory: 64Mi } }
+            """);
+        (await project.UpAsync()).Succeeded();
+        await project.ReportOnFailureAsync(() => StressAsync(project, hasAof: persistence is "both" or "aof"));
+    }
+
+    private async Task StressAsync(CliProject project, bool hasAof)
+    {
+        var set = new LiveSet(project, Name);
+        var masterPod = await set.MasterAsync();
+        var replicaPod = masterPod == $"{Name}-0" ? $"{Name}-1" : $"{Name}-0";
+        await using var master = await ConnectAsync(project, Name, masterPod);
+        await using var replica = await ConnectAsync(project, Name, replicaPod);
+
+        await StepAsync("fill", master.WriteAsync(Small));
+        await StepAsync("save", master.WriteAsync(Small, until: SaveAsync(master, isRewrite: false)));
+        await StepAsync("replica's save", master.WriteAsync(Small, until: SaveAsync(replica, isRewrite: false)));
+        if (hasAof)
+        {
+            var rewrites = Task.WhenAll(SaveAsync(master, isRewrite: true), SaveAsync(replica, isRewrite: true));
+            await StepAsync("rewrites", master.WriteAsync(Small, until: rewrites));
+        }
+
+        await StepAsync("larger values", master.WriteAsync(Large));
+        // The new pod loads files with that history, and the writes meanwhile exceed the master's backlog.
+        await StepAsync("full sync", master.WriteAsync(Large, until: project.ReplacePodsAsync(replica.Pod)));
+        await StepAsync("stalled clients", master.StallClientsAsync());
+
+        Assert.Equal(masterPod, await set.MasterAsync());
+        (await project.RunAsync("status")).Says("RI4956");
+
+        async Task StepAsync(string step, Task stress)
+        {
+            var startedAt = TimeProvider.System.GetTimestamp();
+            await stress;
+            var seconds = TimeProvider.System.GetElapsedTime(startedAt).TotalSeconds;
+            output.WriteLine(
+                $"{step}: {seconds:0} s, longest wait so far {master.LongestWait.TotalSeconds:0.0} s; "
+                + await ActionsAsync(master));
+            await master.AssertNeverKilledAsync();
+            await replica.AssertNeverKilledAsync();
+        }
+    }
+
+    /// <summary>Starts a slow save, and waits until the server has finished a save of that kind.</summary>
+    private static async Task SaveAsync(StressedServer server, bool isRewrite)
+    {
+        var keys = (await server.InfoAsync()).KeyCount;
+        await server.AskAsync("CONFIG", "SET", "rdb-key-save-delay", $"{DelayFor(keys)}");
+        var before = Outcome(await server.InfoAsync());
+        await Poll.UntilAsync(StartAsync, Poll.Healing, () => $"{server.Pod} starts to save");
+        await server.UntilAsync(info => Outcome(info) != before, "the save ends");
+        await server.AskAsync("CONFIG", "SET", "rdb-key-save-delay", "0");
+
+        // A save that was given up changes neither of these fields.
+        long Outcome(InfoText info) => info.Number(isRewrite ? "aof_base_size" : "rdb_last_save_time");
+
+        async Task<bool> StartAsync() =>
+            (await server.AskAsync(isRewrite ? ["BGREWRITEAOF"] : ["BGSAVE", "SCHEDULE"])).StartsWith("Background");
+    }
+
+    /// <summary>
+    /// The microseconds for each key. The kernel can't sleep much less than 50, so more keys get no delay.
+    /// </summary>
+    private static long DelayFor(long keys)
+    {
+        var microseconds = (long)s_saveTime.TotalMicroseconds / Math.Max(keys, 1);
+        return microseconds < 50 ? 0 : Math.Min(microseconds, 1000);
+    }
+
+    /// <summary>The counters of a server's guard.</summary>
+    private static async Task<string> ActionsAsync(StressedServer server)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var text = await http.GetStringAsync($"http://{server.Address}:{PodLayout.ProbePort}{PodLayout.MetricsPath}");
+        return string.Join(", ", text.Split('\n').Where(line => line is ['r', ..] && line.Contains("_total")));
+    }
+}

@@ -1,0 +1,152 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using RedisInfra.Redis.Info;
+using RedisInfra.Redis.Resp;
+
+namespace Kubernetes.Tests.Memory;
+
+/// <summary>The server in one pod, and the stresses that fill its memory.</summary>
+internal sealed class StressedServer(CliProject project, string pod, string address, string password) : IAsyncDisposable
+{
+    /// <summary>The sizes of values, in bytes. Each is in another size class of the allocator.</summary>
+    public const int Small = 4000, Large = 40_000;
+
+    public const int Port = 6379;
+
+    private const int StalledClients = 20;
+    private const int BatchBytes = 400_000;
+
+    /// <summary>A prime. With this step, a writer visits all keys in an order that leaves no page untouched.</summary>
+    private const long Stride = 1_000_003;
+
+    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(15);
+
+    private readonly ProxyClient _client = new(address, Port, password) { Timeout = TimeSpan.FromMinutes(2) };
+
+    public string Pod => pod;
+
+    public string Address => address;
+
+    public string Password => password;
+
+    public long MaxMemory { get; private set; }
+
+    /// <summary>The longest time that a batch of writes has taken.</summary>
+    public TimeSpan LongestWait { get; private set; }
+
+    public static async Task<StressedServer> ConnectAsync(CliProject project, string deployment, string pod)
+    {
+        var address = (await project.PodsAsync()).Single(found => found.Name == pod).Address;
+        var password = await project.SecretAsync($"{deployment}-auth", "password");
+        var server = new StressedServer(project, pod, address, password);
+        server.MaxMemory = (await server.InfoAsync()).Number("maxmemory");
+        return server;
+    }
+
+    public static bool IsIdle(InfoText info) =>
+        info.Number("rdb_bgsave_in_progress") + info.Number("aof_rewrite_in_progress") == 0;
+
+    public Task<string> AskAsync(params string[] words) => _client.SaysAsync(words);
+
+    public async Task<InfoText> InfoAsync() => InfoText.Parse(await AskAsync("INFO"));
+
+    public Task UntilAsync(Func<InfoText, bool> condition, string what) => Poll.UntilAsync(
+        async () => await _client.AskAsync("INFO") is { } info && condition(InfoText.Parse(info)), s_patience,
+        () => $"{what} on {pod}");
+
+    /// <summary>Writes more than fits, as fast as one client can. Returns the last reply.</summary>
+    public Task<string> WriteAsync(int bytes) => WriteAsync(bytes, Task.CompletedTask);
+
+    /// <summary>The same, but it writes the keys again and again until other work has ended.</summary>
+    public async Task<string> WriteAsync(int bytes, Task until)
+    {
+        await using var writer = new ProxyClient(address, Port, password) { Timeout = _client.Timeout };
+        // Files can't compress random values.
+        var value = Convert.ToBase64String(RandomNumberGenerator.GetBytes(bytes / 4 * 3));
+        var keys = MaxMemory * 3 / 2 / bytes;
+        var batch = BatchBytes / bytes;
+        var lastReply = "";
+        for (var written = 0L; written < keys || !until.IsCompleted; written += batch)
+        {
+            // The second round has another order than the first, so that evictions leave holes in all pages.
+            var commands = Enumerable.Range(0, batch)
+                .Select(index => written < keys ? written + index : Random.Shared.NextInt64(keys))
+                .Select(number => RespCommand.Create("SET", $"{bytes}:{number * Stride % keys}", value));
+            var startedAt = Stopwatch.GetTimestamp();
+            lastReply = (await writer.SendAsync([.. commands]))[^1].Text;
+            LongestWait = new[] { LongestWait, Stopwatch.GetElapsedTime(startedAt) }.Max();
+        }
+
+        await until;
+        return lastReply;
+    }
+
+    /// <summary>Subscribers and readers that never read their replies must be closed.</summary>
+    public async Task StallClientsAsync()
+    {
+        var message = new string('x', 100_000);
+        var usualClients = (await InfoAsync()).Number("connected_clients");
+        var usualSubscribers = (await InfoAsync()).Number("pubsub_clients");
+        Socket[] clients = [];
+        // Right after a sync, the server may be above maxmemory, and Redis 8 then refuses SUBSCRIBE.
+        await Poll.UntilAsync(SubscribeAsync, Poll.Healing, () => "all clients have subscribed");
+        await AssertClosedAsync();
+
+        // The buffers of the first reader could evict the key, and the other readers would then not stall.
+        await AskAsync("SET", "large", message);
+        await AskAsync("CONFIG", "SET", "maxmemory-policy", "noeviction");
+        await ReconnectAsync(string.Concat(Enumerable.Repeat("GET large\r\n", 3000)));
+        await AssertClosedAsync();
+
+        async Task ReconnectAsync(string commands)
+        {
+            Array.ForEach(clients, client => client.Dispose());
+            clients = await Task.WhenAll(Enumerable.Range(0, StalledClients).Select(_ => ConnectDeafAsync(commands)));
+        }
+
+        async Task<bool> SubscribeAsync()
+        {
+            await ReconnectAsync("SUBSCRIBE news\r\n");
+            return (await InfoAsync()).Number("pubsub_clients") >= usualSubscribers + StalledClients;
+        }
+
+        async Task AssertClosedAsync()
+        {
+            for (var sent = 0L; sent < MaxMemory / 2; sent += message.Length)
+                await AskAsync("PUBLISH", "news", message);
+            await UntilAsync(
+                info => info.Number("connected_clients") < usualClients + StalledClients - 1,
+                "stalled clients are closed");
+            Array.ForEach(clients, client => client.Dispose());
+        }
+    }
+
+    /// <summary>A client that sends these lines, and doesn't read the answers to the last ones.</summary>
+    public async Task<Socket> ConnectDeafAsync(params string[] lines)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { ReceiveBufferSize = 4096 };
+        await socket.ConnectAsync(address, Port);
+        foreach (var line in lines[..^1].Prepend($"AUTH {password}\r\n"))
+        {
+            await socket.SendAsync(Encoding.ASCII.GetBytes(line));
+            await socket.ReceiveAsync(new byte[64]);
+        }
+
+        await socket.SendAsync(Encoding.ASCII.GetBytes(lines[^1]));
+        return socket;
+    }
+
+    /// <summary>The kernel also counts a child that it has killed, which restarts no container.</summary>
+    public async Task AssertNeverKilledAsync()
+    {
+        var restarts = await project.KubectlAsync(
+            "get", "pod", pod, "-o", "jsonpath={.status.containerStatuses[0].restartCount}");
+        var kills = await project.ShellAsync(
+            pod, "cd /sys/fs/cgroup; grep -hs '^oom_kill ' memory.events memory/memory.oom_control || :");
+        Assert.Equal($"{pod}: 0 restarts, oom_kill 0", $"{pod}: {restarts} restarts, {kills}");
+    }
+
+    public ValueTask DisposeAsync() => _client.DisposeAsync();
+}
