@@ -73,7 +73,9 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, ClusterInputs? inputs) => TopologyOutputs.Expect(inputs?.Spec.Desired);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
+    /// <summary>A new deployment has no data that could move.</summary>
+    protected override Task PreviewUnknownUpdateAsync(Urn urn) =>
+        log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {

@@ -54,7 +54,9 @@ internal sealed class SentinelTopologyStrategy(ProviderEnvironment environment, 
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
         PropertyBag bag, SentinelInputs? inputs) => SentinelOutputs.Expect(inputs?.Spec);
 
-    protected override Task PreviewUnknownAsync(Urn urn) => log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
+    /// <summary>A new deployment has no data that could move.</summary>
+    protected override Task PreviewUnknownUpdateAsync(Urn urn) =>
+        log.InfoAsync(urn, EffectKind.Data, EngineLog.Unknown);
 
     protected override Task PreviewAsync(Change<SentinelInputs> change, CancellationToken cancellationToken)
     {

@@ -35,6 +35,9 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
     /// <summary>Reports that the preview can't know what would be done: some inputs aren't known yet.</summary>
     protected virtual Task PreviewUnknownAsync(Urn urn) => Task.CompletedTask;
 
+    /// <summary>Does the same as <see cref="PreviewUnknownAsync"/> for a resource that exists already.</summary>
+    protected virtual Task PreviewUnknownUpdateAsync(Urn urn) => PreviewUnknownAsync(urn);
+
     protected abstract Task RunAsync(Change<TInputs> change, CancellationToken cancellationToken);
 
     /// <summary>Cleans up when the resource is deleted.</summary>
@@ -193,7 +196,7 @@ internal abstract class Resource<TDeclaration, TSpec, TInputs>(Func<Inputs<TSpec
         var outputs = OutputsOf(bag, inputs);
         if (inputs is null)
         {
-            await PreviewUnknownAsync(urn);
+            await (oldBag.IsEmpty ? PreviewUnknownAsync(urn) : PreviewUnknownUpdateAsync(urn));
             return ("", outputs);
         }
 

@@ -92,13 +92,13 @@ public sealed class ClusterTopologyTests
     }
 
     [Fact]
-    public async Task Create_PreviewWithAnUnknownPassword_DoesntFail()
+    public async Task Create_PreviewWithAnUnknownPassword_ReportsNoEffect()
     {
         var inputs = Inputs().SetItem("password", PropertyValue.Computed);
 
         var created = await _provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
 
-        Assert.Contains("unknown until deployed", Assert.Single(_engine.Lines).Message);
+        Assert.Empty(_engine.Lines);
         Assert.True(created.Outputs!["masters"].IsComputed);
     }
 
