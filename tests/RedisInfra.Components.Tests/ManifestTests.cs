@@ -11,7 +11,7 @@ namespace RedisInfra.Components.Tests;
 
 public sealed class ManifestTests
 {
-    private static readonly (string, IEnumerable<object[]>, Func<string, Task<ClusterRun>>)[] s_topologies =
+    internal static (string, IEnumerable<object[]>, Func<string, Task<ClusterRun>>)[] Topologies { get; } =
     [
         ("cluster", Cluster.Variants.Names, variant => ClusterRun.OfAsync(Cluster.Variants.Args(variant))),
         ("standalone", Standalone.Variants.Names, variant => ServerRun.OfAsync(Standalone.Variants.Args(variant))),
@@ -30,7 +30,7 @@ public sealed class ManifestTests
             RecordingMocks.GeneratedPassword, Cluster.Variants.GivenPassword, Sentinel.Variants.SentinelPassword,
             Sentinel.Variants.UserPassword);
         var configs = new HashSet<(string Name, string Data)>();
-        foreach (var (topology, variants, runAsync) in s_topologies)
+        foreach (var (topology, variants, runAsync) in Topologies)
         {
             foreach (var variant in variants.Select(row => (string)row[0]))
             {
@@ -53,7 +53,7 @@ public sealed class ManifestTests
     [Fact]
     public async Task Declare_EveryVariant_DataCheckDescribesItsPodTemplate()
     {
-        foreach (var (_, variants, runAsync) in s_topologies)
+        foreach (var (_, variants, runAsync) in Topologies)
         {
             foreach (var variant in variants.Select(row => (string)row[0]))
             {
@@ -71,7 +71,7 @@ public sealed class ManifestTests
     [Fact]
     public async Task Declare_EveryVariant_NoPodReadsAConfigMap()
     {
-        foreach (var (_, variants, runAsync) in s_topologies)
+        foreach (var (_, variants, runAsync) in Topologies)
         {
             foreach (var variant in variants.Select(row => (string)row[0]))
             {

@@ -61,6 +61,7 @@ internal sealed class BackupJobs
         {
             var name = NameOf(source);
             var testName = BackupLayout.TestOf(name);
+            AddCosts(source);
             var settings = Output.Tuple(SettingsOf(source), check.RequiredFingerprint, check.ClusterIdentity).Apply(
                 known => known.Item1 with { RequiredFingerprint = known.Item2, ClusterIdentity = known.Item3 ?? "" });
             DeclareCronJob(name, _args.Schedule, JobOf(source, BackupLayout.RunCommand, settings), servers);
@@ -73,6 +74,11 @@ internal sealed class BackupJobs
                 _pod.JobOf(source, BackupLayout.HoldCommand, settings), servers);
         }
     }
+
+    /// <summary>The Jobs of the CronJobs depend on the outputs of the check, which a preview may not know.</summary>
+    private void AddCosts(BackupSource source) => _scope.Inventory.Costs.AddJobs(
+        JobOf(source, BackupLayout.RunCommand, SettingsOf(source)),
+        JobOf(source, BackupLayout.TestCommand, SettingsOf(source)));
 
     private JobSpecArgs JobOf(BackupSource source, string command, Output<BackupSettings> settings) =>
         _pod.JobOf(source, command, WithSize(settings, source, command));

@@ -22,6 +22,7 @@ internal sealed record ClusterWorkloads(
         Resource[] neededByPods = [config.Files, scope.Credentials.Secret, account, .. DeclareExports(scope)];
 
         var sets = scope.Layout.Workloads.Select(workload => Describe(scope, workload, config)).ToList();
+        scope.Inventory.Costs.AddShards(scope.Spec.Shards, scope.Args);
         var settings = ServerConfig.CheckOf(scope, scope.Args, scope.Spec.Shards);
         var dataCheck = DataCheck.Create("data-check", sets, settings, [drain, .. neededByPods]);
         var memberList = ClusterMemberList.Create(scope, drain);

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Cost;
 using RedisInfra.Model.Health.Declared;
 
 namespace RedisInfra.Components;
@@ -16,5 +17,13 @@ internal sealed class HealthCheck(string name, HealthCheck.Args args, CustomReso
         /// <summary>A list of <see cref="FinalBackup"/>.</summary>
         [Input(FinalBackup.InputName)]
         public InputJson? FinalBackups { get; set; }
+
+        /// <summary>What the component costs and holds. A preview compares it with the last update.</summary>
+        [Input(Model.Cost.Footprint.InputName)]
+        public InputJson? Footprint { get; set; }
+
+        /// <summary>Set by the provider's check: a list of <see cref="KeptPvc"/>.</summary>
+        [Input(KeptPvc.InputName)]
+        public InputJson? KeptPvcs { get; }
     }
 }

@@ -77,7 +77,11 @@ internal static class ClusterChecks
         if (scope.IsNested)
             return;
 
-        var args = new HealthCheck.Args(scope.Inventory.Declaration) { Kubernetes = scope.Kubernetes };
+        var args = new HealthCheck.Args(scope.Inventory.Declaration)
+        {
+            Kubernetes = scope.Kubernetes,
+            Footprint = scope.Inventory.Footprint.Apply(footprint => SpecJson.Write(footprint)),
+        };
         if (scope.FinalBackups.Count > 0)
             args.FinalBackups = Output.Create(SpecJson.Write(scope.FinalBackups));
         _ = new HealthCheck(scope.ChildName("last-check"), args, scope.ProtectedChild([.. scope.Children]));

@@ -27,6 +27,7 @@ internal static class SentinelWorkloads
             scope, Labels.Create(scope.Name, "volume"), layout.WorkloadName, layout.MemberPods);
         Resource[] neededByMembers = [memberConfig.Files, .. exports, .. neededByAll];
 
+        scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var settings = ServerConfig.CheckOf(scope, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [memberSet], settings, [drain, .. neededByMembers]);
         var memberNames = SentinelServices.MemberNames(scope);

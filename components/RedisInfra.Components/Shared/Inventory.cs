@@ -5,6 +5,7 @@ using Pulumi.Kubernetes.Types.Inputs.Apps.V1;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
 using Pulumi.Kubernetes.Types.Inputs.Policy.V1;
+using RedisInfra.Model.Cost;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 
@@ -33,6 +34,7 @@ internal sealed class Inventory
     {
         Declaration = Output.Create(ReadAsync());
         Scheduling = Output.Create(ReadSchedulingAsync());
+        Footprint = Output.Create(ReadFootprintAsync());
     }
 
     /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
@@ -40,6 +42,15 @@ internal sealed class Inventory
 
     /// <summary>What the workloads ask of the scheduler. The value arrives after <see cref="Complete"/>.</summary>
     public Output<ImmutableArray<SchedulingArgs>> Scheduling { get; }
+
+    /// <summary>
+    /// What the component costs and holds. The value arrives after <see cref="Complete"/>. It is always known, but some
+    /// of its amounts may be missing.
+    /// </summary>
+    public Output<Footprint> Footprint { get; }
+
+    /// <summary>The parts of the footprint that aren't in the workloads.</summary>
+    public FootprintBuilder Costs { get; } = new();
 
     /// <summary>Which pods stand in for each other. It is set with the preflight.</summary>
     public Redundancy? Redundancy { get; set; }
@@ -107,13 +118,7 @@ internal sealed class Inventory
         var workloads = new List<SchedulingArgs>();
         foreach (var child in _children)
         {
-            var podSpec = child.Args switch
-            {
-                StatefulSetArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
-                DeploymentArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
-                _ => null,
-            };
-            if (podSpec is null || await Inputs.KnownAsync<PodSpecArgs>(podSpec).ConfigureAwait(false) is not { } pod)
+            if (await PodOfAsync(child.Args).ConfigureAwait(false) is not { } pod)
                 continue;
 
             var surges = child.Args is DeploymentArgs { Spec: { } deployment }
@@ -125,11 +130,40 @@ internal sealed class Inventory
 
         return [.. workloads];
 
-        static Output<PodSpecArgs> PodOf(Input<PodTemplateSpecArgs> template) => template.Apply(known => known.Spec!);
-
         static Output<bool> Surges(Input<DeploymentStrategyArgs>? strategy) => strategy is null
             ? Output.Create(true)
             : strategy.Apply(known => Inputs.Text(known.Type)).Apply(type => type != "Recreate");
+    }
+
+    private async Task<Footprint> ReadFootprintAsync()
+    {
+        await _namespace.Task.ConfigureAwait(false);
+        // Only NFS exports have PVCs that are children. StatefulSets and our provider create all other PVCs.
+        var nfsVolumes = _children.Count(child => child.Args is PersistentVolumeClaimArgs);
+        var totals = Totals.Zero with { NfsVolumes = nfsVolumes };
+        foreach (var workload in _children.Select(child => child.Args))
+        {
+            if (await PodOfAsync(workload).ConfigureAwait(false) is not { } pod)
+                continue;
+            var pods = await ReplicasOfAsync(workload).ConfigureAwait(false) ?? 1;
+            totals = totals.Plus(await PodCost.ReadAsync(pod, pods).ConfigureAwait(false));
+        }
+
+        return await Costs.BuildAsync(totals).ConfigureAwait(false);
+    }
+
+    /// <summary>The spec of a workload's pods; null for any other object.</summary>
+    private static async Task<PodSpecArgs?> PodOfAsync(ResourceArgs args)
+    {
+        var pod = args switch
+        {
+            StatefulSetArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
+            DeploymentArgs { Spec: { } spec } => spec.Apply(known => PodOf(known.Template)),
+            _ => null,
+        };
+        return pod is null ? null : await Inputs.KnownAsync<PodSpecArgs>(pod).ConfigureAwait(false);
+
+        static Output<PodSpecArgs> PodOf(Input<PodTemplateSpecArgs> template) => template.Apply(known => known.Spec!);
     }
 
     /// <summary>An object whose name isn't known yet doesn't exist yet either.</summary>
@@ -159,14 +193,18 @@ internal sealed class Inventory
         return declared with
         {
             Selector = selector?.ToImmutableSortedDictionary(StringComparer.Ordinal),
-            Replicas = isScaledByOthers ? null : await ReplicasOfAsync(declared.Name, child.Args).ConfigureAwait(false),
+            Replicas = isScaledByOthers ? null : await ReplicasOfAsync(child.Args).ConfigureAwait(false),
         };
     }
 
-    private async Task<int?> ReplicasOfAsync(string name, ResourceArgs args)
+    private async Task<int?> ReplicasOfAsync(ResourceArgs args)
     {
-        if (args is StatefulSetArgs && _sizes.TryGetValue(name, out var size))
-            return size;
+        if (args is StatefulSetArgs { Metadata: { } metadata })
+        {
+            var name = metadata.Apply(known => Inputs.Text(known.Name));
+            if (_sizes.TryGetValue(await Inputs.KnownAsync<string>(name).ConfigureAwait(false) ?? "", out var size))
+                return size;
+        }
 
         var replicas = args switch
         {

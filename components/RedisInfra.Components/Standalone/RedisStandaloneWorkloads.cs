@@ -32,6 +32,7 @@ internal static class RedisStandaloneWorkloads
             Volumes = [new(spec.Storage, PvcLabels: []) { SharedPvc = spec.PvcName }],
             Persists = spec.Storage is not RedisStorage.Ephemeral && !spec.Persistence.IsNone,
         };
+        scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
         var options = scope.ProtectedChild([dataCheck, .. neededByPod]);
         return spec.Workload == RedisStandaloneWorkload.Deployment

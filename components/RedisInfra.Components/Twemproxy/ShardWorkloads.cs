@@ -57,6 +57,7 @@ internal static class ShardWorkloads
         var pool = ring.Spec.Name;
         var exports = scope.DataOf(ring).Exports(
             scope, Labels.Create(scope.Name, "volume", pool: pool), ring.WorkloadName, set.Pods);
+        scope.Inventory.Costs.AddShards(ring.Shards.Length, scope.ArgsOf(ring));
         var settings = ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length);
         var dataCheck = DataCheck.Create($"{pool}-data-check", [set], settings, [drain, .. mounted, .. exports]);
         // The keys of an unavailable shard can't be reached, so only one shard may be unavailable.

@@ -8,8 +8,8 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Previews;
 
 /// <summary>
-/// Reviews previews: what happens to data and pods, as text and as Markdown for a pull request. Refuses the effects
-/// that <c>--fail-on</c> names, and renames.
+/// Reviews previews: what happens to data and pods, and what they cost, as text and as Markdown for a pull request.
+/// Refuses the effects that <c>--fail-on</c> names, and renames.
 /// </summary>
 internal sealed class PreviewReview
 {
@@ -37,7 +37,7 @@ internal sealed class PreviewReview
 
     private readonly Option<FileInfo?> _markdown = new("--markdown")
     {
-        Description = "Also write the effects to this file, as Markdown for a pull request.",
+        Description = "Also write the effects and the costs to this file, as Markdown for a pull request.",
     };
 
     /// <summary>Adds the options to a command that has a preview.</summary>
@@ -51,7 +51,7 @@ internal sealed class PreviewReview
     public bool IsAsked(ParseResult parsed) =>
         parsed.GetValue(_failOn) is { Length: > 0 } || parsed.GetValue(_markdown) is not null;
 
-    /// <summary>The effects as text, and the reasons to refuse the command, if there are any.</summary>
+    /// <summary>The effects and the costs as text, and the reasons to refuse the command, if there are any.</summary>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
     /// <param name="observed">Effects that were found before the preview.</param>
     public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(
@@ -59,8 +59,13 @@ internal sealed class PreviewReview
     {
         var preview = PreviewDocument.Read(json);
         var effects = PreviewEffects.In(preview, observed);
+        var costs = PreviewCosts.In(preview);
         if (parsed.GetValue(_markdown) is { } file)
-            File.WriteAllText(file.FullName, ToMarkdown(effects, json["changeSummary"] as JsonObject ?? []));
+        {
+            var changes = json["changeSummary"] as JsonObject ?? [];
+            File.WriteAllText(file.FullName, ToMarkdown(effects, changes) + costs.ToMarkdown());
+        }
+
         var failOn = parsed.GetValue(_failOn) ?? [];
         // What couldn't be checked may have any effect.
         bool IsRefused(EffectKind kind) => failOn.Contains(kind) || (kind == EffectKind.Unknown && failOn.Length > 0);
@@ -72,7 +77,7 @@ internal sealed class PreviewReview
             refusals.Add(CommandLineErrors.UnwantedEffect.At("--fail-on", text));
         }
 
-        return (ToText(effects), refusals);
+        return (ToText(effects) + costs.ToText(), refusals);
     }
 
     internal static string ToText(IReadOnlyList<PreviewEffect> effects)

@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Pulumi;
+using Pulumi.Experimental.Provider;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
+using RedisInfra.Model.Cost;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
@@ -21,7 +23,7 @@ namespace RedisInfra.Provider.Health;
 /// still isn't as declared, if something else serves the deployment's clients, or if a server waits with damaged files.
 /// It is deleted before all other resources, so a refusal of its deletion keeps all of them. For the same
 /// reason, it takes the backups before the deployment or one of its pools is deleted. It also runs the first check for
-/// held backups, which needs the CronJobs.
+/// held backups, which needs the CronJobs, and reports how an update alters what the deployment costs and holds.
 /// </summary>
 internal sealed class HealthCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.HealthCheck, Declaration>
@@ -32,9 +34,18 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
 
     private readonly FinalBackups _finalBackups = new(environment, log);
     private readonly FirstHoldChecks _firstHoldChecks = new(environment, log);
+    private readonly FootprintReport _footprint = new(environment, log);
 
     /// <summary>The checks that this run has created. If such a check is deleted, it has only been replaced.</summary>
     private readonly ConcurrentBag<(Urn Urn, KubeTarget Target)> _created = [];
+
+    protected override Task<PropertyBag> CheckAsync(
+        CheckRequest request, Inputs<Declaration>? inputs, List<CheckFailure> failures,
+        CancellationToken cancellationToken) => _footprint.WriteAsync(request, cancellationToken);
+
+    /// <summary>The deletion of a kept PVC is no drift, so the record of these PVCs causes no update.</summary>
+    public override DiffResponse Diff(DiffRequest request) => PropertyValues.Difference(
+        BaselineOf(request).Remove(KeptPvc.InputName), request.NewInputs.Remove(KeptPvc.InputName));
 
     /// <summary>The Preflight has already reported the findings, so they only cause an update here.</summary>
     protected override async IAsyncEnumerable<Drift> WatchAsync(

@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Cli.Previews;
+using RedisInfra.Model.Cost;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Cli.Tests.Previews;
 
@@ -208,6 +210,22 @@ public sealed class PreviewEffectsTests
 
         """,
         PreviewReview.ToMarkdown([new(EffectKind.DataLoss, "orders", "a | b")], new JsonObject { ["same"] = 3 }));
+
+    [Theory]
+    [InlineData("create", null, 6, "orders      6")]
+    [InlineData("update", 6, 8, "orders      6 -> 8")]
+    [InlineData("delete", 6, null, "orders      6 -> 0")]
+    [InlineData("same", 6, 6, "Cost and capacity stay the same: 6 pods.")]
+    public void Costs_StepOfTheHealthCheck_CompareItsFootprints(string op, int? before, int? after, string line)
+    {
+        Add(op, "redisinfra:index:HealthCheck", "orders-last-check", Inputs(before), Inputs(after));
+
+        Assert.EndsWith($"{line}\n", PreviewCosts.In(Preview).ToText());
+
+        static string? Inputs(int? pods) => pods is null
+            ? null
+            : $$"""{ "footprint": {{SpecJson.Write(new Footprint(Totals.Zero with { Pods = pods.Value }))}} }""";
+    }
 
     private PreviewDocument Preview => PreviewDocument.Read(
         new JsonObject { ["steps"] = _steps.DeepClone(), ["diagnostics"] = _messages.DeepClone() });

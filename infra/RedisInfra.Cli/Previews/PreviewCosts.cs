@@ -1,0 +1,39 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Model.Cost;
+using RedisInfra.Model.Shared;
+
+namespace RedisInfra.Cli.Previews;
+
+/// <summary>
+/// Finds the footprints of deployments in a preview. It reads the steps and not the provider's messages, because the
+/// provider is asked about no deletion, and is silent about a deployment that doesn't change.
+/// </summary>
+internal static class PreviewCosts
+{
+    private const string HealthCheck = $"{PlannedStep.OwnTypePrefix}HealthCheck";
+
+    public static CostReport In(PreviewDocument preview)
+    {
+        // A replacement has several steps for the same resource.
+        var checks = preview.Steps.Where(step => step.Type == HealthCheck).GroupBy(step => step.Urn);
+        return new CostReport(checks.Select(Read).OfType<DeploymentCost>());
+    }
+
+    /// <param name="steps">The steps of one HealthCheck.</param>
+    private static DeploymentCost? Read(IEnumerable<PlannedStep> steps)
+    {
+        var oldInputs = steps.Select(step => step.OldInputs).FirstOrDefault(inputs => inputs is not null);
+        var newInputs = steps.Select(step => step.NewInputs).FirstOrDefault(inputs => inputs is not null);
+        var before = Input<Footprint>(oldInputs, Footprint.InputName);
+        var after = Input<Footprint>(newInputs, Footprint.InputName);
+        if (before is null && after is null)
+            return null;
+
+        // A deletion has no check, which would have found out which of the kept PVCs still exist.
+        var kept = Input<KeptPvc[]>(newInputs ?? oldInputs, KeptPvc.InputName) ?? [];
+        return new(steps.First().Deployment, new FootprintChange(before, after ?? Footprint.None, kept));
+
+        static T? Input<T>(JsonNode? inputs, string name) where T : class =>
+            PlannedStep.Value(inputs, name) is { } value and not JsonValue ? SpecJson.Read<T>(value) : null;
+    }
+}
