@@ -46,10 +46,11 @@ public sealed class GuardTests(ITestOutputHelper output)
             topology: sentinel
             engine: {{engine}}
             replicasPerShard: 1
-            networkPolicy: false
+            monitoring: {}
+            metricsClients: [ { cidr: 0.0.0.0/0 } ]
             maxMemoryPolicy: allkeys-lru
             persistence: {{s_persistence[persistence]}}
-            storage: { size: 32Gi }
+            storage: { claims: { size: 32Gi } }
             resources: { memory: {{memory}} }
             sentinelResources: { cpu: 10m, memory: 48Mi }
             proxy: { resources: { cpu: 10m, memory: 64Mi } }

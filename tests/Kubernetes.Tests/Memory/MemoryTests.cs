@@ -26,12 +26,17 @@ public sealed class MemoryTests
     private static async Task RunAsync(string memory)
     {
         await using var project = await CliProject.CreateAsync();
-        project.WriteDeployments(s_persistence.Select(deployment => (deployment.Key, $$"""
-            topology: standalone
-            networkPolicy: false
-            persistence: {{deployment.Value}}
-            resources: { cpu: 10m, memory: {{memory}} }
-            """)));
+        await File.WriteAllTextAsync(project.StackFile, $"""
+            config:
+              kubernetes:context: {Lab.Context}
+              kubernetes:namespace: {project.Namespace}
+              redis-infra:redis:
+
+            """ + string.Concat(s_persistence.Select(one => $$"""
+                    {{one.Key}}: { topology: standalone, networkPolicy: false, persistence: {{one.Value}},
+                      resources: { cpu: 10m, memory: {{memory}} } }
+
+                """)));
         (await project.UpAsync()).Succeeded();
         await using var replica = await ConnectAsync(project, Replica, $"{Replica}-0");
 
