@@ -1,9 +1,9 @@
 #!/bin/bash
 # servers.sh: unpacks and runs newer servers with their own libc, without changing the system.
 #   servers.sh get                       downloads Redis 8.0 and Valkey 9 (sid), Redis 8.6 (experimental): 20 MB, once
-#                                        With micromamba, also Redis 6.2.6, the oldest source of a takeover, and
-#                                        Valkey 9.1.0, whose atomic migrations may fail
-#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey, redis-6.2.6, valkey-9.1.0
+#                                        With micromamba, also Redis 6.2.6, the oldest source of a takeover, the default
+#                                        Redis 8.8.0, and Valkey 9.1.0, whose atomic migrations may fail
+#   servers.sh run VERSION PROGRAM ...   VERSION: system, 8.0, 8.6, valkey, redis-6.2.6, redis-8.8.0, valkey-9.1.0
 # Debian's newer suites contain the exact versions: see `run VERSION redis-server --version`.
 set -eu
 . "$(dirname "$0")/common.sh"
@@ -45,7 +45,7 @@ get() {
   unpack sid "${libraries[@]}" valkey-server valkey-tools redis-server/sid redis-tools/sid
   unpack experimental redis-server/experimental redis-tools/experimental
   local version
-  for version in redis-6.2.6 valkey-9.1.0; do
+  for version in redis-6.2.6 redis-8.8.0 valkey-9.1.0; do
     ! command -v micromamba > /dev/null || micromamba create -y -q -p "$S/$version" -c conda-forge \
       "${version/-/-server=}" > /dev/null || rm -rf "${S:?}/$version"
   done
@@ -60,7 +60,7 @@ run() {
     8.0) ;;
     8.6) root=$S/experimental ;;
     valkey) program=${program/redis/valkey} ;;
-    redis-6.2.6 | valkey-9.1.0) exec "$S/$version/bin/${program/redis/${version%-*}}" "$@" ;;
+    redis-6.2.6 | redis-8.8.0 | valkey-9.1.0) exec "$S/$version/bin/${program/redis/${version%-*}}" "$@" ;;
     *) refuse RI6005 2 "There is no version $version. Use one that servers.sh lists." ;;
   esac
   exec "$S/sid/usr/lib64/ld-linux-x86-64.so.2" --library-path "$S/sid/usr/lib/x86_64-linux-gnu" --argv0 "$program" \

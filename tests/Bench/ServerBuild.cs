@@ -11,6 +11,19 @@ public sealed record ServerBuild(string Name, string? Script)
     /// <summary>What is on the PATH.</summary>
     public static ServerBuild System { get; } = new("system", null);
 
+    /// <summary>Whether this build is installed.</summary>
+    public bool CanRun
+    {
+        get
+        {
+            var start = Command("redis-server", ["--version"]);
+            start.RedirectStandardOutput = start.RedirectStandardError = true;
+            using var process = Process.Start(start)!;
+            process.WaitForExit();
+            return process.ExitCode == 0;
+        }
+    }
+
     /// <summary>The build with this name.</summary>
     public static ServerBuild Named(string name) =>
         name == System.Name ? System : new(name, Path.Combine(Repository.Root, "infra", "lab", "servers.sh"));

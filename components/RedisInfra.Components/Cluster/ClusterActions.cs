@@ -47,6 +47,7 @@ internal static class ClusterActions
         {
             // The number in a pod's name doesn't show its shard if the number of replicas has changed.
             KeepsShards = scope.Spec.Workload == RedisWorkload.Single,
+            Balance = scope.Args.Balance == RedisBalance.Bytes ? SlotBalance.Bytes : SlotBalance.Slots,
         };
     }
 

@@ -5,10 +5,19 @@ namespace RedisInfra.Components;
 /// <summary>The arguments of a <see cref="RedisCluster"/>.</summary>
 public sealed class RedisClusterArgs : RedisServerArgs
 {
-    /// <summary>The number of masters. The 16384 slots are distributed evenly over them.</summary>
+    /// <summary>The number of masters, among which the 16384 slots are distributed.</summary>
     /// <value>3 or more, because fewer can't elect a new master; 3 unless set. At most 1000 members in total.</value>
     [OnChange(ChangeKind.MovesData)]
     public int Shards { get; set; } = RedisClusterDefaults.MinShards;
+
+    /// <summary>
+    /// What the shards have in equal parts. With even slots, the memory of the keys decides which slots move when
+    /// shards are added or removed. With even bytes, shards may own different numbers of slots, and an update also
+    /// corrects an imbalance of over 10 %.
+    /// </summary>
+    /// <value><see cref="RedisBalance.Slots"/> unless set.</value>
+    [OnChange(ChangeKind.MovesData)]
+    public RedisBalance Balance { get; set; } = RedisBalance.Slots;
 
     /// <summary>The number of replicas of each master.</summary>
     /// <value>0 to 5; 1 unless set. With 0, the keys of a shard can't be reached while its pod is unavailable.</value>

@@ -46,4 +46,8 @@ internal sealed class TopologyArgs : SpecArgs<object>
     public static TopologyArgs Create<TSpec>(Output<TSpec> spec, ComponentScope scope)
         where TSpec : ITopologySpec<TSpec> =>
         new(TSpec.Kind, spec.Apply(object (record) => record)) { Domain = scope.NamespaceDomain };
+
+    /// <summary>Set by the provider: a counter that forces an update while the fill of a cluster is uneven.</summary>
+    [Input("forcedUpdate")]
+    public Input<int>? ForcedUpdate { get; }
 }

@@ -36,6 +36,16 @@ internal static class PulumiCommands
 
     private static readonly Option<bool> s_yes = new("--yes", "-y") { Description = "Don't ask for a confirmation." };
 
+    private static readonly Option<FileInfo?> s_savePlan = new("--save-plan")
+    {
+        Description = "Save the plan to this file, for `redisinfra up --plan` on any machine.",
+    };
+
+    private static readonly Option<FileInfo?> s_plan = new("--plan")
+    {
+        Description = "Run the plan that `redisinfra preview --save-plan` has saved to this file, or refuse.",
+    };
+
     private static readonly Argument<string[]> s_rest = new("arguments")
     {
         Description = "Further arguments, which are passed to pulumi.",
@@ -53,6 +63,8 @@ internal static class PulumiCommands
         var review = new PreviewReview();
         if (verb != "refresh")
             review.AddTo(command);
+        if (verb is "preview" or "up")
+            command.Add(verb == "up" ? s_plan : s_savePlan);
         command.SetAction((parsed, cancellationToken) =>
         {
             var guard = new ClusterGuard(new ClusterProbe(console));
@@ -60,6 +72,7 @@ internal static class PulumiCommands
             {
                 Review = (json, observed) => review.Review(parsed, json, observed),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
+                Plan = new PlanHandover(parsed.GetValue(s_savePlan)?.FullName, parsed.GetValue(s_plan)?.FullName),
                 Confirm = console.Profile.Capabilities.Interactive ? ConfirmAsync : null,
             };
             return update.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), cancellationToken);

@@ -3,6 +3,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Previews;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -44,6 +45,9 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>Asks the user a question; null without a terminal.</summary>
     public required Func<string, CancellationToken, Task<bool>>? Confirm { get; init; }
 
+    /// <summary>The files in which the plan is saved, or from which it comes.</summary>
+    public PlanHandover Plan { get; init; } = new();
+
     private bool SkipsPreview => Has("--skip-preview", "-f");
 
     private bool IsJson => Has("--json", "-j");
@@ -68,10 +72,11 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
-        if (NeedsReview && SkipsPreview)
+        if ((NeedsReview || Plan.Followed is not null) && SkipsPreview)
         {
             throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
-                "--skip-preview", "--fail-on and --markdown need the preview.", remedy: "Remove one of the options."));
+                "--skip-preview", "--fail-on, --markdown and --plan need the preview.",
+                remedy: "Remove one of the options."));
         }
 
         var stack = await Stack.FindAsync(folder, name, cancellationToken);
@@ -86,6 +91,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             Console.Error.WriteLine($"warning: {clear}");
         var state = await stack.ReadAsync(mayCreate: verb is "up" or "preview", [], cancellationToken);
         using var run = new StackRun(stack, state, settings, file is not null || Has("--config", "-c"));
+        if (Has("--expect-no-changes"))
+            run.SetVariable(FillSwitch.Variable, "true");
         var hasCluster = await FindClusterAsync(run, cancellationToken);
         if (!IsPreviewOnly && await run.RecoverAsync(hasCluster, cancellationToken))
             state = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
@@ -189,12 +196,14 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         StackRun run, string[] refresh, ObjectReview objects, bool isApplied, CancellationToken cancellationToken)
     {
         string[] preview = verb == "destroy" ? ["destroy", "--preview-only"] : ["preview"];
+        Plan.BeforePreview(run);
         var result = await run.ReadAsync(
             [.. preview, "--json", "--show-sames", .. refresh, .. options.Where(word => !Is(word, s_notForEffects))],
             cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         if (ShowEffects(result, objects) is not { } summary)
             return ExitCodes.Refused;
+        Plan.AfterPreview(run, PreviewDocument.Read(JsonNode.Parse(result.Output)!));
         if (!summary.HasChanges && (IsPreviewOnly || isApplied))
             return ShowPreview(result, summary);
         if (IsPreviewOnly)

@@ -11,6 +11,9 @@ internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
 {
     public string[] Option => ["--stack", Name];
 
+    /// <summary>The beginning of the URNs of its resources.</summary>
+    public string UrnPrefix => $"urn:pulumi:{Name.Split('/')[^1]}::{Project.File.Text("name")}";
+
     /// <summary>A file name that is the same for all runs on this stack, in whichever folder they start.</summary>
     public string Key
     {

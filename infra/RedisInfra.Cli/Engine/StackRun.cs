@@ -12,11 +12,11 @@ namespace RedisInfra.Cli.Engine;
 internal sealed class StackRun : IDisposable
 {
     private readonly DirectoryInfo _copies = Directory.CreateTempSubdirectory("redisinfra-run-");
-    private readonly Stack _stack;
     private readonly JsonNode _state;
     private readonly YamlFile _settings;
     private readonly string[] _options;
     private readonly FileStream? _cleanupLock;
+    private Stack _stack;
 
     /// <param name="settings">The stack file.</param>
     /// <param name="editsSettings">Whether the command line sets values in that file.</param>
@@ -42,6 +42,11 @@ internal sealed class StackRun : IDisposable
         _cleanupLock = TryTakeCleanupLock(stack);
     }
 
+    public Stack Stack => _stack;
+
+    /// <summary>The stack's configuration as it is in the file now: <c>--config</c> may have changed it.</summary>
+    public string ReadConfiguration() => $"{YamlFile.Read(_settings.Path).At("config")}";
+
     /// <summary>A value of the stack's configuration; null if there is none.</summary>
     public async Task<string?> SettingAsync(string key, CancellationToken cancellationToken)
     {
@@ -55,6 +60,16 @@ internal sealed class StackRun : IDisposable
         // Only the CLI can read a value that is encrypted or imported.
         var read = await ReadAsync(["config", "get", key], cancellationToken);
         return value is null && !read.Succeeded ? null : read.Required("config get").TrimEnd('\n');
+    }
+
+    /// <summary>The path of a file that is deleted with this run.</summary>
+    public string TemporaryFile(string name) => Path.Combine(_copies.FullName, name);
+
+    /// <summary>Sets an environment variable for the following commands.</summary>
+    public void SetVariable(string name, string value)
+    {
+        var variables = new Dictionary<string, string>(_stack.Cli.Variables) { [name] = value };
+        _stack = _stack with { Cli = _stack.Cli with { Variables = variables } };
     }
 
     /// <summary>Runs a command and reads its output.</summary>
@@ -137,7 +152,7 @@ internal sealed class StackRun : IDisposable
 
     private async Task ImportAsync(JsonNode state, CancellationToken cancellationToken)
     {
-        var file = Path.Combine(_copies.FullName, "state.json");
+        var file = TemporaryFile("state.json");
         await File.WriteAllTextAsync(file, state.ToJsonString(), cancellationToken);
         var import = await RetryAfterStaleLockAsync(
             () => _stack.Cli.ReadAsync(["stack", "import", "--file", file, .. _stack.Option], cancellationToken),

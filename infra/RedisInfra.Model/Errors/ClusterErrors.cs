@@ -119,6 +119,22 @@ public static class ClusterErrors
         Remedy: "Run the same version everywhere.",
         Severity.Warning);
 
+    public static readonly DiagnosticDescriptor TooLargeToBalance = new(
+        "RI3224",
+        Text: "A key or a hash tag is too large to balance.",
+        Cause: "A slot can't be split among shards, and all keys with the same hash tag are in one slot.",
+        Remedy: "More shards don't make it smaller. Split the key or use more hash tags in your application, or give "
+            + "the servers more memory.",
+        Severity.Warning);
+
+    public static readonly DiagnosticDescriptor MemoryNotLocated = new(
+        "RI3225",
+        Text: "The keys that were sampled don't explain all memory of a master.",
+        Cause: "The plan assumes that this memory is spread over all keys. If it is in a few large keys, the estimates "
+            + "are wrong, and the fill may stay uneven.",
+        Remedy: "Look for large keys with redis-cli --memkeys, and allow MEMORY USAGE and SCAN for the user.",
+        Severity.Warning);
+
     public static readonly DiagnosticDescriptor MemoryUnknown = new(
         "RI3226",
         Text: "The memory of a member that gets slots isn't known.",

@@ -85,6 +85,18 @@ public static class ServerErrors
         Cause: "Only the plan that was shown may run.",
         Remedy: "Preview again, check the new plan, and run it.");
 
+    public static readonly DiagnosticDescriptor PlanUnreadable = new(
+        "RI3312",
+        Text: "The file of a saved plan can't be read or written, or isn't a plan.",
+        Cause: "",
+        Remedy: "Check the path, and save the plan again with `redisinfra preview --save-plan`.");
+
+    public static readonly DiagnosticDescriptor OtherPlan = new(
+        "RI3313",
+        Text: "The saved plan is for another stack or another declaration, or was carried out already.",
+        Cause: "Only the plan that was shown may run.",
+        Remedy: "Save a new plan with `redisinfra preview --save-plan`, check it, and run it.");
+
     public static readonly DiagnosticDescriptor InvalidVoterCount = new(
         "RI3528",
         Text: "The number of Sentinels or ZooKeeper servers is even, or there are fewer than 3 Sentinels.",
@@ -114,7 +126,8 @@ public static class ServerErrors
         "RI6064",
         Text: "The memory of a master is full.",
         Cause: "Its eviction policy evicts none of its keys, so the master refuses writes.",
-        Remedy: "Declare more memory or more shards, or store less data.");
+        Remedy: "Declare more memory or more shards, or store less data. In a Redis Cluster whose other shards have "
+            + "room, balance: bytes spreads the data.");
 
     public static readonly DiagnosticDescriptor MemoryNearlyFull = new(
         "RI6065",

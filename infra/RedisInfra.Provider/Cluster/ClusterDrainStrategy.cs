@@ -64,7 +64,9 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             await RefuseUndeclaredAsync(change, preview: true, cancellationToken);
         if (RequestOf(change) is not { } request)
             return;
-        await PreviewAsync(change, change.OldInputs!, request, cancellationToken);
+        var shown = ShownMoves.OfDrain(environment, change.Urn, change.Inputs);
+        await shown.KeepAsync(target: null, cancellationToken);
+        await PreviewAsync(change, change.OldInputs!, request with { Target = shown.Saved }, shown, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
@@ -122,10 +124,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         try
         {
             var options = MoveLine.Options(log, change);
-            var after = await StoppedMove.FinishAsync(
+            await StoppedMove.FinishAsync(
                 session.Connections, before.Spec.Desired, dead: [], options, cancellationToken);
-            if (after is not null)
-                ExpectInTopology(change.Urn, before, after);
         }
         catch (Exception exception)
             when (exception is MoveStoppedException or DiagnosticException
@@ -134,14 +134,6 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             await log.WarnAsync(change.Urn, exception.Message);
         }
     }
-
-    /// <summary>
-    /// Updates the fingerprint that the Topology's preview has stored. The drain has moved slots since, and the
-    /// Topology would otherwise refuse its plan as outdated.
-    /// </summary>
-    private void ExpectInTopology(Urn urn, ClusterInputs before, ObservedCluster after) => environment.Plans.Replace(
-        PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), before.Id,
-        ClusterFingerprint.OfShards(after));
 
     private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(ClusterDrainStrategy), urn);
 
@@ -155,6 +147,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             return null;
         return changes.Request(before.Name, before.Members) with
         {
+            Balance = change.Inputs.Spec.Balance,
             RetiringMemberNames = change.Inputs.Kubernetes is null ? [] : [.. changes.Leaving.Except(
                 change.Inputs.Spec.Pods)],
         };
@@ -174,15 +167,15 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };
+        request = request with { Target = ShownMoves.OfDrain(environment, urn, change.Inputs).Take() };
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
-        ExpectInTopology(urn, before, outcome.Observed);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
             await log.WarnAsync(urn, Unreached(request, outcome.Unreached).ToString());
     }
 
     private Task PreviewAsync(
-        Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request,
+        Change<ClusterInputs> change, ClusterInputs before, RemovalRequest request, ShownMoves shown,
         CancellationToken cancellationToken) =>
         environment.TryAsync(
             Timeouts.Plan,
@@ -192,9 +185,10 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                     environment, before, change.Inputs, Timeouts.Preview, cancellationToken);
                 var plan = await PlanAsync(session, request, cancellationToken);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
+                await shown.KeepResultAsync(plan.Moves, cancellationToken);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
-                var lines = DrainFormatter.Lines(plan, request, PlanFiles.Hint);
-                await new PlanFiles(environment.PlanFolder, log).WriteAsync(
+                var lines = DrainFormatter.Lines(plan, request, PlanReports.Hint);
+                await new PlanReports(environment.PlanFolder, log).WriteAsync(
                     change.Urn, before.Id, "drain", plan.Moves, lines[0]);
                 if (plan.Refusals.IsEmpty)
                     await log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));

@@ -30,6 +30,17 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
 
     protected override bool IsIdentifiedByName => true;
 
+    /// <summary>Forces an update if only the fill of the shards calls for one.</summary>
+    protected override async Task<PropertyBag> CheckAsync(
+        CheckRequest request, ClusterInputs? inputs, List<CheckFailure> failures, CancellationToken cancellationToken)
+    {
+        var bag = request.NewInputs;
+        var isUnchanged = PropertyValues.Changes(ForcedUpdate.Baseline(request.OldInputs, bag), bag).Count == 0;
+        var hasWork = inputs is not null && isUnchanged
+            && await new FillWatch(environment, log).HasWorkAsync(request.Urn, inputs, cancellationToken);
+        return hasWork ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
+    }
+
     public override async IAsyncEnumerable<Drift> WatchAsync(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
@@ -43,7 +54,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             var observed = await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken);
             var drift = observed.Unreachable.Any()
                 ? Drift.Unknown(TopologySession.UncheckedMembers(observed.Unreachable))
-                : DriftOf(observed, inputs.Spec.Desired, WasAdopted(request.OldOutputs) is true);
+                : DriftOf(observed, inputs.Spec, WasAdopted(request.OldOutputs) is true);
             // During an update, the engine asks after the Rollout has finished, so the roles after restarts count.
             var spreads = drift is { HasWork: false, Warnings.IsEmpty: true }
                 && await spreading.HasWorkAsync(session.Connections, observed, cancellationToken);
@@ -51,8 +62,8 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         }
     }
 
-    private static Drift DriftOf(ObservedCluster observed, DesiredCluster desired, bool isAdopted) =>
-        FormationPlan.Plan(observed, desired) switch
+    private static Drift DriftOf(ObservedCluster observed, ClusterSpec spec, bool isAdopted) =>
+        FormationPlan.Plan(observed, spec.Desired) switch
         {
             FormationResult.Steps => Drift.Work,
             FormationResult.Refused refused => Drift.Stuck(refused.Diagnostics),
@@ -60,10 +71,14 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             // The slots are uneven if they were moved by hand, or by a change that was rolled back halfway. An adopted
             // cluster isn't rebalanced, unless a declared shard has no slots.
             FormationResult.Adopt existing when !isAdopted || HasEmptyMaster(observed) => new Drift(
-                existing.Differences.Any(IsUnevenSlots) || HasEmptyMaster(observed),
+                DifferencesFor(spec, existing.Differences).Any(IsUnevenSlots) || HasEmptyMaster(observed),
                 [.. existing.Differences.Where(difference => !IsUnevenSlots(difference))]),
             _ => Drift.None,
         };
+
+    /// <summary>With a balance by bytes, uneven numbers of slots are intended.</summary>
+    private static IEnumerable<Diagnostic> DifferencesFor(ClusterSpec spec, IEnumerable<Diagnostic> differences) =>
+        differences.Where(difference => spec.Balance == SlotBalance.Slots || !IsUnevenSlots(difference));
 
     private static bool IsUnevenSlots(Diagnostic difference) => difference.Is(ClusterErrors.UnevenSlots);
 
@@ -119,7 +134,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var errors = ClusterHealth.Check(observed).Where(finding => finding.Severity == Severity.Error).ToList();
         foreach (var error in Excerpt.Lines(errors.Select(error => $"{error}")))
             await log.WarnAsync(request.Urn, EffectKind.Drift, error);
-        var differences = (plan as FormationResult.Adopt)?.Differences ?? [];
+        var differences = DifferencesFor(inputs.Spec, (plan as FormationResult.Adopt)?.Differences ?? []);
         foreach (var difference in Excerpt.Lines(differences.Select(difference => $"{difference}")))
             await log.InfoAsync(request.Urn, difference);
         var outputs = OutputsOf(bag, inputs);
@@ -174,9 +189,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, $"forming: {step.Phase} {step.Target?.Name}".TrimEnd()),
         });
-        // The preview of a new cluster stores no fingerprint, so any fingerprint is from a cluster that is gone.
-        if (!change.IsNew)
-            await RefuseOutdatedPlanAsync(urn, session, inputs, cancellationToken);
+        var request = await RequestAsShownAsync(change, session, desired, cancellationToken);
         await StoppedMove.FinishAsync(
             session.Connections, desired, dead, MoveLine.Options(log, change), cancellationToken);
         var outcome = await former.FormAsync(cancellationToken);
@@ -186,7 +199,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         if (!keepsSlots)
         {
             var options = MoveLine.Options(log, change);
-            var rebalancer = new Rebalancer(session.Connections, new RebalanceRequest(desired), options);
+            var rebalancer = new Rebalancer(session.Connections, request, options);
             moved = await rebalancer.RunAsync(cancellationToken);
         }
 
@@ -199,26 +212,30 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         // The differences were found before the rebalance, so a warning about uneven slots may be outdated. With dead
         // replicas they are left out, because they would list those replicas as undeclared members.
         var differences = dead.Count > 0 ? [DeadReplicas.Warning(desired.Name, dead)]
-            : outcome.Differences.Where(difference => moved is null || !IsUnevenSlots(difference));
+            : DifferencesFor(inputs.Spec, outcome.Differences)
+                .Where(difference => moved is null || !IsUnevenSlots(difference));
         foreach (var difference in differences)
             await log.WarnAsync(urn, difference.ToString());
         var isAdopted = change.IsNew ? outcome.IsAdopted : WasAdopted(change.OldOutputs) is true;
         TopologyOutputs.AddObserved(change.Outputs, report.Observed, dead.Count == 0 ? "ok" : "degraded", isAdopted);
     }
 
-    private async Task RefuseOutdatedPlanAsync(
-        Urn urn, TopologySession session, ClusterInputs inputs, CancellationToken cancellationToken)
+    /// <summary>The request for the moves that the preview has shown.</summary>
+    /// <exception cref="DiagnosticException">Other slots have moved since.</exception>
+    private async Task<RebalanceRequest> RequestAsShownAsync(
+        Change<ClusterInputs> change, TopologySession session, DesiredCluster desired,
+        CancellationToken cancellationToken)
     {
-        var expected = environment.Plans.Take(PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn), inputs.Id);
-        if (expected is null)
-            return;
-        var actual = ClusterFingerprint.OfShards(
-            await session.Connections.ObserveAsync(inputs.Spec.Desired, cancellationToken));
-        if (actual == expected)
-            return;
-        throw new DiagnosticException(ServerErrors.PlanOutdated.At(
-            inputs.Where,
-            $"The shards own other slots than when the plan was shown ({actual}, not {expected})."));
+        var shown = ShownMoves.OfTopology(environment, change.Urn, change.Inputs);
+        var request = shown.RequestFor(desired, change.OldInputs?.Spec.Members ?? []);
+        // The preview of a new cluster has no target, so any target is from a cluster that is gone.
+        if (shown.Take() is not { } target || change.IsNew)
+            return request;
+
+        var observed = await session.Connections.ObserveAsync(desired, cancellationToken);
+        if (target.RefusalFor(change.Inputs.Where, desired.Shards.Length, observed.SlotsOfShards, []) is { } outdated)
+            throw new DiagnosticException(outdated);
+        return request with { Target = new SlotTarget(target.After) };
     }
 
     private static string Summary(FormationOutcome outcome, VerificationReport report)

@@ -28,12 +28,13 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     /// <param name="old">
     /// The inputs of the last update; null for a new cluster. Members that are no longer declared are drained first.
     /// </param>
-    public Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
+    public async Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
-        environment.Plans.Take(PlanKey(urn), inputs.Id); // An earlier preview is outdated.
+        // This replaces the moves of an earlier preview, until the new ones are known.
+        await ShownMoves.OfTopology(environment, urn, inputs).KeepAsync(target: null, cancellationToken);
         var unknown = old is not null ? "unknown until deployed"
             : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Spec.Desired)}";
-        return environment.TryAsync(
+        await environment.TryAsync(
             old is not null ? Timeouts.Plan : Timeouts.Preview,
             cancellationToken => ObserveAndReportAsync(urn, inputs, old, unknown, cancellationToken),
             why => old is null ? log.InfoAsync(urn, unknown) : log.UncheckedAsync(urn, new Unchecked("its state", why)),
@@ -93,21 +94,23 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         Urn urn, TopologySession session, ClusterInputs inputs, IReadOnlyCollection<Member> before,
         ImmutableArray<Member> leaving, ObservedCluster observed, CancellationToken cancellationToken)
     {
-        environment.Plans.Keep(PlanKey(urn), inputs.Id, ClusterFingerprint.OfShards(observed));
+        var shown = ShownMoves.OfTopology(environment, urn, inputs);
         var owners = leaving.Select(member => member.Shard).ToHashSet();
         if (owners.Any(shard => shard >= inputs.Spec.Desired.Shards.Length))
         {
+            await shown.KeepAsync(ShownMoves.OfDrain(environment, urn, inputs).Previewed, cancellationToken);
             await log.InfoAsync(urn, "nothing to do once the members that leave have given their slots away");
             return;
         }
-        var plan = await ScaleForecast.PlanAsync(
-            session.Connections, inputs.Spec.Desired, leaving, observed, cancellationToken);
+        var request = shown.RequestFor(inputs.Spec.Desired, before) with { Target = shown.Saved };
+        var plan = await ScaleForecast.PlanAsync(session.Connections, request, leaving, observed, cancellationToken);
+        await shown.KeepResultAsync(plan, cancellationToken);
         var joining = Joining(observed, inputs.Spec.Desired, before);
-        var lines = PlanText.Lines(plan, details: PlanFiles.Hint);
+        var lines = PlanText.Lines(plan, details: PlanReports.Hint);
         if (plan is RebalanceResult.Refused)
             lines = lines.SetItem(0, RefusedForNow);
         var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', lines);
-        await new PlanFiles(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
+        await new PlanReports(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
         if (plan is RebalanceResult.Refused)
             await log.WarnAsync(urn, EffectKind.Data, text);
         else if (plan is RebalanceResult.Balanced && joining.Length == 0)
@@ -140,8 +143,6 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
             steps.Add("members know others by old addresses and are introduced again");
         return string.Join("; ", steps);
     }
-
-    private static string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(ClusterTopologyStrategy), urn);
 
     private static bool Contains(IEnumerable<Member> members, Member member) =>
         members.Any(other => other.Name == member.Name);

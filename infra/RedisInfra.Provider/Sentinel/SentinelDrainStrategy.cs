@@ -29,16 +29,22 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         await RefuseResizeAsync(change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
+        string? shownMaster = null;
         SentinelSetPlan Plan(ObservedSet observed)
         {
             if (observed.Master is { } master)
-                environment.Plans.Keep(PlanKey(change.Urn), old.Id, old.Spec.NameOf(master.Endpoint));
+                shownMaster = old.Spec.NameOf(master.Endpoint);
             return SentinelDrainPlanner.Plan(observed, old.Spec, inputs.Spec);
         }
 
         await _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
             $"{FormatLeaving(old, inputs)} leave; the steps before that are unknown until deployed", Plan,
             cancellationToken);
+        if (shownMaster is null)
+            return;
+        var bound = await environment.PlanFile.BindAsync(
+            change.Urn, $"{old.Id} master", shownMaster, cancellationToken);
+        environment.Plans.Keep(PlanKey(change.Urn), old.Id, bound);
     }
 
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>

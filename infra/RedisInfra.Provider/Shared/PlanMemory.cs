@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Pulumi;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Provider.Shared;
 
@@ -26,8 +27,7 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     public string Run { get; init; } = "";
 
     /// <summary>The key of a strategy's plans in one stack: "… urn:pulumi:dev::project".</summary>
-    public static string KindOf(string strategy, Urn urn) =>
-        $"{strategy} {string.Join("::", urn.ToString().Split("::").Take(2))}";
+    public static string KindOf(string strategy, Urn urn) => $"{strategy} {SavedPlan.StackOf($"{urn}")}";
 
     /// <summary>Stores a fingerprint.</summary>
     /// <param name="kind">The kind of resource.</param>
@@ -58,14 +58,10 @@ internal sealed class PlanMemory(TimeProvider time, string? folder = null)
     }
 
     /// <summary>Whether the preview in this process has stored a fingerprint.</summary>
-    public bool WasShown(string kind, string id) => _shown.ContainsKey(PathOf(kind, id));
+    public bool WasShown(string kind, string id) => FindShown(kind, id) is not null;
 
-    /// <summary>Replaces a stored fingerprint; does nothing when there is none.</summary>
-    public void Replace(string kind, string id, string fingerprint)
-    {
-        if (Take(kind, id) is not null)
-            Keep(kind, id, fingerprint);
-    }
+    /// <summary>The fingerprint that the preview in this process has stored; null if there is none.</summary>
+    public string? FindShown(string kind, string id) => _shown.GetValueOrDefault(PathOf(kind, id));
 
     /// <summary>Returns the fingerprint and deletes it; null when there was no preview.</summary>
     public string? Take(string kind, string id)

@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
@@ -30,6 +31,12 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>The fingerprints of what previews saw.</summary>
     public PlanMemory Plans { get; init; } = new(Time);
+
+    /// <summary>The files in which plans travel from a preview to an update.</summary>
+    public PlanFile PlanFile { get; init; } = new();
+
+    /// <summary>Whether an uneven fill causes no update, also with a balance by bytes.</summary>
+    public bool IgnoresFill { get; init; }
 
     /// <summary>The pods of workloads whose template was edited by hand.</summary>
     public RevertedPods RevertedPods { get; } = new();
@@ -96,8 +103,9 @@ internal sealed record ProviderEnvironment(
         new(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
         {
             Plans = new(TimeProvider.System) { Run = Environment.GetEnvironmentVariable(RunId.Variable) ?? "" },
-            PlanFolder = Environment.GetEnvironmentVariable(PlanFolderVariable) is { Length: > 0 } folder
-                ? folder : null,
+            PlanFile = new(Variable(SavedPlan.SaveVariable), Variable(SavedPlan.FollowVariable)),
+            PlanFolder = Variable(PlanFolderVariable),
+            IgnoresFill = Variable(FillSwitch.Variable) is not null,
             HoldsRoles = true,
             ReadIdentity = async (target, cancellationToken) =>
             {
@@ -105,4 +113,7 @@ internal sealed record ProviderEnvironment(
                 return await client.IdentityAsync(cancellationToken);
             },
         };
+
+    private static string? Variable(string name) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 }

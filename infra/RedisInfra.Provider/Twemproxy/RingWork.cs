@@ -139,7 +139,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var urn = change.Urn;
         var inputs = change.Inputs;
         if (!view.Steps.IsEmpty)
-            environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, view.Fingerprint);
+        {
+            var key = $"{inputs.Id} ring {(isDrain ? "drain" : "topology")}";
+            var fingerprint = await environment.PlanFile.BindAsync(urn, key, view.Fingerprint, cancellationToken);
+            environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, fingerprint);
+        }
+
         foreach (var step in view.Steps.Where(step => step is not RingChangeStep.Serve))
         {
             var review = await ReviewAsync(inputs, session, view, step, cancellationToken);

@@ -16,6 +16,7 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
     [
         new("valkey-4", "Valkey 9, 3 to 4", 1, all => new MoveBench(all, s_valkey, 3, 4).RunAsync),
         new("valkey-32", "Valkey 9, 24 to 32", 1 / 3.0, all => new MoveBench(all, s_valkey, 24, 32).RunAsync),
+        new("redis8-4", "Redis 8, 3 to 4", 1, all => new MoveBench(all, Redis8, 3, 4).RunAsync),
         new("redis-4", "Redis 7, 3 to 4", 1 / 2.5, all => new MoveBench(all, ServerBuild.System, 3, 4).RunAsync),
         new("redis-32", "Redis 7, 24 to 32", 1 / 6.0, all => new MoveBench(all, ServerBuild.System, 24, 32).RunAsync),
         new("up-8", "up, Redis 8, 50 ms / 0 ms", 1.5, all => new DistanceBench(all, Images.Redis).RunAsync),
@@ -30,6 +31,11 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
     {
         Description = "Measure the redisinfra.dll in this folder, such as an earlier version. Not for the rows of up.",
     };
+
+    /// <summary>The default version where micromamba has installed it, and else the newest one of Debian.</summary>
+    private static ServerBuild Redis8 => ServerBuild.Named("redis-8.8.0") is { CanRun: true } build
+        ? build
+        : ServerBuild.Named("8.6");
 
     public Command Rebalance()
     {

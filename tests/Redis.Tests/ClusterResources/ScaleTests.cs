@@ -182,12 +182,14 @@ public sealed partial class ScaleTests : IAsyncLifetime
         Assert.Contains("RI3011", refused.Message);
     }
 
-    private RedisInfraProvider Provider(CancellationToken engineGone) => new(_engine, new ProviderEnvironment(
-        TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
-    {
-        Plans = new PlanMemory(TimeProvider.System, _plans),
-        PlanFolder = _plans,
-    });
+    private RedisInfraProvider Provider(CancellationToken engineGone, PlanFile? file = null) => new(
+        _engine, new ProviderEnvironment(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
+        {
+            // A plan that travels as a file gets no help from the memory of the machine.
+            Plans = new PlanMemory(TimeProvider.System, _plans) { Run = file is null ? "" : $"{Guid.NewGuid()}" },
+            PlanFile = file ?? new(),
+            PlanFolder = _plans,
+        });
 
     /// <summary>"4,096 slots with 499 keys", which the plan, the drain and the topology all say.</summary>
     private static string Amount(string text)
@@ -262,10 +264,11 @@ public sealed partial class ScaleTests : IAsyncLifetime
         return updated.Outputs!;
     }
 
-    private ImmutableDictionary<string, PropertyValue> Inputs(int shards, int replicas)
+    private ImmutableDictionary<string, PropertyValue> Inputs(
+        int shards, int replicas, SlotBalance balance = SlotBalance.Slots)
     {
         var members = _servers.Members.Where(member => member.Shard < shards && member.Index <= replicas);
-        return TopologyBag.Create(new ClusterSpec("cache", [.. members]));
+        return TopologyBag.Create(new ClusterSpec("cache", [.. members]) { Balance = balance });
     }
 
     private async Task FillAsync()

@@ -20,6 +20,7 @@ public sealed class ArgsTests
     ])
     {
         ["Shards"] = args => args.Shards = 4,
+        ["Balance"] = args => args.Balance = RedisBalance.Bytes,
         ["ReplicasPerShard"] = args => args.ReplicasPerShard = 2,
         ["Workload"] = args => args.Workload = RedisWorkload.Single,
         ["MaxUnavailable"] = args => (args.Shards, args.MaxUnavailable) = (5, 2),

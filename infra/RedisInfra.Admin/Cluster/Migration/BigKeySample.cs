@@ -6,29 +6,11 @@ using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Admin.Cluster.Migration;
 
-/// <summary>
-/// Checks a sample of a master's keys for big keys. The sample can miss some, so <see cref="OutsizedKeys"/> searches
-/// for the keys that are dangerously big.
-/// </summary>
+/// <summary>Measures a few keys of slots that are about to move, and names keys in messages.</summary>
 internal static class BigKeySample
 {
-    /// <summary>The size from which a key counts as big: moving it takes about 20 ms.</summary>
-    public const long BigBytes = 1024 * 1024;
-
-    private const int MaxSlots = 128;
     private const int KeysPerSlot = 4;
-    private const int MaxReported = 16;
     private const int MaxNameLength = 64;
-
-    public static async Task<IReadOnlyList<BigKey>> ReadAsync(
-        INodes nodes, NodeView.Live view, SlotLoad[] load, CancellationToken cancellationToken)
-    {
-        var held = view.Self.Slots.Where(slot => load[slot].Keys > 0).ToList();
-        var step = Math.Max(1, held.Count / MaxSlots);
-        var slots = held.Where((_, i) => i % step == 0).Take(MaxSlots).ToList();
-        var keys = await MeasureAsync(nodes, view.Member, slots, cancellationToken);
-        return [.. keys.Where(key => key.Bytes >= BigBytes).OrderByDescending(key => key.Bytes).Take(MaxReported)];
-    }
 
     /// <summary>The sizes of a few keys of each slot, big or not.</summary>
     public static async Task<IEnumerable<BigKey>> MeasureAsync(
@@ -44,17 +26,18 @@ internal static class BigKeySample
         // A server before version 4, or an ACL without MEMORY, reports no sizes: then no key is known to be big.
         var sizes = await nodes.SendAsync(
             member, [.. keys.Select(key => SlotCommands.MemoryUsage(key.Name))], default, cancellationToken);
-        return keys.Select((key, i) => new BigKey(member.Name, key.Slot, FormatName(key.Name), sizes[i].Integer));
+        return keys.Select(
+            (key, i) => new BigKey(member.Name, key.Slot, FormatName(key.Name.Span), sizes[i].Integer));
     }
 
     public static BigKey ToBigKey(Member member, ReadOnlyMemory<byte> name, long bytes) =>
-        new(member.Name, KeySlot.Compute(name.Span), FormatName(name), bytes);
+        new(member.Name, KeySlot.Compute(name.Span), FormatName(name.Span), bytes);
 
     /// <summary>A key's name for messages: shortened, and without control characters for terminals.</summary>
-    private static string FormatName(ReadOnlyMemory<byte> name)
+    public static string FormatName(ReadOnlySpan<byte> name)
     {
         var text = new StringBuilder();
-        foreach (var value in name.Span)
+        foreach (var value in name)
         {
             if (text.Length >= MaxNameLength)
                 return text.Append('…').ToString();

@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Info;
@@ -30,7 +31,7 @@ internal static class OutsizedKeys
             member, [.. Enumerable.Repeat(RespCommand.Create("RANDOMKEY"), SampleSize)], default, cancellationToken);
         var sample = await MeasureAsync(randomKeys.Where(reply => reply is { IsNull: false, IsError: false }));
         // The largest keys are left out, because they would stand for far more keys than there are of their size.
-        var usualBytes = sample.Select(key => key.Bytes - EntryBytes).Where(bytes => bytes < BigKeySample.BigBytes)
+        var usualBytes = sample.Select(key => key.Bytes - EntryBytes).Where(bytes => bytes < SizeSample.BigBytes)
             .Order().SkipLast(SampleSize / 100).DefaultIfEmpty().Average();
         if (data - (usualBytes * keys) <= limit / 2)
             return [];
@@ -53,7 +54,7 @@ internal static class OutsizedKeys
             if (names.Count == 0)
                 return [];
             var sizes = await nodes.SendAsync(
-                member, [.. names.Select(SlotCommands.MemoryUsage)], default, cancellationToken);
+                member, [.. names.Select(name => SlotCommands.MemoryUsage(name))], default, cancellationToken);
             return names.Zip(sizes, (name, size) => (name, size.Integer));
         }
     }

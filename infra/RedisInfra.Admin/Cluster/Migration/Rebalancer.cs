@@ -34,9 +34,14 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
     private string? _lastTrouble;
     private Measurement? _measured;
 
+    /// <summary>The target of the plan that this run has begun. Later rounds only finish that plan.</summary>
+    private SlotTarget? _begun;
+
     /// <summary>A copy with other options. Right after planning, the copy reuses the measurement of the data.</summary>
-    public Rebalancer With(MoveOptions otherOptions) =>
-        new(_givenNodes, request, otherOptions) { _measured = _measured };
+    /// <param name="otherOptions">The options.</param>
+    /// <param name="shown">The target of the plan that the copy carries out; null to plan anew.</param>
+    public Rebalancer With(MoveOptions otherOptions, SlotTarget? shown) =>
+        new(_givenNodes, request with { Target = shown }, otherOptions) { _measured = _measured };
 
     /// <summary>Plans without changing anything.</summary>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
@@ -175,6 +180,9 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         if (_method is not null || context.Failures.ReasonToGiveUp is not { } reason)
             return "";
         _method = MigrationMethod.Windows;
+        // The plan may have chosen keys that are too large for MIGRATE. Only a plan that was shown must stay.
+        if (request.Target is null)
+            _begun = null;
         return $". The servers' own migration {reason}, so slots now move with MIGRATE, which is slower";
     }
 
@@ -207,7 +215,7 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
         ObservedCluster observed, CancellationToken cancellationToken)
     {
         var counts = await OpenSlotReader.ReadAsync(_nodes, observed, cancellationToken);
-        var effectiveRequest = _method is { } method ? request with { Method = method } : request;
+        var effectiveRequest = request with { Method = _method ?? request.Method, Target = _begun ?? request.Target };
         var fingerprint = ClusterFingerprint.Compute(observed);
         if (_measured?.Fingerprint == fingerprint && _nodes.Time.GetElapsedTime(_measured.At) < s_measurementLifetime)
             return (RebalancePlanner.Plan(observed, _measured.Load, counts, effectiveRequest), _measured.Load);
@@ -218,11 +226,13 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             return (first, ClusterLoad.Empty);
         if (await RefuseStrandedKeysAsync(observed, first, cancellationToken) is { } stranded)
             return (stranded, ClusterLoad.Empty);
-        if (first is RebalanceResult.Balanced)
+        if (first is RebalanceResult.Balanced && !effectiveRequest.DependsOnData)
             return (first, ClusterLoad.Empty);
-        var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
-        _measured = first is RebalanceResult.Steps ? new(fingerprint, _nodes.Time.GetTimestamp(), load) : null;
-        return (RebalancePlanner.Plan(observed, load, counts, effectiveRequest), load);
+        var load = await LoadReader.ReadAsync(_nodes, observed, effectiveRequest.Method, cancellationToken);
+        var result = RebalancePlanner.Plan(observed, load, counts, effectiveRequest);
+        var isReusable = result is RebalanceResult.Steps && first is not RebalanceResult.Refused;
+        _measured = isReusable ? new(fingerprint, _nodes.Time.GetTimestamp(), load) : null;
+        return (result, load);
     }
 
     /// <summary>
@@ -266,13 +276,15 @@ public sealed class Rebalancer(INodes nodes, RebalanceRequest request, MoveOptio
             return;
         }
         var plan = ((RebalanceResult.Steps)result).Plan;
+        _begun = new SlotTarget(plan.Target!.After);
+        var stage = plan.FirstStage();
         _options.Report?.Invoke(MoveFormatter.Plan(plan, _options.Gentle));
         context.Tally.Plan(plan.Slots, plan.Keys, plan.Bytes);
         await FunctionCopier.RunAsync(context, plan.FunctionCopies);
         await GuardedAsync(context, plan.KeepRole,
             () => plan.Method == MigrationMethod.Windows
-                ? new WindowRunner(context, observed, load).RunAsync(plan.Moves)
-                : new AtomicRunner(context, observed, load).RunAsync(plan.Moves, plan.Method),
+                ? new WindowRunner(context, observed, load).RunAsync(stage)
+                : new AtomicRunner(context, observed, load).RunAsync(stage, plan.Method),
             plan.Method != MigrationMethod.Windows);
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Resp;
@@ -53,6 +54,10 @@ internal static class SlotCommands
     public static RespCommand Exists(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["EXISTS"], key);
 
     public static RespCommand MemoryUsage(ReadOnlyMemory<byte> key) => RespCommand.OfBinary(["MEMORY", "USAGE"], key);
+
+    /// <summary>MEMORY USAGE that looks at so many elements of a collection.</summary>
+    public static RespCommand MemoryUsage(ReadOnlyMemory<byte> key, int elements) => RespCommand.OfBinary(
+        ["MEMORY", "USAGE"], [key, "SAMPLES"u8.ToArray(), Encoding.ASCII.GetBytes(Text(elements))]);
 
     /// <summary>MIGRATE for keys of one slot. It contains the destination's password (hazard 12).</summary>
     public static RespCommand Migrate(

@@ -1,7 +1,6 @@
 using RedisInfra.Admin.Servers;
 using RedisInfra.Model.Cluster.Formation;
 using RedisInfra.Model.Cluster.Migration;
-using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 
@@ -14,21 +13,20 @@ public static class StoppedMove
     /// Finishes the open slots, and moves no other slot. Members that haven't joined yet are ignored.
     /// </summary>
     /// <param name="dead">The failed members that <paramref name="desired"/> leaves out.</param>
-    /// <returns>The cluster afterwards; null if no slot was open.</returns>
     /// <exception cref="MoveStoppedException">It was cancelled, or stopped without progress.</exception>
-    public static async Task<ObservedCluster?> FinishAsync(
+    public static async Task FinishAsync(
         INodes nodes, DesiredCluster desired, IReadOnlyList<Member> dead, MoveOptions options,
         CancellationToken cancellationToken)
     {
         var observed = await nodes.ObserveAsync(desired, cancellationToken);
         if (!OpenSlotPlan.IsOpen(observed))
-            return null;
+            return;
         var joined = desired.Members.Where(member => observed.ViewOf(member) is not { Records.Length: 1 });
         var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, joined))
         {
             Successors = DeadReplicas.Successors(observed, dead),
         };
         var rebalancer = new Rebalancer(nodes, request, options with { OnlyOpenSlots = true });
-        return (await rebalancer.RunAsync(cancellationToken)).Observed;
+        await rebalancer.RunAsync(cancellationToken);
     }
 }

@@ -184,7 +184,7 @@ public sealed class ClusterDrainer(INodes nodes, RemovalRequest request, DrainOp
         }
         var moves = RemovalForecast.Moves(observed, request);
         var steps = removal is RemovalResult.Steps planned ? planned.Items : [];
-        var load = await LoadReader.ReadAsync(_nodes, observed, cancellationToken);
+        var load = await LoadReader.ReadAsync(_nodes, observed, _options.Moves.Method, cancellationToken);
         var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, moves, steps);
         var counts = await OpenSlotReader.ReadAsync(_nodes, views, cancellationToken);
         return new DrainPlan(removal, RebalancePlanner.Plan(views, after, counts, moves), fingerprint);

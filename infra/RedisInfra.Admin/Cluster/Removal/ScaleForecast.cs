@@ -13,18 +13,20 @@ namespace RedisInfra.Admin.Cluster.Removal;
 public static class ScaleForecast
 {
     /// <summary>Plans without changing anything.</summary>
-    /// <param name="desired">The declared cluster, including members that don't exist yet.</param>
+    /// <param name="declared">The request for the declared cluster, including members that don't exist yet.</param>
     /// <param name="leaving">Members of staying shards, which leave first.</param>
     /// <param name="observed">The views of all these members.</param>
     /// <exception cref="RedisConnectionException">A master was lost during the observation.</exception>
     public static async Task<RebalanceResult> PlanAsync(
-        INodes nodes, DesiredCluster desired, ImmutableArray<Member> leaving, ObservedCluster observed,
+        INodes nodes, RebalanceRequest declared, ImmutableArray<Member> leaving, ObservedCluster observed,
         CancellationToken cancellationToken)
     {
+        var desired = declared.Desired;
         var joined = desired.Members.Where(member => ForecastMembers.HasJoined(observed, member)).ToList();
         var members = ForecastMembers.Select(desired, observed);
-        var request = new RebalanceRequest(DesiredCluster.Remaining(desired.Name, members))
+        var request = declared with
         {
+            Desired = DesiredCluster.Remaining(desired.Name, members),
             Leaving = leaving,
             AssumesNewShards = true,
         };
@@ -35,9 +37,14 @@ public static class ScaleForecast
         if (removalPlan is RemovalResult.Refused refused)
             return new RebalanceResult.Refused(refused.Diagnostics);
         var steps = (removalPlan as RemovalResult.Steps)?.Items ?? [];
-        var load = await LoadReader.ReadAsync(nodes, observed, cancellationToken);
-        var (views, after) = RemovalForecast.AfterSwitchovers(observed, load, request, steps);
+        var (views, _) = RemovalForecast.AfterSwitchovers(observed, ClusterLoad.Empty, request, steps);
         var counts = await OpenSlotReader.ReadAsync(nodes, views, cancellationToken);
+        var withoutData = RebalancePlanner.Plan(views, ClusterLoad.Empty, counts, request);
+        if (withoutData is RebalanceResult.Balanced && !request.DependsOnData)
+            return withoutData;
+
+        var load = await LoadReader.ReadAsync(nodes, observed, request.Method, cancellationToken);
+        var (_, after) = RemovalForecast.AfterSwitchovers(observed, load, request, steps);
         return RebalancePlanner.Plan(views, after, counts, request);
     }
 

@@ -10,6 +10,8 @@ internal sealed class MoveFlags
     private static readonly string[] s_methods =
         [.. Enum.GetNames<MethodChoice>().Select(name => name.ToLowerInvariant())];
 
+    private readonly BalanceOption _balance = new();
+
     private readonly NumberOption _budget = NumberOption.Create(
         "--budget-ms", "How long a batch of keys may block the servers: longer is faster. Default: a quarter of a "
             + "round trip, from 1 to 20.", 0.1, 1000);
@@ -45,7 +47,7 @@ internal sealed class MoveFlags
     {
         Option[] options =
         [
-            _budget.Option, _gentle, _latency.Option, _method, _fingerprint, DryRun, Yes, Json,
+            _balance.Option, _budget.Option, _gentle, _latency.Option, _method, _fingerprint, DryRun, Yes, Json,
         ];
         foreach (var option in options)
             command.Add(option);
@@ -71,7 +73,10 @@ internal sealed class MoveFlags
         }
 
         return new MoveSettings(options, (MethodChoice)Math.Max(0, method), parsed.GetValue(DryRun),
-            parsed.GetValue(Yes), parsed.GetValue(Json));
+            parsed.GetValue(Yes), parsed.GetValue(Json))
+        {
+            Balance = _balance.Read(parsed, findings),
+        };
     }
 
     private string? Fingerprint(ParseResult parsed, Findings findings)

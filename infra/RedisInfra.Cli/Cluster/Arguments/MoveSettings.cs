@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Cluster.Migration;
+using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Cli.Cluster.Arguments;
 
@@ -8,4 +9,8 @@ namespace RedisInfra.Cli.Cluster.Arguments;
 /// <param name="IsDryRun">Whether to only show what would be done.</param>
 /// <param name="Yes">Whether to skip the confirmation.</param>
 /// <param name="IsJson">Whether to write one document to the standard output.</param>
-internal sealed record MoveSettings(MoveOptions Move, MethodChoice Method, bool IsDryRun, bool Yes, bool IsJson);
+internal sealed record MoveSettings(MoveOptions Move, MethodChoice Method, bool IsDryRun, bool Yes, bool IsJson)
+{
+    /// <summary>What the shards have in equal parts.</summary>
+    public SlotBalance Balance { get; init; }
+}

@@ -17,6 +17,7 @@ internal static class DrainSession
         ClusterSession session, RemovalRequest request, MoveSettings settings, CommandOutput output,
         CancellationToken cancellationToken)
     {
+        request = request with { Balance = settings.Balance };
         var options = new DrainOptions
         {
             Moves = settings.Move with { Method = MoveSession.Method(settings.Method, session) },
@@ -39,6 +40,7 @@ internal static class DrainSession
 
         // Only the plan that was shown may run: a cluster that has changed since is refused.
         options = options with { ExpectedFingerprint = options.Moves.ExpectedFingerprint ?? plan.Fingerprint };
+        request = request with { Target = plan.Moves.FindTarget() };
         var outcome = await new ProgressDisplay(output, TimeProvider.System).RunAsync(
             options.Moves, moves => new ClusterDrainer(session.Nodes, request, options with { Moves = moves })
                 .RunAsync(cancellationToken));

@@ -19,7 +19,7 @@ internal static class MoveSession
         CancellationToken cancellationToken)
     {
         var options = settings.Move with { Method = Method(settings.Method, session) };
-        var rebalancer = new Rebalancer(session.Nodes, request, options);
+        var rebalancer = new Rebalancer(session.Nodes, request with { Balance = settings.Balance }, options);
         var plan = await PlanAsync(rebalancer, output, cancellationToken);
         PlanView.Show(output, plan, options.Gentle);
         if (plan is RebalanceResult.Balanced || settings.IsDryRun)
@@ -40,7 +40,7 @@ internal static class MoveSession
             ExpectedFingerprint = options.ExpectedFingerprint ?? (plan as RebalanceResult.Steps)?.Plan.Fingerprint,
         };
         var outcome = await new ProgressDisplay(output, TimeProvider.System).RunAsync(
-            options, shown => rebalancer.With(shown).RunAsync(cancellationToken));
+            options, shown => rebalancer.With(shown, plan.FindTarget()).RunAsync(cancellationToken));
         OutcomeView.Show(output, outcome);
         output.Write(new { Plan = PlanView.Document(plan, options.Gentle), Outcome = OutcomeView.Document(outcome) });
         return ExitCodes.Done;

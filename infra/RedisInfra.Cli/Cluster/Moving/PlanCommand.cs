@@ -6,6 +6,7 @@ using RedisInfra.Cli.Cluster.Commands;
 using RedisInfra.Cli.Cluster.View;
 using RedisInfra.Cli.Common;
 using RedisInfra.Model.Cluster.Rebalancing.Reports;
+using RedisInfra.Model.Cluster.Topology;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Cluster.Moving;
@@ -17,6 +18,7 @@ internal static class PlanCommand
     {
         var target = new TargetOptions(variable);
         var weights = new WeightOption();
+        var balance = new BalanceOption();
         var leaving = new AddressList(
             "--leaving", "The shards to drain: a member of each, by address or by the first digits of the id.");
         var json = new Option<bool>("--json", "-j") { Description = "Write one JSON document." };
@@ -24,7 +26,7 @@ internal static class PlanCommand
         var command = new Command(
             "plan", "Show which slots would move where, with how many keys and bytes. Changes nothing.")
         {
-            weights.Option, leaving.Option, json, markdown,
+            weights.Option, balance.Option, leaving.Option, json, markdown,
         };
         target.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
@@ -32,6 +34,7 @@ internal static class PlanCommand
             var findings = new Findings();
             var cluster = target.Read(parsed, findings);
             var shares = weights.Read(parsed, findings);
+            var even = balance.Read(parsed, findings);
             if (parsed.GetValue(json) && parsed.GetValue(markdown))
             {
                 findings.Mismatch("--markdown", "--json is set, too.", "Remove one of the two options.");
@@ -40,21 +43,21 @@ internal static class PlanCommand
             findings.ThrowIfAny();
             return CommandRun.RunAsync(console, parsed, parsed.GetValue(json), cluster.Timeout,
                 (output, cancellationToken) => PlanAsync(
-                    cluster, shares, leaving.Texts(parsed), parsed.GetValue(markdown), output, cancellationToken),
+                    cluster, shares, even, leaving.Texts(parsed), parsed.GetValue(markdown), output, cancellationToken),
                 cancellationToken);
         });
         return command;
     }
 
     private static async Task<int> PlanAsync(
-        ClusterTarget target, ImmutableArray<(string Node, int Weight)> weights, ImmutableArray<string> leaving,
-        bool isMarkdown, CommandOutput output, CancellationToken cancellationToken)
+        ClusterTarget target, ImmutableArray<(string Node, int Weight)> weights, SlotBalance balance,
+        ImmutableArray<string> leaving, bool isMarkdown, CommandOutput output, CancellationToken cancellationToken)
     {
         await using var session = await ClusterSession.OpenWholeAsync(target, output.Report, cancellationToken);
         var findings = new Findings();
         var request = ShardChoice.Request(session.Cluster, weights, leaving, findings);
         findings.ThrowIfAny();
-        var rebalancer = new Rebalancer(session.Nodes, request!);
+        var rebalancer = new Rebalancer(session.Nodes, request! with { Balance = balance });
         var result = await MoveSession.PlanAsync(rebalancer, output, cancellationToken);
         if (isMarkdown)
         {

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using RedisInfra.Redis.ClusterNodes;
-using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Observation;
 
@@ -39,17 +38,6 @@ public static class ClusterFingerprint
     /// </summary>
     public static string OfOwners(ObservedCluster observed) => Compute(new ObservedCluster(
         [.. observed.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: false })]));
-
-    /// <summary>
-    /// The digest of the slots of each shard: it doesn't change by a failover within a shard or a rolling restart.
-    /// </summary>
-    public static string OfShards(ObservedCluster observed)
-    {
-        var shards = observed.Live.Where(view => !view.Self.Slots.IsEmpty).GroupBy(view => view.Member.Shard)
-            .OrderBy(shard => shard.Key).Select(shard => string.Create(CultureInfo.InvariantCulture,
-                $"{shard.Key} {shard.Aggregate(SlotSet.Empty, (sum, view) => sum.Union(view.Self.Slots))}\n"));
-        return Digest(string.Concat(shards)).ToString("x16", CultureInfo.InvariantCulture);
-    }
 
     /// <summary>The digest of the roles and slots in a view. Members that agree have the same digest.</summary>
     internal static string OfRoles(IEnumerable<NodeRecord> view) =>

@@ -15,6 +15,15 @@ public sealed record ClusterLoad(
         [.. Enumerable.Repeat(default(SlotLoad), SlotRange.SlotCount)],
         ImmutableDictionary<string, MemoryUse>.Empty, []);
 
+    /// <summary>What fills each large slot, for messages: "key orders:all", or "hash tag {eu}".</summary>
+    public ImmutableDictionary<int, string> MainContents { get; init; } = ImmutableDictionary<int, string>.Empty;
+
+    /// <summary>
+    /// For masters whose sample leaves much of their memory unexplained: those bytes. They are included in the slots,
+    /// in proportion to the keys that weren't measured.
+    /// </summary>
+    public ImmutableDictionary<string, long> UnlocatedBytes { get; init; } = ImmutableDictionary<string, long>.Empty;
+
     /// <summary>The sum over some slots.</summary>
     public SlotLoad LoadOf(SlotSet slots)
     {

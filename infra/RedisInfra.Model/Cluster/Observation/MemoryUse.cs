@@ -12,6 +12,9 @@ public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
     /// <summary>The percentage of maxmemory up to which a move may fill a server, unless another is set.</summary>
     public const int UsualLimitPercent = 95;
 
+    /// <summary>The <see cref="Room"/> of a server without maxmemory. It leaves space for sums.</summary>
+    public const long UnlimitedRoom = long.MaxValue / 2;
+
     private const int Percent = 100;
 
     /// <summary>Whether the server evicts keys when it reaches maxmemory.</summary>
@@ -37,6 +40,10 @@ public sealed record MemoryUse(long UsedBytes, long MaxBytes, string Policy)
             cause: $"That is more than {limitPercent} %, and {consequence}.",
             remedy: "Increase its maxmemory, add shards, or decrease its weight.");
     }
+
+    /// <summary>The bytes that are free below a percentage of maxmemory; negative if the server uses more.</summary>
+    public long Room(int limitPercent) =>
+        MaxBytes <= 0 ? UnlimitedRoom : (MaxBytes / Percent * limitPercent) - UsedBytes;
 
     /// <summary>Whether the server stays below a percentage of its maxmemory with so many more bytes.</summary>
     public bool HasRoomFor(long bytes, int limitPercent) =>

@@ -22,6 +22,10 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     /// <summary>The view of a member, or null if it didn't answer.</summary>
     public NodeView.Live? ViewOf(Member member) => Live.FirstOrDefault(view => view.Member.Name == member.Name);
 
+    /// <summary>The slots that each answering member claims, with the number of its shard.</summary>
+    public IEnumerable<(int Shard, SlotSet Slots)> SlotsOfShards =>
+        Live.Select(view => (view.Member.Shard, view.Self.Slots));
+
     /// <summary>All slots that members claim for themselves.</summary>
     public SlotSet ClaimedSlots =>
         Live.Aggregate(SlotSet.Empty, (slots, view) => slots.Union(view.Self.Slots));

@@ -16,7 +16,7 @@ internal static class MemoryChecks
         {
             if (!draft.Load.Memory.TryGetValue(group.Key, out var memory))
                 continue;
-            var moved = group.Sum(move => move.Bytes);
+            var moved = group.Sum(move => move.Bytes + move.Slots.Sum(slot => draft.Load.Slots[slot].OverheadBytes));
             if (memory.RefusalToReceive(draft.Input.Where, group.Key, moved, percent) is { } refusal)
                 yield return refusal;
         }

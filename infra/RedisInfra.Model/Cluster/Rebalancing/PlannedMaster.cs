@@ -13,5 +13,8 @@ internal sealed record PlannedMaster(Member Member, NodeView.Live? View, Shard? 
 
     public SlotSet Owned => View?.Self.Slots ?? SlotSet.Empty;
 
+    /// <summary>The number of its shard, also if it leaves.</summary>
+    public int ShardNumber => Shard?.Index ?? Member.Shard;
+
     public string Name => Member.Name;
 }

@@ -16,6 +16,12 @@ internal static class RebalanceDefaults
     /// </summary>
     public const int RangePriceParts = 64;
 
+    /// <summary>The imbalance of a shard's fill that is left alone, in percent of an even share.</summary>
+    public const int FillTolerancePercent = 10;
+
+    /// <summary>Up to this many slots, 1 % of all, move without a look at the fill, unless shards come or go.</summary>
+    public const int FewSlots = 164;
+
     /// <summary>The cost in bytes of a slot with a key that is too big to move, so that others are chosen.</summary>
     public const long TooBigBytes = 1L << 50;
 

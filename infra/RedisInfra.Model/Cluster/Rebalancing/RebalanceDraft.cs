@@ -1,36 +1,40 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Rebalancing;
 
-/// <summary>The moves that would distribute slots evenly, before the checks whether they are allowed.</summary>
-internal sealed record RebalanceDraft(
-    RebalanceInput Input, ViewScan Scan, ClusterLoad Load, SlotQuotas Quotas)
+/// <summary>The moves that would balance the shards, before the checks whether they are allowed.</summary>
+internal sealed record RebalanceDraft(RebalanceInput Input, ViewScan Scan, ClusterLoad Load, OwnerChoice Choice)
 {
     public required MigrationMethod Method { get; init; }
 
     public required ImmutableArray<SlotMove> Moves { get; init; }
 
-    /// <summary>Number of runs of slots that were examined; a test limits it.</summary>
-    public required int Looks { get; init; }
+    public required ImmutableArray<ShardFill> Fill { get; init; }
+
+    public SlotQuotas Quotas => Choice.Quotas;
+
+    public IReadOnlyList<int> Owners => Choice.Owners;
 
     public static RebalanceDraft Create(RebalanceInput input, ViewScan scan, ClusterLoad load)
     {
-        var planned = input.PlannedMasters;
-        var quotas = SlotQuotas.For(planned);
         var method = MethodChecks.Choose(input);
-        var map = new SlotMap(planned);
-        var leaves = Leaving(input, quotas, map, KeyChecks.Costs(input, load, method));
-        var assignment = SlotAssignment.Compute(planned, quotas, map, leaves);
-        return new RebalanceDraft(input, scan, load, quotas)
+        var today = new SlotMap(input.PlannedMasters);
+        var choice = OwnerChoice.Make(input, load, today, KeyChecks.Costs(input, load, method));
+        var fill = ShardFill.Of(input, load, choice.Owners);
+        return new RebalanceDraft(input, scan, load, choice)
         {
             Method = method,
-            Looks = assignment.Looks,
-            Moves = [.. MoveOrder.Sort(MovesOf(input, load, quotas, map, assignment.To))],
+            Fill = fill,
+            Moves = [.. MoveOrder.Sort(MovesOf(input, load, today, choice.Owners, fill))],
         };
     }
+
+    public PlannedMaster OwnerOf(int slot) => Input.PlannedMasters[Owners[slot]];
 
     /// <summary>Number of slots that a master has above its quota; negative if it needs more.</summary>
     public int Spare(int master) => Input.PlannedMasters[master].Owned.Count - Quotas.Counts[master]
@@ -42,40 +46,43 @@ internal sealed record RebalanceDraft(
         .. FunctionChecks.Refusals(this), .. MethodChecks.Refusals(this),
     ];
 
+    public RebalanceResult.Balanced ToBalanced() =>
+        new() { Target = Target(), Fill = Fill, Warnings = [.. FillChecks.Warnings(this)] };
+
     public RebalancePlan ToPlan() => new(
         Moves, FunctionChecks.Copies(this), ClusterFingerprint.Compute(Input.Observed), Method,
         [.. MethodChecks.Warnings(this), .. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
-            .. ShardChecks.Warnings(this)])
+            .. FillChecks.Warnings(this), .. ShardChecks.Warnings(this)])
     {
-        KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters.Where((_, i) => Quotas.Counts[i] == 0)
-            .Select(master => master.Member)),
+        // A master that exchanges all of its slots may own none in between.
+        KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters
+            .Where((master, i) => Quotas.Counts[i] == 0 || GivesAll(master, i)).Select(master => master.Member)),
+        Target = Target(),
+        Fill = Fill,
     };
 
-    private static bool[] Leaving(RebalanceInput input, SlotQuotas quotas, SlotMap map, long[] costs)
+    private bool GivesAll(PlannedMaster master, int position) =>
+        !master.Owned.IsEmpty && master.Owned.All(slot => Owners[slot] != position);
+
+    private SlotTarget Target()
     {
-        var planned = input.PlannedMasters;
-        bool[] takes = [.. planned.Select((master, i) =>
-            quotas.Counts[i] > master.Owned.Count || quotas.Undecided.Contains(i))];
-        var leaves = new bool[SlotRange.SlotCount];
-        for (var i = 0; i < planned.Length; i++)
+        var planned = Input.PlannedMasters;
+        var after = Enumerable.Range(0, SlotRange.SlotCount).ToLookup(slot => OwnerOf(slot).ShardNumber);
+        var before = planned.ToLookup(master => master.ShardNumber, master => master.Owned);
+        return new SlotTarget([.. Input.Request.Desired.Shards.Select(shard => SlotSet.FromSlots(after[shard.Index]))])
         {
-            var count = planned[i].Owned.Count - quotas.Counts[i];
-            if (count <= 0)
-                continue;
-            foreach (var slot in SlotChoice.Leaving(map, takes, planned[i].Owned, costs, count))
-                leaves[slot] = true;
-        }
-        return leaves;
+            Before = [.. Enumerable.Range(0, planned.Max(master => master.ShardNumber) + 1)
+                .Select(shard => before[shard].Aggregate(SlotSet.Empty, (sum, slots) => sum.Union(slots)))],
+            Masters = [.. planned.Where(master => !master.Owned.IsEmpty).Select(master => master.View!.Self.Id)],
+        };
     }
 
     private static List<SlotMove> MovesOf(
-        RebalanceInput input, ClusterLoad load, SlotQuotas quotas, SlotMap map,
-        IReadOnlyList<int> newOwners)
+        RebalanceInput input, ClusterLoad load, SlotMap today, IReadOnlyList<int> owners,
+        ImmutableArray<ShardFill> fill)
     {
-        var slotsReceived = newOwners.Where(master => master != SlotMap.Nobody).CountBy(master => master)
-            .ToDictionary();
-        var pairs = Enumerable.Range(0, SlotRange.SlotCount).Where(slot => newOwners[slot] != SlotMap.Nobody)
-            .GroupBy(slot => (From: map[slot], To: newOwners[slot]));
+        var pairs = Enumerable.Range(0, SlotRange.SlotCount).Where(slot => owners[slot] != today[slot])
+            .GroupBy(slot => (From: today[slot], To: owners[slot]));
         var moves = new List<SlotMove>();
         foreach (var pair in pairs)
         {
@@ -83,13 +90,19 @@ internal sealed record RebalanceDraft(
             var destination = input.PlannedMasters[pair.Key.To];
             var slots = SlotSet.FromSlots(pair);
             var data = load.LoadOf(slots);
-            var gives = from.Shard is null
-                ? $"{from.Name} must own none"
-                : $"{from.Name} owns {from.Owned.Count} of {quotas.Counts[pair.Key.From]}";
-            var finalCount = destination.Owned.Count + slotsReceived[pair.Key.To];
-            var reason = $"{gives} and {destination.Name} {destination.Owned.Count} of {finalCount}";
+            var reason = ReasonFor(input.Request.Balance, fill[pair.Key.From], fill[pair.Key.To]);
             moves.Add(new SlotMove(from.Member, destination.Member, slots, data.Keys, data.Bytes, reason));
         }
         return moves;
+    }
+
+    private static string ReasonFor(SlotBalance balance, ShardFill source, ShardFill destination)
+    {
+        if (source.SlotsAfter == 0)
+            return "empties the source";
+        if (destination.SlotsBefore == 0)
+            return "fills the new shard";
+        var evensCounts = source.SlotsAfter < source.SlotsBefore && destination.SlotsAfter > destination.SlotsBefore;
+        return balance == SlotBalance.Slots && evensCounts ? "evens out the slots" : "evens out the data";
     }
 }

@@ -23,6 +23,11 @@ internal sealed record RebalanceInput(ObservedCluster Observed, RebalanceRequest
 
     public string Where => $"Redis Cluster \"{Request.Desired.Name}\"";
 
+    /// <summary>Whether a shard is added or emptied.</summary>
+    public bool IsResized => PlannedMasters.Any(master => master.Weight > 0 ? IsNew(master) : !master.Owned.IsEmpty);
+
+    public bool IsNew(PlannedMaster master) => master.Owned.IsEmpty || master.ShardNumber >= Request.FirstNewShard;
+
     public static RebalanceInput Create(ObservedCluster observed, RebalanceRequest request)
     {
         var assumed = request.AssumesNewShards ? NotThereYet(observed, request) : [];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 
@@ -23,6 +24,12 @@ public sealed record RebalancePlan(
     /// </summary>
     public ImmutableArray<Member> KeepRole { get; init; } = [];
 
+    /// <summary>The owners of the slots afterwards.</summary>
+    public SlotTarget? Target { get; init; }
+
+    /// <summary>The data of each shard before and after.</summary>
+    public ImmutableArray<ShardFill> Fill { get; init; } = [];
+
     /// <summary>Number of slots to move.</summary>
     public int Slots => Moves.Sum(move => move.Slots.Count);
 
@@ -31,4 +38,27 @@ public sealed record RebalancePlan(
 
     /// <summary>Number of bytes to move.</summary>
     public long Bytes => Moves.Sum(move => move.Bytes);
+
+    /// <summary>
+    /// The moves that may run together: no master is a source in one of them and a destination in another. A
+    /// destination takes a new config epoch, with which it could claim a slot back that it is giving away (hazard 8).
+    /// Moves to masters that give nothing come first, so that the other masters have made room before they receive.
+    /// </summary>
+    public ImmutableArray<SlotMove> FirstStage()
+    {
+        var givers = Moves.Select(move => move.From).ToHashSet();
+        var sources = new HashSet<Member>();
+        var destinations = new HashSet<Member>();
+        var stage = ImmutableArray.CreateBuilder<SlotMove>();
+        foreach (var move in Moves.OrderBy(move => givers.Contains(move.To)))
+        {
+            if (destinations.Contains(move.From) || sources.Contains(move.To))
+                continue;
+            sources.Add(move.From);
+            destinations.Add(move.To);
+            stage.Add(move);
+        }
+
+        return stage.ToImmutable();
+    }
 }

@@ -51,6 +51,12 @@ public static class RebalancePlanner
 
     private static RebalanceResult Moves(RebalanceInput input, ViewScan scan, ClusterLoad load)
     {
+        var outdated = input.Request.Target?.RefusalFor(
+            input.Where, input.Request.Desired.Shards.Length,
+            input.PlannedMasters.Select(master => (master.ShardNumber, master.Owned)), input.ById.Keys);
+        if (outdated is not null)
+            return new RebalanceResult.Refused([outdated]);
+
         var draft = RebalanceDraft.Create(input, scan, load);
         var refused = draft.Refusals();
         if (refused.Length > 0)
@@ -58,7 +64,7 @@ public static class RebalancePlanner
         if (TaskChecks.UnderWay(draft) is { } tasks)
             return tasks;
         if (draft.Moves.IsEmpty)
-            return new RebalanceResult.Balanced();
+            return draft.ToBalanced();
         RebalanceInvariants.CheckExit(input.PlannedMasters, draft.Quotas, draft.Moves);
         return new RebalanceResult.Steps(draft.ToPlan());
     }

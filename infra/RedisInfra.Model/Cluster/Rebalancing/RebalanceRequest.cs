@@ -30,6 +30,28 @@ public sealed record RebalanceRequest(DesiredCluster Desired)
     /// </summary>
     public bool AssumesNewShards { get; init; }
 
+    /// <summary>What is kept even; the number of slots by default.</summary>
+    public SlotBalance Balance { get; init; }
+
+    /// <summary>
+    /// For <see cref="SlotBalance.Bytes"/>: whether an uneven fill is corrected although no shard comes or goes. True
+    /// by default.
+    /// </summary>
+    public bool CorrectsFill { get; init; } = true;
+
+    /// <summary>
+    /// The number of the first shard that is being added. Such shards count as new even if an interrupted run has given
+    /// them slots. Null if only shards without slots are new.
+    /// </summary>
+    public int? FirstNewShard { get; init; }
+
+    /// <summary>The result of a plan that was shown, which then decides the moves; null to plan anew.</summary>
+    public SlotTarget? Target { get; init; }
+
+    /// <summary>Whether slots may have to move although the numbers of slots call for no move.</summary>
+    public bool DependsOnData =>
+        Target is null && ((Balance == SlotBalance.Bytes && CorrectsFill) || FirstNewShard < Desired.Shards.Length);
+
     /// <summary>The method; null for the best that all masters support.</summary>
     public MigrationMethod? Method { get; init; }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Migration;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 
@@ -12,8 +13,26 @@ public abstract record RebalanceResult
     {
     }
 
+    /// <summary>The owners of the slots after this result is carried out; null if that isn't known yet.</summary>
+    public SlotTarget? FindTarget() => this switch
+    {
+        Steps steps => steps.Plan.Target,
+        Balanced balanced => balanced.Target,
+        _ => null,
+    };
+
     /// <summary>Every shard owns its part, and leaving members own nothing.</summary>
-    public sealed record Balanced : RebalanceResult;
+    public sealed record Balanced : RebalanceResult
+    {
+        /// <summary>The present owners; null if the slots weren't looked at.</summary>
+        public SlotTarget? Target { get; init; }
+
+        /// <summary>The data of each shard.</summary>
+        public ImmutableArray<ShardFill> Fill { get; init; } = [];
+
+        /// <summary>What keeps the fill uneven.</summary>
+        public ImmutableArray<Diagnostic> Warnings { get; init; } = [];
+    }
 
     /// <summary>Slots must move.</summary>
     public sealed record Steps(RebalancePlan Plan) : RebalanceResult;

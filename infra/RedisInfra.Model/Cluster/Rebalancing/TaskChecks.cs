@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Observation;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
@@ -13,7 +14,7 @@ internal static class TaskChecks
 {
     /// <summary>
     /// Returns null if no atomic migration is running. Waits for migrations that bring masters closer to their quotas,
-    /// even if the plan would choose other slots. Refuses if there is any other migration.
+    /// even if the plan would choose other slots, and for those that may even out the fill. Refuses any other.
     /// </summary>
     public static RebalanceResult? UnderWay(RebalanceDraft draft)
     {
@@ -23,7 +24,7 @@ internal static class TaskChecks
             return null;
         var spare = draft.Input.PlannedMasters.Select((master, i) => (master, i))
             .ToDictionary(pair => pair.master.Name, pair => draft.Spare(pair.i), StringComparer.Ordinal);
-        var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft.Input, task, spare)).ToList();
+        var foreign = tasks.Where(task => !IsSeenByReplica(task) && !Helps(draft, task, spare)).ToList();
         if (foreign.Count == 0)
             return new RebalanceResult.NotReady(Amounts.Clauses(tasks.Select(task => Text(draft.Input, task))));
         return new RebalanceResult.Refused([.. foreign.Select(task => ClusterErrors.ForeignMove.At(
@@ -35,10 +36,11 @@ internal static class TaskChecks
 
     /// <summary>
     /// Whether a migration goes from a master with too many slots to one with too few, and doesn't exceed either
-    /// number.
+    /// number. When slots are chosen by their bytes, a stopped run may have sent any slot to any shard that stays.
     /// </summary>
-    private static bool Helps(RebalanceInput input, SlotTask task, Dictionary<string, int> spare)
+    private static bool Helps(RebalanceDraft draft, SlotTask task, Dictionary<string, int> spare)
     {
+        var input = draft.Input;
         if (task.Source is not { } source || task.Destination is not { } destination)
             return false;
         if (!input.ById.TryGetValue(source, out var from) || !input.ById.TryGetValue(destination, out var to))
@@ -50,6 +52,11 @@ internal static class TaskChecks
             return true;
         if (!left.Except(from.Self.Slots).IsEmpty)
             return false;
+        var isByBytes = draft.Choice.EvensFill || input.Request.Balance == SlotBalance.Bytes;
+        if (isByBytes && input.PlannedMasters.Any(master => master.Member == to.Member && master.Weight > 0))
+            return true;
+        if (input.Request.Target is not null && left.All(slot => draft.OwnerOf(slot).Member == to.Member))
+            return true;
         if (spare.GetValueOrDefault(from.Member.Name) < left.Count)
             return false;
         if (-spare.GetValueOrDefault(to.Member.Name) < left.Count)

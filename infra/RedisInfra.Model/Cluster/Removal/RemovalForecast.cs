@@ -22,6 +22,10 @@ public static class RemovalForecast
             .ToHashSet(StringComparer.Ordinal);
         return new RebalanceRequest(request.Staying)
         {
+            Balance = request.Balance,
+            // A removal of replicas moves no slots.
+            CorrectsFill = false,
+            Target = request.Target,
             Leaving = [.. request.Leaving.Where(member => known.Contains(member.Name))],
             Departed =
             [

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Cluster.Topology;
 
 namespace RedisInfra.Model.Cluster.Removal;
@@ -22,6 +23,12 @@ public sealed record RemovalRequest(DesiredCluster Staying, ImmutableArray<Membe
     /// stop. These members aren't reset, so they redirect clients until the end. Empty by default.
     /// </summary>
     public ImmutableHashSet<string> RetiringMemberNames { get; init; } = [];
+
+    /// <summary>What is kept even when the slots of leaving shards are distributed; their number by default.</summary>
+    public SlotBalance Balance { get; init; }
+
+    /// <inheritdoc cref="RebalanceRequest.Target"/>
+    public SlotTarget? Target { get; init; }
 
     /// <summary>All members to observe: the staying ones, then the leaving ones.</summary>
     public IEnumerable<Member> Members => Staying.Members.Concat(Leaving);

@@ -25,6 +25,9 @@ public sealed record ClusterSpec(string Name, ImmutableArray<Member> Members) : 
     /// <summary>Whether masters are spread over nodes and zones; null for a Drain.</summary>
     public bool? SpreadsMasters { get; init; }
 
+    /// <summary>What is kept even among the shards.</summary>
+    public SlotBalance Balance { get; init; }
+
     /// <summary>The members, grouped into shards.</summary>
     public DesiredCluster Desired => DesiredCluster.Create(Name, Members, NodeTimeoutMs);
 

@@ -19,6 +19,7 @@ internal static class InfoText
         Field("uptime_in_seconds", "1000");
         text.Append("# Memory\r\n");
         Field("used_memory", $"{1_000_000 + node.Data.Count * 100}");
+        Field("used_memory_dataset", $"{500_000 + node.Data.Count * 64}");
         Field("maxmemory", node.Settings.GetValueOrDefault("maxmemory", "0"));
         Field("maxmemory_policy", node.Settings.GetValueOrDefault("maxmemory-policy", "noeviction"));
         text.Append("# Persistence\r\n");

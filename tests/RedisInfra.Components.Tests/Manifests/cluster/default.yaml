@@ -198,6 +198,7 @@ kubernetes:
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache
+  balance: slots
   keepsShards: false
   members:
   - {name: cache-0-0, host: cache-0-0.cache-nodes, index: 0, port: 6379, shard: 0}
@@ -1001,6 +1002,7 @@ kubernetes:
 password: d8726cad01be07e95824cce2dca2d526d769c045bda8e7ee638aaaf73a0405a4
 spec:
   name: cache
+  balance: slots
   keepsShards: false
   members:
   - {name: cache-0-0, host: cache-0-0.cache-nodes, index: 0, port: 6379, shard: 0}

@@ -58,15 +58,20 @@ internal sealed record RandomCluster(int Shards, int New, int Leaving, int Range
         };
     }
 
+    /// <summary>Slots that differ a little, as they do without hash tags and large keys.</summary>
+    public ClusterLoad Load() => Load(random => random.Next(90, 110));
+
     /// <summary>Most slots hold little, some hold much.</summary>
-    public ClusterLoad Load()
+    public ClusterLoad SkewedLoad() => Load(random => random.Next(100) == 0 ? random.Next(100_000) : random.Next(100));
+
+    private ClusterLoad Load(Func<Random, int> drawKeys)
     {
         var random = new Random(Seed);
         return ClusterLoad.Empty with
         {
             Slots = [.. Enumerable.Range(0, SlotRange.SlotCount).Select(_ =>
             {
-                var keys = random.Next(100) == 0 ? random.Next(100_000) : random.Next(100);
+                var keys = drawKeys(random);
                 return new SlotLoad(keys, keys * 120L);
             })],
         };

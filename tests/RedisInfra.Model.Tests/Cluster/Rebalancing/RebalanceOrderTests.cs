@@ -90,7 +90,7 @@ public sealed class RebalanceOrderTests
             situation, ViewScan.From(situation), Model.Cluster.Observation.ClusterLoad.Empty);
 
         var runs = draft.Moves.Sum(move => move.Slots.Ranges.Count());
-        Assert.InRange(draft.Looks, 1, 4 * runs + 2 * shards);
+        Assert.InRange(draft.Choice.Looks, 1, 4 * runs + 2 * shards);
         Assert.InRange(draft.Moves.Length, 1, shards + added + SlotRange.SlotCount / 16 + 1000);
         cluster.Apply(cluster.Steps(request));
         Assert.IsType<RebalanceResult.Balanced>(cluster.Plan(request));

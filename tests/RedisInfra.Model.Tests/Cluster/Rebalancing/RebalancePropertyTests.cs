@@ -2,6 +2,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Tests.Cluster.Rebalancing;
@@ -67,6 +68,23 @@ public sealed class RebalancePropertyTests
         Assert.All(moves, move =>
             Assert.Equal(scenario.Load().LoadOf(move.Slots), new SlotLoad(move.Keys, move.Bytes)));
     });
+
+    /// <summary>The planner itself checks that the numbers of slots stay even.</summary>
+    [Theory]
+    [InlineData(SlotBalance.Slots)]
+    [InlineData(SlotBalance.Bytes)]
+    public void Plan_AnyClusterWithSkewedData_EmptiesThoseThatLeaveAndThenRests(SlotBalance balance) =>
+        Prop.ForAll(RandomCluster.All, scenario =>
+        {
+            var (cluster, request) = Build(scenario);
+            request = request with { Balance = balance };
+            var load = scenario.SkewedLoad();
+
+            Carry(cluster, cluster.Plan(request, load));
+
+            Assert.All(request.Leaving, member => Assert.True(cluster[member.Name].Slots.IsEmpty));
+            Assert.IsType<RebalanceResult.Balanced>(cluster.Plan(request, load));
+        }).Check(Config.QuickThrowOnFailure.WithMaxTest(20));
 
     [Fact]
     public void Plan_SameViewsInAnotherOrder_SamePlan() => ForAll(scenario =>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 
@@ -32,7 +33,7 @@ public sealed record PlanDocument(string Kind)
     /// <summary>Number of keys to move.</summary>
     public long Keys { get; init; }
 
-    /// <summary>Number of bytes to move.</summary>
+    /// <summary>Estimated number of bytes to move.</summary>
     public long Bytes { get; init; }
 
     /// <summary>Estimated time in seconds.</summary>
@@ -40,6 +41,9 @@ public sealed record PlanDocument(string Kind)
 
     /// <summary>The moves, in the order in which they start.</summary>
     public ImmutableArray<MoveItem> Moves { get; init; } = [];
+
+    /// <summary>The data of each shard before and after, with estimated bytes.</summary>
+    public ImmutableArray<ShardFill> Fill { get; init; } = [];
 
     /// <summary>Functions that are copied first.</summary>
     public ImmutableArray<CopyItem> FunctionCopies { get; init; } = [];
@@ -77,7 +81,12 @@ public sealed record PlanDocument(string Kind)
         {
             Refusals = [.. refused.Diagnostics.Select(FindingItem.From)],
         },
-        _ => new PlanDocument("balanced"),
+        RebalanceResult.Balanced balanced => new PlanDocument("balanced")
+        {
+            Fill = balanced.Fill,
+            Warnings = [.. balanced.Warnings.Select(FindingItem.From)],
+        },
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {result.GetType().Name} has no document"),
     };
 
     /// <summary>Converts a plan, with the estimated time for a certain speed.</summary>
@@ -90,6 +99,7 @@ public sealed record PlanDocument(string Kind)
         Bytes = plan.Bytes,
         EstimateSeconds = Math.Round(MoveEstimate.Duration(plan.Moves, speed).TotalSeconds, 1),
         Moves = [.. plan.Moves.Select(MoveItem.Create)],
+        Fill = plan.Fill,
         FunctionCopies = [.. plan.FunctionCopies.Select(copy => new CopyItem(copy.From.Name, copy.To.Name))],
         KeepRole = [.. plan.KeepRole.Select(member => member.Name)],
         Warnings = [.. plan.Warnings.Select(FindingItem.From)],

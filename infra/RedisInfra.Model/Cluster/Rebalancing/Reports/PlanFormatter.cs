@@ -12,9 +12,31 @@ public static class PlanFormatter
     /// <summary>The text for a result without moves.</summary>
     public const string Balanced = "balanced: every shard owns its part, nothing needs to move";
 
+    /// <summary>Explains the numbers of <see cref="Fill"/>.</summary>
+    public const string FillLegend = "memory of keys, and % of maxmemory; ~ marks an estimate";
+
+    private const int Percent = 100;
+
     /// <summary>Numbers of slots, keys and bytes.</summary>
     public static string Amount(int slots, long keys, long bytes) =>
-        $"{Amounts.Count(slots, "slot")} with {Amounts.Count(keys, "key")}, {Amounts.Bytes(bytes)}";
+        $"{Amounts.Count(slots, "slot")} with {Amounts.Count(keys, "key")}, {Estimate(bytes)}";
+
+    /// <summary>Bytes that are estimated: "~1.5 MiB". No keys take exactly "0 B".</summary>
+    public static string Estimate(long bytes) => (bytes == 0 ? "" : "~") + Amounts.Bytes(bytes);
+
+    /// <summary>The data of a shard, with its part of maxmemory: "~29.9 MiB (89 %)".</summary>
+    public static string Fill(long bytes, long maxBytes) =>
+        maxBytes > 0 ? $"{Estimate(bytes)} ({((bytes * Percent) + (maxBytes / 2)) / maxBytes} %)" : Estimate(bytes);
+
+    /// <summary>What a plan does for the fullest shard, as the end of a summary; "" if there is no data.</summary>
+    public static string Relief(RebalancePlan plan)
+    {
+        if (plan.Fill.MaxBy(shard => shard.BytesBefore) is not { BytesBefore: > 0 } before)
+            return "";
+        var after = plan.Fill.MaxBy(shard => shard.BytesAfter)!;
+        return $"; the fullest shard holds {Fill(before.BytesBefore, before.MaxBytes)} before, and "
+            + $"{Fill(after.BytesAfter, after.MaxBytes)} after";
+    }
 
     /// <summary>A plan on one line, with its time and method.</summary>
     public static string Summary(RebalancePlan plan, MoveSpeed speed) =>

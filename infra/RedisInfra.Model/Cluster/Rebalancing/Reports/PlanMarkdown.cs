@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
@@ -8,7 +9,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 public static class PlanMarkdown
 {
     private const int MaxRanges = 8;
-    private const string Special = "\\`*_<>|[]#";
+    private const string Special = "\\`*_<>|[]#~";
 
     /// <summary>The text. Names and keys are escaped, so that they can't become a link, a tag or a column.</summary>
     /// <param name="result">The result of planning.</param>
@@ -25,15 +26,22 @@ public static class PlanMarkdown
         RebalanceResult.NotReady wait => [$"**No plan yet**: {Escaped(wait.Reason)}"],
         RebalanceResult.Refused refused =>
             ["**Refused**, nothing is changed", "", .. refused.Diagnostics.Select(Item)],
-        _ => ["**Balanced**: every shard owns its part, nothing needs to move"],
+        RebalanceResult.Balanced balanced =>
+        [
+            "**Balanced**: every shard owns its part, nothing needs to move",
+            .. Fill(balanced.Fill),
+            .. Paragraph([.. balanced.Warnings.Select(Warning)]),
+        ],
+        _ => throw new InvalidOperationException($"bug in RedisInfra: {result.GetType().Name} has no words"),
     }) + "\n";
 
     private static ImmutableArray<string> Lines(RebalancePlan plan, MoveSpeed speed) =>
     [
-        $"**{PlanFormatter.Summary(plan, speed)}**", "",
+        $"**{Escaped(PlanFormatter.Summary(plan, speed))}**", "",
         "| from | to | slots | ranges | keys | bytes | why |",
         "|---|---|--:|---|--:|--:|---|",
         .. plan.Moves.Select(Row),
+        .. Fill(plan.Fill),
         .. Notes(plan),
         "", $"Fingerprint `{plan.Fingerprint}`",
     ];
@@ -41,16 +49,37 @@ public static class PlanMarkdown
     private static string Row(SlotMove move) =>
         $"| {Escaped(move.From.Name)} | {Escaped(move.To.Name)} | {Amounts.Count(move.Slots.Count)} "
             + $"| {PlanFormatter.Ranges(move.Slots, MaxRanges)} | {Amounts.Count(move.Keys)} "
-            + $"| {Amounts.Bytes(move.Bytes)} | {Escaped(move.Reason)} |";
+            + $"| {Escaped(PlanFormatter.Estimate(move.Bytes))} | {Escaped(move.Reason)} |";
 
     private static IEnumerable<string> Notes(RebalancePlan plan)
     {
         var notes = plan.FunctionCopies.Select(copy => $"- {Escaped(PlanFormatter.Functions(copy))}").ToList();
         if (!plan.KeepRole.IsEmpty)
             notes.Add($"- {Escaped(PlanFormatter.KeepRole(plan.KeepRole))}");
-        notes.AddRange(plan.Warnings.Select(warning => $"- warning: {Escaped(warning.ToString())}"));
-        return notes.Count == 0 ? notes : notes.Prepend("");
+        notes.AddRange(plan.Warnings.Select(Warning));
+        return Paragraph(notes);
     }
+
+    private static IEnumerable<string> Fill(ImmutableArray<ShardFill> fill)
+    {
+        if (fill.All(shard => shard.BytesBefore == 0))
+            return [];
+        return
+        [
+            "", "| shard | fill before | fill after | slots before | slots after |", "|---|--:|--:|--:|--:|",
+            .. fill.Select(Row),
+            "", Escaped($"Fill: {PlanFormatter.FillLegend}."),
+        ];
+    }
+
+    private static string Row(ShardFill shard) =>
+        $"| {Escaped(shard.Master)} | {Escaped(PlanFormatter.Fill(shard.BytesBefore, shard.MaxBytes))} "
+            + $"| {Escaped(PlanFormatter.Fill(shard.BytesAfter, shard.MaxBytes))} "
+            + $"| {Amounts.Count(shard.SlotsBefore)} | {Amounts.Count(shard.SlotsAfter)} |";
+
+    private static IEnumerable<string> Paragraph(List<string> lines) => lines.Count == 0 ? lines : lines.Prepend("");
+
+    private static string Warning(Diagnostic warning) => $"- warning: {Escaped(warning.ToString())}";
 
     private static string Item(Diagnostic finding) => $"- {Escaped(finding.ToString())}";
 

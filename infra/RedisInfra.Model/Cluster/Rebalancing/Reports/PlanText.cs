@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
@@ -28,19 +29,54 @@ public static class PlanText
                 "refused, nothing is changed",
                 .. Excerpt.Merge(refused.Diagnostics).Select(refusal => $"  {refusal}"),
             ],
-            _ => [PlanFormatter.Balanced],
+            RebalanceResult.Balanced balanced =>
+                [PlanFormatter.Balanced, .. Fill(balanced.Fill), .. Warnings(balanced.Warnings)],
+            _ => throw new InvalidOperationException($"bug in RedisInfra: {result.GetType().Name} has no words"),
         };
 
     /// <summary>The lines for a plan, with the estimated time for a certain speed.</summary>
     public static ImmutableArray<string> Lines(RebalancePlan plan, MoveSpeed speed, string details = "") =>
     [
-        PlanFormatter.Summary(plan, speed),
+        PlanFormatter.Summary(plan, speed) + PlanFormatter.Relief(plan),
         .. Rows(plan, details).Select(row => $"  {row}"),
+        .. Fill(plan.Fill),
         .. Excerpt.Lines(plan.FunctionCopies.Select(PlanFormatter.Functions)),
         .. KeepRole(plan.KeepRole),
-        .. Excerpt.Merge(plan.Warnings).Select(warning => $"warning: {warning}"),
+        .. Warnings(plan.Warnings),
         $"fingerprint {plan.Fingerprint}",
     ];
+
+    private static IEnumerable<string> Warnings(ImmutableArray<Diagnostic> warnings) =>
+        Excerpt.Merge(warnings).Select(warning => $"warning: {warning}");
+
+    /// <summary>A line for each shard; of many shards, only for the fullest. Nothing if there is no data.</summary>
+    private static IEnumerable<string> Fill(ImmutableArray<ShardFill> fill)
+    {
+        if (fill.All(shard => shard.BytesBefore == 0))
+            yield break;
+
+        yield return $"fill before -> after ({PlanFormatter.FillLegend}):";
+        var (shown, others) = Excerpt.Largest(fill, shard => Math.Max(shard.BytesBefore, shard.BytesAfter));
+        var names = shown.Max(shard => shard.Master.Length);
+        var before = shown.Max(shard => Before(shard).Length);
+        var after = shown.Max(shard => After(shard).Length);
+        foreach (var shard in shown)
+        {
+            yield return $"  {shard.Master.PadRight(names)}  {Before(shard).PadLeft(before)} -> "
+                + $"{After(shard).PadLeft(after)}  {Amounts.Count(shard.SlotsBefore),6} -> "
+                + Amounts.Count(shard.SlotsAfter, "slot");
+        }
+
+        if (others.Count > 0)
+        {
+            yield return $"  {Amounts.Count(others.Count, "other shard")} will hold "
+                + $"{PlanFormatter.Estimate(others.Min(shard => shard.BytesAfter))} to "
+                + PlanFormatter.Estimate(others.Max(shard => shard.BytesAfter));
+        }
+
+        static string Before(ShardFill shard) => PlanFormatter.Fill(shard.BytesBefore, shard.MaxBytes);
+        static string After(ShardFill shard) => PlanFormatter.Fill(shard.BytesAfter, shard.MaxBytes);
+    }
 
     private static IEnumerable<string> OpenSlots(RebalanceResult.Resume resume) => PlanFormatter.OpenSlots(resume.Items)
         .Select(open => $"slots {PlanFormatter.Ranges(open.Slots, MaxRanges)} {open.Text}");
@@ -71,7 +107,7 @@ public static class PlanText
             ends,
             Amounts.Count(moves.Sum(move => move.Slots.Count), "slot"),
             Amounts.Count(moves.Sum(move => move.Keys), "key"),
-            Amounts.Bytes(moves.Sum(move => move.Bytes)),
+            PlanFormatter.Estimate(moves.Sum(move => move.Bytes)),
             note);
     }
 }

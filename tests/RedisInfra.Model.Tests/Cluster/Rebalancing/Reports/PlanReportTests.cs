@@ -15,9 +15,9 @@ public sealed class PlanReportTests
 
     [Fact]
     public void Lines_APlan_SayWhatMovesWhereWhyAndForHowLong() => Assert.Equal("""
-        2,048 slots with 20,480 keys, 2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)
-          a-0 -> d-0  2,047 slots  20,470 keys  2.0 MiB  0-2046: a-0 has too many
-          b-0 -> d-0       1 slot      10 keys   1000 B  7000: b-0 has too many
+        2,048 slots with 20,480 keys, ~2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)
+          a-0 -> d-0  2,047 slots  20,470 keys  ~2.0 MiB  0-2046: a-0 has too many
+          b-0 -> d-0       1 slot      10 keys   ~1000 B  7000: b-0 has too many
         functions are copied from a-0 to d-0 first
         cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
         warning: RI9999 here: <b>`a|b` It is odd. Look at it.
@@ -26,12 +26,12 @@ public sealed class PlanReportTests
 
     [Fact]
     public void Markdown_APlan_IsATableThatNoNameCanBreak() => Assert.Equal("""
-        **2,048 slots with 20,480 keys, 2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)**
+        **2,048 slots with 20,480 keys, \~2.0 MiB, in 2 moves, about 1 s (SETSLOT and MIGRATE)**
 
         | from | to | slots | ranges | keys | bytes | why |
         |---|---|--:|---|--:|--:|---|
-        | a-0 | d-0 | 2,047 | 0-2046 | 20,470 | 2.0 MiB | a-0 has too many |
-        | b-0 | d-0 | 1 | 7000 | 10 | 1000 B | b-0 has too many |
+        | a-0 | d-0 | 2,047 | 0-2046 | 20,470 | \~2.0 MiB | a-0 has too many |
+        | b-0 | d-0 | 1 | 7000 | 10 | \~1000 B | b-0 has too many |
 
         - functions are copied from a-0 to d-0 first
         - cluster-allow-replica-migration is no during the move, so that masters without slots stay masters: b-0
@@ -60,6 +60,26 @@ public sealed class PlanReportTests
         Assert.Equal("RI9999", json.GetProperty("warnings")[0].GetProperty("code").GetString());
         Assert.Equal("warning", json.GetProperty("warnings")[0].GetProperty("severity").GetString());
         Assert.False(json.TryGetProperty("waiting", out _));
+    }
+
+    [Fact]
+    public void Reports_APlanWithData_ShowTheFillOfEachShard()
+    {
+        var plan = new RebalanceResult.Steps(Plan().Plan with
+        {
+            Fill = [new("a-0", 5461, 3414, 3_000_000, 953_000, 4_000_000), new("d-0", 0, 2048, 0, 2_048_000, 0)],
+        });
+
+        var lines = PlanText.Lines(plan);
+
+        Assert.EndsWith("the fullest shard holds ~2.9 MiB (75 %) before, and ~2.0 MiB after", lines[0]);
+        Assert.Equal("""
+            fill before -> after (memory of keys, and % of maxmemory; ~ marks an estimate):
+              a-0  ~2.9 MiB (75 %) -> ~930.7 KiB (24 %)   5,461 -> 3,414 slots
+              d-0              0 B ->          ~2.0 MiB       0 -> 2,048 slots
+            """, string.Join('\n', lines[3..6]));
+        Assert.Contains(@"| d-0 | 0 B | \~2.0 MiB | 0 | 2,048 |", PlanMarkdown.Format(plan));
+        Assert.Contains("\"bytesAfter\": 953000", PlanDocument.From(plan).ToJson());
     }
 
     [Fact]
@@ -117,7 +137,7 @@ public sealed class PlanReportTests
 
         Assert.Equal(13, lines.Length);
         Assert.StartsWith("  a-107 -> new-0 ", lines[1], StringComparison.Ordinal);
-        Assert.Equal("  98 other moves  98 slots  4,753 keys  46.4 KiB  see the file", lines[^2]);
+        Assert.Equal("  98 other moves  98 slots  4,753 keys  ~46.4 KiB  see the file", lines[^2]);
         Assert.Equal("fingerprint 0123456789abcdef", lines[^1]);
         Assert.Contains("\"a-0\"", PlanDocument.From(plan).ToJson(), StringComparison.Ordinal);
         Assert.Contains("| a-0 |", PlanMarkdown.Format(plan), StringComparison.Ordinal);

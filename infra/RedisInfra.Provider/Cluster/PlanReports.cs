@@ -9,7 +9,7 @@ namespace RedisInfra.Provider.Cluster;
 /// Writes the plans of previews to the folder in the variable REDISINFRA_PLAN_FOLDER, when it is set: as JSON for
 /// programs and as Markdown for a pull request.
 /// </summary>
-internal sealed class PlanFiles(string? folder, EngineLog log)
+internal sealed class PlanReports(string? folder, EngineLog log)
 {
     /// <summary>Tells the reader of a shortened plan how to get these files.</summary>
     public const string Hint = "with REDISINFRA_PLAN_FOLDER set, a preview writes all moves to that folder";

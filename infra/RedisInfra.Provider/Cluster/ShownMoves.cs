@@ -1,0 +1,110 @@
+using Pulumi;
+using RedisInfra.Model.Cluster.Rebalancing;
+using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Errors;
+using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Cluster;
+
+/// <summary>
+/// Hands the moves of slots that a preview has shown to the update: in the <see cref="PlanMemory"/> on one machine, and
+/// in the <see cref="PlanFile"/> between two.
+/// </summary>
+internal sealed class ShownMoves
+{
+    /// <summary>Stands for a preview that couldn't say which slots move. The update then plans by itself.</summary>
+    private const string Unknown = "unknown";
+
+    private readonly ProviderEnvironment _environment;
+    private readonly Urn _urn;
+    private readonly string _where;
+    private readonly SlotBalance _balance;
+    private readonly string _kind;
+    private readonly string _key;
+
+    private ShownMoves(ProviderEnvironment environment, Urn urn, ClusterInputs inputs, string resource)
+    {
+        _environment = environment;
+        _urn = urn;
+        _where = inputs.Where;
+        _balance = inputs.Spec.Balance;
+        _kind = PlanMemory.KindOf(nameof(ShownMoves), urn);
+        // A plan for another declaration is never found.
+        _key = $"{inputs.Id} {resource}, {inputs.Spec.Desired.Shards.Length} shards, by {_balance}";
+    }
+
+    /// <summary>The target in the plan file that is followed; null if there is none.</summary>
+    public SlotTarget? Saved => Parse(_environment.PlanFile.Find(_urn, _key));
+
+    /// <summary>Whether a plan file is followed whose preview had no work for this resource.</summary>
+    public bool AreRuledOut =>
+        _environment.PlanFile.Followed is not null && _environment.PlanFile.Find(_urn, _key) is null;
+
+    /// <summary>The target that the preview in this process has shown; null if there is none.</summary>
+    public SlotTarget? Previewed => Parse(_environment.Plans.FindShown(_kind, _key));
+
+    public static ShownMoves OfDrain(ProviderEnvironment environment, Urn urn, ClusterInputs inputs) =>
+        new(environment, urn, inputs, "drain");
+
+    public static ShownMoves OfTopology(ProviderEnvironment environment, Urn urn, ClusterInputs inputs) =>
+        new(environment, urn, inputs, "topology");
+
+    /// <summary>The request of a Topology, which is the same in its preview and in its update.</summary>
+    /// <param name="before">The members of the last update.</param>
+    public RebalanceRequest RequestFor(DesiredCluster desired, IEnumerable<Member> before) => new(desired)
+    {
+        Balance = _balance,
+        CorrectsFill = !AreRuledOut,
+        FirstNewShard = before.Max(member => (int?)member.Shard) + 1,
+    };
+
+    /// <summary>Stores what a preview shows, unless a saved target must run instead.</summary>
+    /// <param name="target">Null if it isn't known yet which slots move.</param>
+    public Task KeepAsync(SlotTarget? target, CancellationToken cancellationToken)
+    {
+        var text = (Saved ?? target)?.ToString() ?? Unknown;
+        _environment.Plans.Keep(_kind, _key, text);
+        return _environment.PlanFile.SaveAsync(_urn, _key, text, cancellationToken);
+    }
+
+    /// <summary>Stores the result of a preview.</summary>
+    /// <exception cref="DiagnosticException">The followed plan doesn't fit the cluster, or lacks the moves.</exception>
+    public Task KeepResultAsync(RebalanceResult result, CancellationToken cancellationToken)
+    {
+        if (result is RebalanceResult.Refused refused && refused.Diagnostics.Any(IsOutdated))
+            throw new DiagnosticException(refused.Diagnostics);
+        if (result is RebalanceResult.Steps && AreRuledOut)
+        {
+            throw new DiagnosticException(ServerErrors.PlanOutdated.At(
+                _where, "Slots have to move, and the saved plan doesn't have these moves."));
+        }
+
+        return KeepAsync(result.FindTarget(), cancellationToken);
+
+        static bool IsOutdated(Diagnostic refusal) => refusal.Is(ServerErrors.PlanOutdated);
+    }
+
+    /// <summary>
+    /// The target for the update; null if it plans by itself. The ids of the masters are left out, because members
+    /// without a volume have got new ids if the update has restarted them.
+    /// </summary>
+    public SlotTarget? Take()
+    {
+        var previewed = Parse(_environment.Plans.Take(_kind, _key));
+        return (Saved ?? previewed) is { } target ? target with { Masters = [] } : null;
+    }
+
+    private SlotTarget? Parse(string? text)
+    {
+        try
+        {
+            return text is null or Unknown ? null : SlotTarget.Parse(text);
+        }
+        catch (FormatException exception)
+        {
+            throw new DiagnosticException(ServerErrors.PlanUnreadable.At(
+                _where, $"The saved moves are damaged: {exception.Message.TrimEnd('.')}."));
+        }
+    }
+}
