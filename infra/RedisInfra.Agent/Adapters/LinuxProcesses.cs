@@ -94,17 +94,24 @@ internal sealed class LinuxProcesses : IProcesses
         var candidates = File.Exists($"/proc/{id}/{list}")
             ? Read(id, list).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)
             : ListIds();
-        return candidates.Where(IsRunningChild).Select(Describe).FirstOrDefault();
+        return candidates.Where(IsChild).Select(Describe).FirstOrDefault();
 
-        bool IsRunningChild(int other) => ReadStatFields(other) is [not "Z", var parent, ..] && parent == $"{id}";
+        bool IsChild(int other) => ReadStatFields(other).ElementAtOrDefault(ParentField) == $"{id}";
     }
 
     public void EnlargePipes(int id)
     {
-        var pipes = Directory.EnumerateFileSystemEntries($"/proc/{id}/fd")
-            .Where(link => new FileInfo(link).LinkTarget?.StartsWith("pipe:", StringComparison.Ordinal) is true);
-        foreach (var pipe in pipes)
-            SystemCalls.TryResizePipe(pipe, bytes: 1 << 20);
+        try
+        {
+            var pipes = Directory.EnumerateFileSystemEntries($"/proc/{id}/fd")
+                .Where(link => new FileInfo(link).LinkTarget?.StartsWith("pipe:", StringComparison.Ordinal) is true);
+            foreach (var pipe in pipes)
+                SystemCalls.TryResizePipe(pipe, bytes: 1 << 20);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // The process has just ended, or it belongs to another user.
+        }
     }
 
     public void Signal(int id, ProcessSignal signal) => SystemCalls.Signal(id, (int)signal);

@@ -32,6 +32,9 @@ public sealed class GuardPlanner(GuardLimits limits)
 
     private const int Doublings = 5;
 
+    /// <summary>After so many attempts, writers get hardly any turn until the save has ended.</summary>
+    private const int MaxAttempts = 10;
+
     /// <summary>About as fast as the kernel copies the pages that one thread changes.</summary>
     private const double FastestBytesPerSecond = 1.5e9;
 
@@ -60,9 +63,15 @@ public sealed class GuardPlanner(GuardLimits limits)
     public GuardPlan Next(GuardState previous, MemoryObservation server)
     {
         var state = Advance(previous, server);
-        var stopsChild = server.Used > limits.GiveUpAbove && server.Child != state.GivenUp?.Child ? server.Child : null;
+        var isAlreadyStopped = server.Child == state.GivenUp?.Child;
+        var stopsChild = server.Used > limits.GiveUpAbove && !isAlreadyStopped ? server.Child : null;
         if (stopsChild is { } child)
-            state = state with { GivenUp = GiveUp(state.GivenUp, server, child) };
+            state = state with { GivenUp = GiveUp(state, server, child) };
+
+        // A quick save may have ended before its title is seen.
+        var repeats = WorkToRepeat(state, server);
+        if (repeats is { } work)
+            state = state with { ChildWork = work };
 
         var suspendsLoading = NeedsLoadingBreak(state, server);
         if (suspendsLoading)
@@ -73,7 +82,7 @@ public sealed class GuardPlanner(GuardLimits limits)
         {
             StopsChild = stopsChild,
             SuspendsLoading = suspendsLoading,
-            Repeats = WorkToRepeat(state, server),
+            Repeats = repeats,
             Slows = Slowdown(state, server),
             Defragments = needsDefragmentation && server.CanDefragment,
             LacksDefragmentation = needsDefragmentation && !server.CanDefragment,
@@ -83,8 +92,8 @@ public sealed class GuardPlanner(GuardLimits limits)
 
     private static GuardState Advance(GuardState state, MemoryObservation server)
     {
-        // A process loses its title just before it ends.
-        var hasLostTitle = server.Child == state.Child && server.ChildTitle == "";
+        // A child that has ended has no title, and stays until the server notices its end.
+        var hasLostTitle = server.ChildTitle == "";
         var catchesUp = state.AwaitsReplica && server.ReplicationFill > SyncThreshold;
         return new()
         {
@@ -110,12 +119,13 @@ public sealed class GuardPlanner(GuardLimits limits)
         return givenUp.Work == ChildWork.Transfer && isOverdue;
     }
 
-    private static GuardState.Unfinished GiveUp(GuardState.Unfinished? earlier, MemoryObservation server, int child)
+    private static GuardState.Unfinished GiveUp(GuardState state, MemoryObservation server, int child)
     {
+        var earlier = state.GivenUp;
         // Writers aren't slowed during an atomic migration, so its failure says nothing about their wait.
         var attempts = (earlier?.Attempts ?? 0) + (server.IsMigrating ? 0 : 1);
         // A rewrite stays due if other work fails before it, because up may be waiting for the rewrite.
-        var work = earlier?.Work == ChildWork.Rewrite ? ChildWork.Rewrite : server.Work;
+        var work = earlier?.Work == ChildWork.Rewrite ? ChildWork.Rewrite : state.ChildWork;
         return new(work, child, attempts, server.Now);
     }
 
@@ -141,10 +151,10 @@ public sealed class GuardPlanner(GuardLimits limits)
         if (server.Fragmented < (isUnderWay ? limits.Step / 2 : limits.Step))
             return false;
 
-        // An AOF repeats the history that has fragmented the memory, and nothing can slow its loading down later.
+        // An AOF repeats the history that has fragmented the memory, and a loading server has no clients to disturb.
         if (server.Info.IsLoading)
             return true;
-        return server.Used > limits.DefragmentAbove - (isUnderWay ? limits.Step : 0);
+        return server.Used > limits.DefragmentAbove - (isUnderWay ? limits.Step / 2 : 0);
     }
 
     private GuardPlan.Slowdown? Slowdown(GuardState state, MemoryObservation server)
@@ -224,5 +234,5 @@ public sealed class GuardPlanner(GuardLimits limits)
     /// <param name="fill">How much of the room is used up: 0 where slowing begins, and 1 where no room is left.</param>
     /// <param name="attempts">How often the save was given up.</param>
     private static TimeSpan WaitAt(double fill, int attempts = 0) =>
-        s_shortestWait * Math.Pow(2, (Doublings * fill) + Math.Min(attempts, Doublings));
+        s_shortestWait * Math.Pow(2, (Doublings * fill) + Math.Min(attempts, MaxAttempts));
 }

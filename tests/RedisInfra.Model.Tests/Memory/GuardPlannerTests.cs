@@ -115,6 +115,17 @@ public sealed class GuardPlannerTests
     }
 
     [Fact]
+    public void RepeatedSave_ThatEndsBeforeItsTitleIsSeen_IsNotRepeatedAgain()
+    {
+        var later = Observe(340) with { Now = TimeSpan.FromSeconds(9) };
+        var plan = s_planner.Next(new(), Observe(490) with { Child = Child, ChildTitle = Rewriting });
+        plan = s_planner.Next(plan.State, later);
+        plan = s_planner.Next(plan.State, later with { Child = Child + 1 });
+
+        Assert.False(s_planner.Next(plan.State, later).IsBusy);
+    }
+
+    [Fact]
     public void Fragmentation_ThatTheServerCannotRemove_IsReported_AndOnlySlowsWritersAtTheLimit()
     {
         var high = s_planner.Next(new(), Observe(450, Fragmented) with { CanDefragment = false });
