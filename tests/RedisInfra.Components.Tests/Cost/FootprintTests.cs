@@ -59,7 +59,7 @@ public sealed partial class FootprintTests
         var totals = FootprintOf(await ClusterRun.OfAsync(args)).Totals;
 
         Assert.Equal(3 * mebibytes * Mi, totals.MemoryBytes);
-        Assert.Equal(3 * (250 + 10 + 100), totals.Millicores);
+        Assert.Equal(3 * (250 + 50 + 100), totals.Millicores);
     }
 
     [Fact]

@@ -57,21 +57,21 @@ public sealed class RebalanceLimitsTests
     }
 
     [Theory]
-    [InlineData(40_000_000, false)]
-    [InlineData(40_000_001, true)]
+    [InlineData(30_000_000, false)]
+    [InlineData(30_000_001, true)]
     public void Plan_AKeyThatTheServersHaveNoRoomToMove_IsRefused(long bytes, bool isRefused)
     {
         var cluster = StandingCluster.Even(4);
         var load = ClusterLoad.Empty with
         {
             BigKeys = [new BigKey("d-0", 16000, "big", bytes)],
-            Memory = ClusterLoad.Empty.Memory.Add("d-0", new MemoryUse(bytes, 200_000_000, "noeviction")),
+            Memory = ClusterLoad.Empty.Memory.Add("d-0", new MemoryUse(bytes, 150_000_000, "noeviction")),
         };
 
         var result = cluster.Plan(cluster.Request("d-0"), load);
 
         if (isRefused)
-            Assert.Contains("key big at d-0 takes 38.1 MiB", Refusal("RI3217", result));
+            Assert.Contains("key big at d-0 takes 28.6 MiB", Refusal("RI3217", result));
         else
             Assert.IsType<RebalanceResult.Steps>(result);
     }
