@@ -3,7 +3,7 @@ using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Previews;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
+using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 

@@ -1,5 +1,5 @@
 using RedisInfra.Kubernetes;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
+using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Shared;
 using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;

@@ -90,6 +90,8 @@ internal static class ChangePreview
         ("twemproxy Drain", _) when Ring(old) != Ring(desired) =>
             At(desired, "spec", "onChange") is "remap" ? ChangeKind.LosesData : ChangeKind.MovesData,
         ("cluster Drain", _) when Shards(old) != Shards(desired) => ChangeKind.MovesData,
+        ("cluster Drain" or "cluster Topology", _)
+            when !Same(At(old, "spec", "balance"), At(desired, "spec", "balance")) => ChangeKind.MovesData,
         ("DataCheck", _) when MaxMemory(desired) < MaxMemory(old)
             || (At(old, "spec", "persists"), At(desired, "spec", "persists")) is (true, false) => ChangeKind.LosesData,
         // The PVC templates of a StatefulSet are compared there.

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Diagnostics;
 

@@ -60,8 +60,8 @@ public sealed class FillTests
             var random = new Random(seed);
             var cluster = Growing(before, after - before);
             var (load, tags) = Skewed(random);
-            var request = cluster.Request([.. cluster.Nodes.Skip(after).Select(node => node.Member.Name)])
-                with { Balance = SlotBalance.Bytes };
+            var leaving = cluster.Nodes.Skip(after).Select(node => node.Member.Name);
+            var request = cluster.Request([.. leaving]) with { Balance = SlotBalance.Bytes };
 
             if (cluster.Plan(request, load) is RebalanceResult.Steps steps)
                 cluster.Apply(steps.Plan);

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using RedisInfra.Model.Cluster.Rebalancing.Fill;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Cluster.Rebalancing.Reports;

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>The data of a shard before and after a plan. Bytes are estimated from a sample of the keys.</summary>
 /// <param name="Master">The name of the shard's master.</param>

@@ -1,4 +1,4 @@
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
 /// Searches the best exchange between a fuller and an emptier master: the fuller one gives a run of slots, and may take

@@ -1,4 +1,4 @@
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>Tells the provider that a preview only searches for drift, which an uneven fill isn't.</summary>
 public static class FillSwitch

@@ -1,7 +1,7 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>The planned owner of each slot while a plan is improved, and the sums for each master.</summary>
 internal sealed class FillState

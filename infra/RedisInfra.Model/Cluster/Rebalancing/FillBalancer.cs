@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>
 /// Improves a plan until the shards are evenly filled. The best distribution is NP-hard to find (it is the scheduling

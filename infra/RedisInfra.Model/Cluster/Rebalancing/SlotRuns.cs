@@ -1,4 +1,4 @@
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>Neighbouring slots that one master could pass on to another.</summary>
 /// <param name="Slots">The slots; empty for a run that passes nothing on.</param>

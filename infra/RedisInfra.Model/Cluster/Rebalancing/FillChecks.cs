@@ -3,7 +3,7 @@ using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
-namespace RedisInfra.Model.Cluster.Rebalancing.Fill;
+namespace RedisInfra.Model.Cluster.Rebalancing;
 
 /// <summary>Judges the fill of the shards: whether it needs a correction, and what keeps it uneven.</summary>
 internal static class FillChecks
