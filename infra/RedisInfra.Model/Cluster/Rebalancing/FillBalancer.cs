@@ -20,6 +20,12 @@ internal sealed class FillBalancer
     /// <summary>Masters count as even if they differ by less than the mean fill divided by this number.</summary>
     private const int SlackParts = 50;
 
+    /// <summary>
+    /// Slots with less than the mean bytes of a slot divided by this number don't change the counts. They would hardly
+    /// even out the fill, and would take their future keys and their traffic to one master.
+    /// </summary>
+    private const int SlotPriceParts = 16;
+
     private readonly ImmutableArray<PlannedMaster> _planned;
     private readonly SlotBalance _balance;
     private readonly FillState _state;
@@ -80,7 +86,8 @@ internal sealed class FillBalancer
         // Bringing one of the two exactly to its share needs the fewest moves.
         var toShare = Math.Min(Excess(fuller), -Excess(emptier));
         var wanted = toShare > _slack ? Math.Min(toShare, gap / 2) : gap / 2;
-        var exchange = new FillExchange(_state, fuller, emptier, gap, wanted, _slack);
+        var slotPrice = _bytes / SlotRange.SlotCount / SlotPriceParts;
+        var exchange = new FillExchange(_state, fuller, emptier, gap, wanted, _slack, slotPrice);
         return _balance == SlotBalance.Bytes
             ? exchange.TryWithAnyCounts()
             : exchange.TryWithEqualCounts(_planned[fuller].Owned.Where(slot => _state.Owners[slot] != fuller));

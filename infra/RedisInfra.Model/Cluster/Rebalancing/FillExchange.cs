@@ -7,7 +7,9 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 /// <param name="gap">The difference between the two masters in bytes. Passing on half of it makes them even.</param>
 /// <param name="wanted">The bytes that should be passed on; at most half of the gap.</param>
 /// <param name="slack">The difference in bytes below which masters count as even.</param>
-internal sealed class FillExchange(FillState state, int fuller, int emptier, long gap, long wanted, long slack)
+/// <param name="slotPrice">The bytes that an exchange must gain for each slot by which it changes the counts.</param>
+internal sealed class FillExchange(
+    FillState state, int fuller, int emptier, long gap, long wanted, long slack, long slotPrice)
 {
     /// <summary>The most bytes that may move to make the fill more even by one byte.</summary>
     private const int MaxMovedPerGained = 32;
@@ -89,8 +91,7 @@ internal sealed class FillExchange(FillState state, int fuller, int emptier, lon
         var hasRoom = state.HasRoom(third, state.ImportOf(substitute, third), state.ImportOf(kept, third));
         return third != emptier && hasRoom ? new Detour(kept, substitute) : null;
 
-        int? Smallest(IEnumerable<int> slots) => slots.Where(slot => state.BytesOf(slot) < slack / 2)
-            .Select(slot => (int?)slot).MinBy(slot => state.BytesOf(slot!.Value));
+        int? Smallest(IEnumerable<int> slots) => state.Lightest(slots.Where(slot => state.BytesOf(slot) < slack / 2));
     }
 
     /// <summary>Considers each offered run with the two runs in return that come closest to the wanted bytes.</summary>
@@ -113,11 +114,12 @@ internal sealed class FillExchange(FillState state, int fuller, int emptier, lon
     private void Consider(SlotRun given, SlotRun taken)
     {
         var passed = given.Bytes - taken.Bytes;
-        var gained = Math.Min(wanted, Math.Min(passed, gap - passed));
+        var passedSlots = given.Slots.Count - taken.Slots.Count;
+        var gained = Math.Min(wanted, Math.Min(passed, gap - passed)) - (slotPrice * Math.Abs(passedSlots));
         if (gained < slack / 2)
             return;
 
-        var keepsASlot = given.Slots.Count - taken.Slots.Count < state.SlotCountOf(fuller);
+        var keepsASlot = passedSlots < state.SlotCountOf(fuller);
         var fits = state.HasRoom(emptier, given.Added, taken.Saved) && state.HasRoom(fuller, taken.Added, given.Saved);
         var moved = given.Added - given.Saved + taken.Added - taken.Saved;
         var worth = (gained * MaxMovedPerGained) - moved - passed;

@@ -14,6 +14,12 @@ internal sealed class FillState
     private readonly long[] _fill;
     private readonly long[] _roomLeft;
 
+    /// <summary>
+    /// The slot that each master keeps in any case; null for a new or leaving master. Redis makes a master a replica if
+    /// it gives all of its slots to a new master, even if it would get other slots in a later stage.
+    /// </summary>
+    private readonly int?[] _anchors;
+
     /// <param name="today">The present owners.</param>
     /// <param name="owners">The planned owner of each slot so far.</param>
     /// <param name="costs">The <see cref="KeyChecks.Costs"/>, which mark the slots that can't move.</param>
@@ -30,6 +36,7 @@ internal sealed class FillState
             : MemoryUse.UnlimitedRoom)];
         for (var slot = 0; slot < SlotRange.SlotCount; slot++)
             Add(slot, _owners[slot]);
+        _anchors = [.. _slots.Select((slots, master) => Lightest(slots.Where(slot => IsFrom(slot, master))))];
     }
 
     public IReadOnlyList<int> Owners => _owners;
@@ -52,7 +59,10 @@ internal sealed class FillState
 
     /// <summary>The planned slots of a master, without those that can't move.</summary>
     public IEnumerable<int> MovableOf(int master) =>
-        _slots[master].Where(slot => _costs[slot] != RebalanceDefaults.TooBigBytes);
+        _slots[master].Where(slot => _costs[slot] != RebalanceDefaults.TooBigBytes && slot != _anchors[master]);
+
+    /// <summary>The slot with the fewest bytes; null if there are no slots.</summary>
+    public int? Lightest(IEnumerable<int> slots) => slots.Cast<int?>().MinBy(slot => BytesOf(slot!.Value));
 
     /// <summary>Whether a master owns a slot today.</summary>
     public bool IsFrom(int slot, int master) => _today[slot] == master;

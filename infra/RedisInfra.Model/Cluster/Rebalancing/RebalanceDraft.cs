@@ -53,15 +53,11 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ViewScan Scan, Clust
         [.. MethodChecks.Warnings(this), .. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
             .. FillChecks.Warnings(this), .. ShardChecks.Warnings(this)])
     {
-        // A master that exchanges all of its slots may own none in between.
         KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters
-            .Where((master, i) => Quotas.Counts[i] == 0 || GivesAll(master, i)).Select(master => master.Member)),
+            .Where((_, i) => Quotas.Counts[i] == 0).Select(master => master.Member)),
         Target = Target(),
         Fill = Fill,
     };
-
-    private bool GivesAll(PlannedMaster master, int position) =>
-        !master.Owned.IsEmpty && master.Owned.All(slot => Owners[slot] != position);
 
     private SlotTarget Target()
     {

@@ -29,6 +29,18 @@ public sealed class FillTests
     }
 
     [Fact]
+    public void Plan_LargeTagsBesideNearlyEmptySlots_DoesNotGatherThoseSlotsOnOneMaster()
+    {
+        var cluster = Growing(3, 1);
+        var load = Load(300, (553, 28 * MiB), (685, 47 * MiB), (4615, 38 * MiB), (4748, 56 * MiB), (7141, 14 * MiB));
+
+        cluster.Apply(cluster.Steps(cluster.Request() with { Balance = SlotBalance.Bytes }, load));
+
+        Assert.InRange(Fill(cluster, load).Max(), 0, 58 * MiB);
+        Assert.All(cluster.Nodes, node => Assert.InRange(node.Slots.Count, 4000, 4200));
+    }
+
+    [Fact]
     public void Plan_AllSlotsOfOneShardAreHeavy_ExchangesThemForLightOnesInStages()
     {
         var cluster = Growing(3, 1);
@@ -63,9 +75,12 @@ public sealed class FillTests
             var leaving = cluster.Nodes.Skip(after).Select(node => node.Member.Name);
             var request = cluster.Request([.. leaving]) with { Balance = SlotBalance.Bytes };
 
+            var owned = cluster.Nodes.Take(Math.Min(before, after)).ToDictionary(node => node, node => node.Slots);
             if (cluster.Plan(request, load) is RebalanceResult.Steps steps)
                 cluster.Apply(steps.Plan);
 
+            // A master that gave away all of its slots could become a replica before it gets other slots.
+            Assert.All(owned, master => Assert.Contains(master.Value, master.Key.Slots.Contains));
             var best = Math.Max(load.LoadOf(SlotSet.All).Bytes / after, BestOf(tags, new long[after], 0));
             // An imbalance just below the tolerance is left alone.
             var limit = best * (before == after ? 1.12 : 1.1);
