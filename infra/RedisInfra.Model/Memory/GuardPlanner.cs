@@ -24,6 +24,9 @@ public sealed class GuardPlanner(GuardLimits limits)
     private static readonly TimeSpan s_shortestStall = TimeSpan.FromMilliseconds(32);
     private static readonly TimeSpan s_longestStall = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>The server itself forwards a transfer from its child, and only 1 MiB between two stalls.</summary>
+    private static readonly TimeSpan s_longestStallOfTransfer = TimeSpan.FromMilliseconds(128);
+
     /// <summary>The time for a replica or a backup to ask again for a transfer that was given up.</summary>
     private static readonly TimeSpan s_transferPatience = TimeSpan.FromSeconds(30);
 
@@ -94,14 +97,14 @@ public sealed class GuardPlanner(GuardLimits limits)
     {
         // A child that has ended has no title, and stays until the server notices its end.
         var hasLostTitle = server.ChildTitle == "";
-        var catchesUp = state.AwaitsReplica && server.ReplicationFill > SyncThreshold;
+        var catchesUp = state.AwaitsReplica && server.AreReplicasAlive && server.ReplicationFill > SyncThreshold;
         return new()
         {
             Child = server.Child,
             ChildWork = hasLostTitle ? state.ChildWork : server.Work,
             GivenUp = IsSettled(state, server) ? null : state.GivenUp,
-            LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : 0,
-            AwaitsReplica = server.IsMaster && server.AreReplicasAlive && (server.IsSyncing || catchesUp),
+            LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : server.Used,
+            AwaitsReplica = server.IsMaster && (server.IsSyncing || catchesUp),
         };
     }
 
@@ -174,8 +177,7 @@ public sealed class GuardPlanner(GuardLimits limits)
     private static GuardPlan.Slowdown? WithoutPause(
         GuardPlan.Slowdown slowdown, GuardState state, MemoryObservation server)
     {
-        // The server itself forwards a transfer from its child, so longer stalls would slow the transfer just as much
-        // as the writers. Clients that hang until their timeout are better than a replica that never gets its data.
+        // Clients that hang until their timeout are better than a replica that never gets its data.
         var isTransfer = server.Child is not null && state.ChildWork == ChildWork.Transfer;
         if (isTransfer && state.GivenUp is { Attempts: >= 2 })
             return slowdown;
@@ -184,8 +186,9 @@ public sealed class GuardPlanner(GuardLimits limits)
         if (server.IsPaused)
             return null;
 
-        var ticks = Math.Clamp(slowdown.Wait.Ticks / 4, s_shortestStall.Ticks, s_longestStall.Ticks);
-        return slowdown with { Stall = isTransfer ? s_shortestStall : TimeSpan.FromTicks(ticks) };
+        var longest = isTransfer ? s_longestStallOfTransfer : s_longestStall;
+        var ticks = Math.Clamp(slowdown.Wait.Ticks / 4, s_shortestStall.Ticks, longest.Ticks);
+        return slowdown with { Stall = TimeSpan.FromTicks(ticks) };
     }
 
     private GuardPlan.Slowdown? ForMemory(GuardState state, MemoryObservation server)

@@ -15,7 +15,7 @@ public sealed record GuardState
     /// <summary>Whether a replica is in a full sync, or still catches up with the writes from that time.</summary>
     public bool AwaitsReplica { get; init; }
 
-    /// <summary>The least memory in use since the loading of files was last suspended; 0 if it wasn't.</summary>
+    /// <summary>The least memory in use since the loading of files has begun, or was last suspended.</summary>
     public long LowestSinceBreak { get; init; }
 
     /// <param name="Work">What the child did.</param>

@@ -56,7 +56,10 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
 
     internal bool IsMigrating => AtomicMigrationInfo.IsActive(Info);
 
-    /// <summary>Whether a replica waits for its snapshot, or hasn't loaded the snapshot yet.</summary>
+    /// <summary>
+    /// Whether a replica waits for its snapshot, or hasn't loaded the snapshot yet. Such a replica may not answer for a
+    /// while, so only the master's repl-timeout tells that it has died.
+    /// </summary>
     internal bool IsSyncing =>
         Info.Replicas.Any(replica => replica.Text("state") != "online" || replica.Number("offset") == 0);
 

@@ -48,10 +48,22 @@ public sealed class GuardPlannerTests
     }
 
     [Theory]
-    [InlineData("offset=0,lag=0", "offset=0,lag=9")]
-    [InlineData("offset=0", "offset=5")]
-    public void Writers_DoNotWaitForAReplica_ThatIsDeadOrOnlyLags(string field, string other) =>
-        Assert.Null(s_planner.Next(new(), Observe(350, Syncing.Replace(field, other))).Slows);
+    [InlineData("offset=0,lag=9", true)]
+    [InlineData("offset=5,lag=0", false)]
+    public void Writers_WaitForAReplicaThatLoads_ButNotForOneThatLags(string fields, bool isSlowed)
+    {
+        var plan = s_planner.Next(new(), Observe(350, Syncing.Replace("offset=0,lag=0", fields)));
+
+        Assert.Equal(isSlowed, plan.Slows is not null);
+    }
+
+    [Fact]
+    public void Loading_RightAfterAReplicaHasDroppedItsOldData_IsNotSuspended()
+    {
+        var serving = s_planner.Next(new(), Observe(400));
+
+        Assert.False(s_planner.Next(serving.State, Observe(400, "loading:1\nused_memory:1000")).SuspendsLoading);
+    }
 
     [Fact]
     public void Writers_AfterAFullSync_WaitUntilTheReplicaHasCaughtUp()
