@@ -32,6 +32,7 @@ jobs:
           - health
           - nodes
           - agents
+          - memory
           - security
           - engine
           - packages
