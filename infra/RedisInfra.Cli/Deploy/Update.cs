@@ -75,7 +75,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         if ((NeedsReview || Plan.Followed is not null) && SkipsPreview)
         {
             throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
-                "--skip-preview", "--fail-on, --markdown and --plan need the preview.",
+                "--skip-preview", "--fail-on, --markdown and a saved plan need the preview.",
                 remedy: "Remove one of the options."));
         }
 
