@@ -44,7 +44,7 @@ public sealed class BrokenRuleTests(ITestOutputHelper output)
 
     [Fact]
     public void Simulation_OtherRunsAreOverlooked_Fails() =>
-        AssertFails(process => new OverlooksOthers(process), ScenarioKind.TwoRebalancers, first: 894);
+        AssertFails(process => new OverlooksOthers(process), ScenarioKind.TwoRebalancers, first: 1420);
 
     [Fact]
     public void Simulation_FormingOverData_Fails() =>
