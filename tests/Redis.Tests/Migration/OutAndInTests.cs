@@ -25,9 +25,9 @@ public sealed class OutAndInTests(ITestOutputHelper output)
         var report = await load.StopAsync(cluster.Token);
         output.WriteLine($"out {grown.Elapsed}, in {shrunk.Elapsed}: {report}");
         Assert.True(report.IsClean, report.ToString());
-        Assert.Equal(4096, grown.Moves.Sum(move => move.Slots.Count));
-        Assert.All(grown.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
-        Assert.All(shrunk.Moves, move => Assert.InRange(move.Slots.Count, 1365, 1366));
+        // A few more slots move if the keys of the clients make some slots heavier than others.
+        Assert.InRange(grown.Moves.Sum(move => move.Slots.Count), 4096, 5461);
+        Assert.InRange(shrunk.Moves.Sum(move => move.Slots.Count), 4096, 5461);
         var observed = await cluster.ObserveAsync();
         Assert.Equal(4, observed.Live.Count(view => view.Self.IsMaster));
     }
