@@ -36,8 +36,7 @@ internal sealed class LinuxProcesses : IProcesses
         {
             if (Find(process.Id) != process)
                 return null;
-            return Directory.EnumerateFileSystemEntries($"/proc/{process.Id}/fd")
-                .Any(link => new FileInfo(link).LinkTarget?.EndsWith(extension, StringComparison.Ordinal) is true);
+            return ListOpenFiles(process.Id).Any(file => file.Target.EndsWith(extension, StringComparison.Ordinal));
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -103,10 +102,9 @@ internal sealed class LinuxProcesses : IProcesses
     {
         try
         {
-            var pipes = Directory.EnumerateFileSystemEntries($"/proc/{id}/fd")
-                .Where(link => new FileInfo(link).LinkTarget?.StartsWith("pipe:", StringComparison.Ordinal) is true);
+            var pipes = ListOpenFiles(id).Where(file => file.Target.StartsWith("pipe:", StringComparison.Ordinal));
             foreach (var pipe in pipes)
-                SystemCalls.TryResizePipe(pipe, bytes: 1 << 20);
+                SystemCalls.TryResizePipe(pipe.Link, bytes: 1 << 20);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -131,6 +129,9 @@ internal sealed class LinuxProcesses : IProcesses
 
     private static ProcessEntry Describe(int id) =>
         new(id, Read(id, "cmdline").Split('\0', StringSplitOptions.RemoveEmptyEntries));
+
+    private static IEnumerable<(string Link, string Target)> ListOpenFiles(int id) => Directory
+        .EnumerateFileSystemEntries($"/proc/{id}/fd").Select(link => (link, new FileInfo(link).LinkTarget ?? ""));
 
     private static IEnumerable<int> ListIds()
     {

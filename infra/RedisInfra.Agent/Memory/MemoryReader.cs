@@ -59,7 +59,7 @@ internal sealed class MemoryReader(ServerFiles files, LocalServer server)
             throw new RedisErrorException("INFO", refusal.Text);
 
         var info = InfoText.Parse(string.Join('\n', replies.Skip(1).Select(reply => reply.Text)));
-        return new(info, replies[0].Items.Chunk(2).ToDictionary(pair => pair[0].Text, pair => pair[1].Text));
+        return new(info, replies[0].ToFields());
     }
 
     internal sealed record Answer(InfoText Info, Dictionary<string, string> Settings);

@@ -34,7 +34,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
             return null;
 
         // Between the promotion and the end of a failover, these fields have the new epoch, but the old master.
-        var fields = ReadFields(Require(replies[2]));
+        var fields = Require(replies[2]).ToFields();
         var describesMaster = fields["ip"] == master.Text;
         var flags = describesMaster ? fields["flags"].Split(',') : [];
         var address = new SentinelAddress(host, port, Require(replies[0]).Text);
@@ -70,7 +70,7 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
             RespCommand.Create("SENTINEL", "REPLICAS", masterName),
         ]);
         List<(SentinelAddress, bool)> known = [];
-        foreach (var fields in Require(replies[0]).Items.Select(ReadFields))
+        foreach (var fields in Require(replies[0]).Items.Select(item => item.ToFields()))
         {
             var address = new SentinelAddress(fields["ip"], (int)ParseNumber(fields["port"]), fields["runid"]);
             known.Add((address, fields["flags"].Split(',').Contains("s_down")));
@@ -78,16 +78,13 @@ internal sealed class ReportReader(string host, Func<RespCommand[], Task<RespVal
 
         // A run ID is empty until the Sentinel has reached the server.
         var masterId = Require(replies[1]).Field("runid").Text;
-        var falseReplica = Require(replies[2]).Items.Select(ReadFields)
+        var falseReplica = Require(replies[2]).Items.Select(item => item.ToFields())
             .FirstOrDefault(replica => masterId != "" && replica["runid"] == masterId);
         return (known, falseReplica?["ip"]);
     }
 
     private static long ParseNumber(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
-
-    private static Dictionary<string, string> ReadFields(RespValue list) =>
-        list.Items.Chunk(2).ToDictionary(pair => pair[0].Text, pair => pair[1].Text);
 
     private static RespValue Require(RespValue reply) =>
         reply.IsError ? throw new RedisErrorException("a report", reply.Text) : reply;

@@ -4,6 +4,7 @@ using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 
@@ -156,7 +157,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             return ServingInterval;
 
         // Poll quickly right after a new decision, because most waits are short.
-        return Clamp(Pod.Time.GetElapsedTime(_state.DecidedAt) / 2, s_minPollInterval, ServingInterval);
+        return Durations.Clamp(Pod.Time.GetElapsedTime(_state.DecidedAt) / 2, s_minPollInterval, ServingInterval);
     }
 
     /// <summary>Queries the peers, and saves what their answers change in the roster.</summary>

@@ -89,12 +89,9 @@ internal sealed class LocalServer(ServerFiles files)
 
     public async Task<Dictionary<string, string>> GetSettingsAsync(params string[] names)
     {
-        var settings = new Dictionary<string, string>();
         if (files.Kind == ServerKind.Sentinel)
-            return settings; // A Sentinel has no CONFIG command.
-        foreach (var pair in (await SendAsync(["CONFIG", "GET", .. names])).Items.Chunk(2))
-            settings[pair[0].Text] = pair[1].Text;
-        return settings;
+            return []; // A Sentinel has no CONFIG command.
+        return (await SendAsync(["CONFIG", "GET", .. names])).ToFields();
     }
 
     /// <summary>Changes all of these settings, or none.</summary>

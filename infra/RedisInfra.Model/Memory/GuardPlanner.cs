@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Waiting;
+
 namespace RedisInfra.Model.Memory;
 
 /// <summary>
@@ -187,8 +189,7 @@ public sealed class GuardPlanner(GuardLimits limits)
             return null;
 
         var longest = isTransfer ? s_longestStallOfTransfer : s_longestStall;
-        var ticks = Math.Clamp(slowdown.Wait.Ticks / 4, s_shortestStall.Ticks, longest.Ticks);
-        return slowdown with { Stall = TimeSpan.FromTicks(ticks) };
+        return slowdown with { Stall = Durations.Clamp(slowdown.Wait / 4, s_shortestStall, longest) };
     }
 
     private GuardPlan.Slowdown? ForMemory(GuardState state, MemoryObservation server)
