@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Previews;
 
 /// <summary>
 /// Finds the footprints of deployments in a preview. It reads the steps and not the provider's messages, because the
-/// provider is asked about no deletion, and is silent about a deployment that doesn't change.
+/// provider writes no message for a deployment that is deleted or that doesn't change.
 /// </summary>
 internal static class PreviewCosts
 {
