@@ -58,7 +58,6 @@ internal static class MemoryRules
 
     private static Risk? CheckMaxMemory(string subject, DeclaredServers declared, List<Load> largestFirst)
     {
-        const string Remedy = "Declare more memory or a higher maxMemoryPercent, or store less data first.";
         var backlog = declared.HasReplicas ? declared.Backlog ?? MemoryBudget.Backlog(declared.MaxMemory) : 0;
         var room = declared.MaxMemory - backlog;
         var full = largestFirst.FindAll(load => IsOverfull(load, declared.MaxMemory, room));
@@ -69,10 +68,17 @@ internal static class MemoryRules
         if (backlog != 0)
             limit += $", with {Amounts.Bytes(backlog)} for the replication backlog";
 
+        var remedy = "Declare more memory or a higher maxMemoryPercent, or store less data first.";
+        if (ForgoesGuardedShare(declared))
+        {
+            remedy += " The default maxmemory is this low because these servers have no memory guard: memoryGuard is "
+                + "false, or they have neither an AOF nor a replica.";
+        }
+
         if (full.Any(load => EvictableKeys(declared, load) < ExcessKeys(load, room)))
         {
             return new(RiskKind.Outage, DataErrors.TooLittleMemory.At(
-                subject, Describe(full[0]), $"{limit}, so it would refuse writes.", Remedy));
+                subject, Describe(full[0]), $"{limit}, so it would refuse writes.", remedy));
         }
 
         // Replicas would count the same keys again.
@@ -80,9 +86,14 @@ internal static class MemoryRules
         var counted = fullMasters.Count > 0 ? fullMasters : full;
         var evicted = $"about {Amounts.Count(counted.Sum(load => ExcessKeys(load, room)), "key")}";
         var finding = DataErrors.KeysEvicted.At(
-            subject, Describe(full[0]), $"{limit}, so {declared.Policy} would evict {evicted}.", Remedy);
+            subject, Describe(full[0]), $"{limit}, so {declared.Policy} would evict {evicted}.", remedy);
         return new(RiskKind.Loss, finding) { Loss = evicted };
     }
+
+    /// <summary>Whether the servers have the default maxmemory, and would get more with the memory guard.</summary>
+    private static bool ForgoesGuardedShare(DeclaredServers declared) =>
+        declared.MaxMemory == MemoryBudget.Unguarded(declared.Limit).Data
+        && declared.MaxMemory < MemoryBudget.Create(declared.Limit).Data;
 
     /// <summary>A server that is already full may restart, as long as it doesn't get less memory for data.</summary>
     private static bool IsOverfull(Load load, long maxMemory, long room)

@@ -38,6 +38,19 @@ public sealed class DataRulesTests
         Is(risk, s_same with { Limit = limit * Mi, MaxMemory = maxMemory * Mi, Policy = policy }, Server());
 
     [Theory]
+    [InlineData(null, true)]
+    [InlineData(30, false)]
+    public void FindRisks_DefaultShareWithoutTheGuard_NamesThatCause(int? percent, bool namesGuard)
+    {
+        var declared = s_same with { Limit = 512 * Mi, MaxMemory = MemoryBudget.Unguarded(512 * Mi, percent).Data };
+        var server = Server(s_holds with { Bytes = 300 * Mi, MaxMemory = 330 * Mi });
+
+        var risk = Assert.Single(DataRules.FindRisks("q", declared, [server]));
+
+        Assert.Equal(namesGuard, $"{risk.Finding}".Contains("memoryGuard is false"));
+    }
+
+    [Theory]
     [InlineData(256, 150, false)]
     [InlineData(128, 20, false)]
     [InlineData(128, 150, true)]
