@@ -46,7 +46,7 @@ public sealed partial class ReadmeTests
         var orders = new RedisCluster("orders", new RedisClusterArgs
         {
             Shards = 3,
-            Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(1) },
+            Storage = new RedisStorage.Claims { Size = Quantity.Gibibytes(2) },
         });
         return new Dictionary<string, object?> { ["endpoint"] = orders.Endpoint };
         // Up to here.

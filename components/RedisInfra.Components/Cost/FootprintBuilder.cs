@@ -59,8 +59,7 @@ internal sealed class FootprintBuilder
 
     private static async Task<Totals> ReadShardsAsync((int Count, IRedisServer Server) shards)
     {
-        // Other callers wait for the namespace, which a first preview may not know. The inputs are accepted by now.
-        var values = ServerConfig.ValuesOf(accepted: Output.Create(""), shards.Server);
+        var values = ServerConfig.ValuesOf(shards.Server);
         var known = await Inputs.KnownAsync<ServerConfigValues>(values).ConfigureAwait(false);
         return Totals.OfShards(shards.Count, known?.Budget.Data);
     }

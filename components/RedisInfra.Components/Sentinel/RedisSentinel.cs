@@ -102,6 +102,9 @@ public sealed class RedisSentinel : RedisComponent
         var spec = RedisSentinelSpec.From(name, args);
         var warnings = RedisSentinelValidation.Warn(spec);
         SentinelSecurity.WarnOfAttacks(args, warnings);
+        // A pool warns once for all of its shards.
+        if (args.Pool is null)
+            ServerRules.WarnOfSmallVolume("", args, warnings);
         this.Warn(warnings);
         return new RedisSentinelScope(this, args, spec, target);
     }

@@ -84,11 +84,14 @@ internal static class ServerConfig
 
     /// <param name="accepted">Known when all inputs are accepted, so that refused inputs aren't used.</param>
     /// <param name="server">The server's arguments.</param>
-    public static Output<ServerConfigValues> ValuesOf(Output<string> accepted, IRedisServer server)
+    public static Output<ServerConfigValues> ValuesOf(Output<string> accepted, IRedisServer server) =>
+        ValuesOf(server).After(accepted);
+
+    /// <summary>The same values without the wait for the namespace, which a first preview may not know.</summary>
+    public static Output<ServerConfigValues> ValuesOf(IRedisServer server)
     {
         var percent = server.MaxMemoryPercent?.Apply(value => (int?)value) ?? Output.Create((int?)null);
         return Output.Tuple(server.Resources.Memory.ToOutput(), percent, server.Config.ToOutput())
-            .After(accepted)
             .Apply(values =>
             {
                 var (memory, maxMemoryPercent, config) = values;

@@ -1,4 +1,6 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Components;
 
@@ -103,6 +105,29 @@ internal static class ServerRules
         }
 
         violations.Add(NfsErrors.AofOnNfs, argument);
+    }
+
+    /// <summary>Warns if the volume is too small for the files of a full server. NFS doesn't enforce a size.</summary>
+    public static void WarnOfSmallVolume(string prefix, IRedisServer server, Violations violations)
+    {
+        var writesFiles = !server.Persistence.IsNone || server.HasReplicas;
+        if (!writesFiles || server.Storage is RedisStorage.Nfs)
+            return;
+
+        violations.Check<ServerConfigValues>(
+            ServerConfig.ValuesOf(server),
+            config => violations.Check(VolumeBuilder.SizeOf(server.Storage), size => Compare(config.Budget, size)));
+
+        void Compare(MemoryBudget budget, Quantity size)
+        {
+            var files = MemoryBudget.Files(budget.Data, persists: !server.Persistence.IsNone);
+            if (files <= size.Bytes)
+                return;
+            violations.Add(
+                ArgumentErrors.SmallVolume, $"{prefix}Storage",
+                $"The volume has {Amounts.Bytes(size.Bytes)}, and the files of a server that is full with "
+                    + $"{Amounts.Bytes(budget.Data)} of data can take {Amounts.Bytes(files)}.");
+        }
     }
 
     private static void Modules(string prefix, IReadOnlyList<RedisModule> modules, Violations violations)

@@ -185,6 +185,13 @@ public static class ArgumentErrors
         Remedy: "Use ephemeral storage for a cache, or turn persistence on.",
         Severity.Warning);
 
+    public static readonly DiagnosticDescriptor SmallVolume = new(
+        "RI2253",
+        Text: "The files of a full server may not fit on its volume.",
+        Cause: "A server with a full PVC refuses writes, and a pod that exceeds its ephemeral storage is evicted.",
+        Remedy: "Declare a larger volume, or less memory.",
+        Severity.Warning);
+
     public static readonly DiagnosticDescriptor PasswordInAclRules = new(
         "RI2317",
         Text: "The ACL rules of a user contain a password, or make passwords unnecessary.",

@@ -1,0 +1,30 @@
+namespace RedisInfra.Components.Tests.Servers;
+
+public sealed class SmallVolumeTests
+{
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(4, true)]
+    public async Task Warn_DefaultPvc_DependsOnTheMemory(int gibibytes, bool warns) =>
+        Assert.Equal(warns, await WarnsAsync(new RedisStorage.Claims(), gibibytes));
+
+    [Fact]
+    public async Task Warn_OtherStorage_OnlyWarnsOfAnEnforcedSize()
+    {
+        Assert.True(await WarnsAsync(new RedisStorage.Ephemeral { SizeLimit = Quantity.Gibibytes(8) }));
+        Assert.False(await WarnsAsync(new RedisStorage.Ephemeral()));
+        Assert.False(await WarnsAsync(new RedisStorage.Nfs { Server = "nfs", Path = "/export" }));
+    }
+
+    private static async Task<bool> WarnsAsync(RedisStorage storage, int gibibytes = 4)
+    {
+        var args = new RedisClusterArgs
+        {
+            Storage = storage,
+            Resources = new() { Memory = Quantity.Gibibytes(gibibytes) },
+        };
+        var warnings = new Violations("cache");
+        ServerRules.WarnOfSmallVolume("", args, warnings);
+        return await warnings.AllAsync() is [{ Code: "RI2253" }];
+    }
+}
