@@ -61,10 +61,11 @@ internal sealed class DeployedComponent
         _resources.Where(resource => IsComponent(resource) && !HasServers(resource)).Select(part => part.Name);
 
     /// <summary>Whether an update has begun to add or remove servers, and hasn't reached its Topology.</summary>
-    public bool HasUnfinishedResize =>
-        _resources.Where(resource => resource.Type == TopologyType).Any(IsBehindItsDrain);
+    public bool HasUnfinishedResize => Topologies.Any(IsBehindItsDrain);
 
     public IEnumerable<DeployedBackups> Backups => _resources.Select(DeployedBackups.From).OfType<DeployedBackups>();
+
+    private IEnumerable<StateResource> Topologies => _resources.Where(resource => resource.Type == TopologyType);
 
     public static IReadOnlyList<DeployedComponent> AllIn(IReadOnlyCollection<StateResource> resources)
     {
@@ -77,7 +78,7 @@ internal sealed class DeployedComponent
 
     /// <summary>The topologies with their passwords. The state must have been exported with its secrets.</summary>
     public IReadOnlyList<TopologyLogin> ReadLogins() =>
-        [.. _resources.Where(resource => resource.Type == TopologyType).Select(ReadLogin)];
+        [.. Topologies.Select(topology => ReadLogin(topology) with { GrownCluster = FindGrownCluster(topology) })];
 
     /// <summary>The deployment's takeover; null if none is declared.</summary>
     public DeployedTakeover? FindTakeover() =>
@@ -95,12 +96,21 @@ internal sealed class DeployedComponent
     }
 
     /// <summary>An update gives the new servers to NAME-drain before the pods, and to NAME-topology after.</summary>
-    private bool IsBehindItsDrain(StateResource topology)
+    private bool IsBehindItsDrain(StateResource topology) =>
+        FindDrain(topology) is { } drain && !ServersOf(drain).ToHashSet().SetEquals(ServersOf(topology));
+
+    private ClusterSpec? FindGrownCluster(StateResource topology)
+    {
+        if (FindDrain(topology) is not { } drain || ReadLogin(drain).Spec is not ClusterSpec declared)
+            return null;
+        return declared.Pods.Except(ServersOf(topology)).Any() ? declared : null;
+    }
+
+    private StateResource? FindDrain(StateResource topology)
     {
         var drainName = $"{topology.Name[..(topology.Name.LastIndexOf('-') + 1)]}drain";
-        var drain = _byParent[topology.Parent].FirstOrDefault(
+        return _byParent[topology.Parent].FirstOrDefault(
             sibling => sibling.Type == DrainType && sibling.Name == drainName);
-        return drain is not null && !ServersOf(drain).ToHashSet().SetEquals(ServersOf(topology));
     }
 
     private static IEnumerable<string> ServersOf(StateResource resource) => ReadLogin(resource).Spec switch

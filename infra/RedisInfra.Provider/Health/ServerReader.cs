@@ -70,7 +70,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
         var access = topology.Access with { ConnectTimeout = 2 * Timeout, CommandTimeout = Timeout };
         return topology.Spec switch
         {
-            ClusterSpec cluster => ReadClusterAsync(cluster, secure, access, cancellationToken),
+            ClusterSpec cluster => ReadClusterAsync(cluster, topology.GrownCluster, secure, access, cancellationToken),
             DeclaredSet set => ReadSetAsync(set, secure, access, cancellationToken),
             PoolSpec pool => ReadPoolAsync(pool, access, cancellationToken),
             EnsembleSpec ensemble => ReadEnsembleAsync(ensemble, cancellationToken),
@@ -87,10 +87,14 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     }
 
     private static async Task<ObservedTopology> ReadClusterAsync(
-        ClusterSpec cluster, IMemberConnector secure, ClusterAccess access, CancellationToken cancellationToken)
+        ClusterSpec cluster, ClusterSpec? grown, IMemberConnector secure, ClusterAccess access,
+        CancellationToken cancellationToken)
     {
         await using var connections = new ClusterConnections(secure, access);
         var views = await connections.ObserveAsync(cluster.Desired, cancellationToken);
+        // New members only count after they have joined. Until then, each reports that its own cluster is down.
+        if (grown is not null && views.Live.Any(view => view.Peers.Count() + 1 >= grown.Members.Length))
+            views = await connections.ObserveAsync(grown.Desired, cancellationToken);
         return new ObservedTopology.RedisCluster(cluster.Name, views) { NodeTimeoutMs = cluster.NodeTimeoutMs };
     }
 

@@ -63,14 +63,7 @@ public sealed class ScaleTests : ProjectFixture
 
         await using var run = Project.Start("up", "--yes", "--skip-preview");
         await run.WaitForAsync("orders-drain updating", Poll.Healing);
-
-        // The move is short, so this loop doesn't pause.
-        using var deadline = new CancellationTokenSource(Poll.Healing);
-        while (!run.HasExited && await Cluster.CountOwnSlotsAsync(leaving) == SlotsOfFourthShard)
-            deadline.Token.ThrowIfCancellationRequested();
-
-        Assert.False(run.HasExited, run.Text);
-        await run.KillAsync();
+        await Cluster.KillWhenSlotsLeaveAsync(run, leaving, SlotsOfFourthShard);
     }
 
     private async Task FinishRemovalAsync()

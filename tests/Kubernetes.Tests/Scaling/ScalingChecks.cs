@@ -53,6 +53,19 @@ internal static partial class ScalingChecks
         }
     }
 
+    /// <summary>Kills an update as soon as the master at this address no longer owns so many slots.</summary>
+    public static async Task KillWhenSlotsLeaveAsync(
+        this LiveCluster cluster, CliRun run, string address, int ownedSlots)
+    {
+        // The move is short, so this loop doesn't pause.
+        using var deadline = new CancellationTokenSource(Poll.Healing);
+        while (!run.HasExited && await cluster.CountOwnSlotsAsync(address) == ownedSlots)
+            deadline.Token.ThrowIfCancellationRequested();
+
+        Assert.False(run.HasExited, run.Text);
+        await run.KillAsync();
+    }
+
     /// <summary>The number of slots that a member owns in its own view.</summary>
     public static async Task<int> CountOwnSlotsAsync(this LiveCluster cluster, string address)
     {
@@ -70,7 +83,8 @@ internal static partial class ScalingChecks
 
         // The fourth word of a line is the master of a replica.
         var replicasByMaster = lines.Select(line => line.Split(' ')[3]).Where(id => id != "-").CountBy(id => id);
-        var replicasAreEven = replicasByMaster.Count(master => master.Value == (members / shards) - 1) == shards;
+        var replicasAreEven = members == shards
+            || replicasByMaster.Count(master => master.Value == (members / shards) - 1) == shards;
 
         return allAreKnown && slotsAreEven && replicasAreEven;
     }
