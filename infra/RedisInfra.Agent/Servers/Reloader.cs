@@ -1,3 +1,4 @@
+using RedisInfra.Model.Memory;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Files;
@@ -52,6 +53,8 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         foreach (var command in wanted.UserCommands(current))
             await server.SendAsync(command);
         await server.SetAsync(settings);
+        if (info.Text("valkey_version") != "")
+            await SwitchOffCopyAvoidanceAsync();
         files.WriteTlsFiles(wanted);
         await server.SetAsync(ports);
         if (ports.TryGetValue(Announcement.BusDirective, out var busPort))
@@ -117,6 +120,12 @@ internal sealed class Reloader(ServerFiles files, LocalServer server)
         {
             return error.Error;
         }
+    }
+
+    private async Task SwitchOffCopyAvoidanceAsync()
+    {
+        var supported = await server.GetSettingsAsync([.. CopyAvoidance.SettingNames]);
+        await server.SetAsync(CopyAvoidance.SwitchOff(supported.Keys, files.Config));
     }
 
     /// <summary>Saves which settings are about to change, so that an interrupted reload is repeated.</summary>

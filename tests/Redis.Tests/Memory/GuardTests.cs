@@ -70,6 +70,17 @@ public sealed class GuardTests : IAsyncLifetime
         Assert.Equal(0, (await server.InfoAsync()).Calls("client|pause"));
     }
 
+    /// <summary>The lab tests show that stalled subscribers are then disconnected.</summary>
+    [NewerServersTheory(Valkey)]
+    [InlineData(Valkey)]
+    public async Task Replies_OfValkey_AreCopiedSoThatTheyCountForClients(string version)
+    {
+        var server = await FillAsync(version);
+
+        foreach (var setting in CopyAvoidance.SettingNames)
+            Assert.Equal("0", await server.AskAsync("CONFIG", "GET", setting));
+    }
+
     [Theory]
     [InlineData("BGSAVE", "Background saving terminated with success")]
     [InlineData("BGREWRITEAOF", "Background AOF rewrite finished successfully")]
