@@ -50,6 +50,8 @@ public sealed class GuardTests(ITestOutputHelper output)
             metricsClients: [ { cidr: 0.0.0.0/0 } ]
             maxMemoryPolicy: allkeys-lru
             persistence: {{s_persistence[persistence]}}
+            # The values are random, so compressing them would only take the writer's CPU.
+            config: { rdbcompression: "no" }
             storage: { claims: { size: 32Gi } }
             resources: { memory: {{memory}} }
             sentinelResources: { cpu: 10m, memory: 48Mi }
@@ -78,11 +80,22 @@ public sealed class GuardTests(ITestOutputHelper output)
 
         await StepAsync("larger values", master.WriteAsync(Large));
         // The new pod loads files with that history, and the writes meanwhile exceed the master's backlog.
-        await StepAsync("full sync", master.WriteAsync(Large, until: project.ReplacePodsAsync(replica.Pod)));
+        await StepAsync("full sync", master.WriteAsync(Large, until: ReplaceReplicaAsync()));
         await StepAsync("stalled clients", master.StallClientsAsync());
 
         Assert.Equal(masterPod, await set.MasterAsync());
         (await project.RunAsync("status")).Says("RI4956");
+
+        async Task ReplaceReplicaAsync()
+        {
+            var syncs = (await master.InfoAsync()).Number("sync_full");
+            await project.DeletePodsAsync(replica.Pod);
+            await master.UntilAsync(info => info.Number("sync_full") > syncs, "a full sync begins");
+            await Poll.UntilAsync(
+                async () => (await project.PodsAsync()).Any(pod => pod.Name == replica.Pod && pod.Ready), Patience,
+                () => "the full sync ends");
+            output.WriteLine($"attempts of the full sync: {(await master.InfoAsync()).Number("sync_full") - syncs}");
+        }
 
         async Task StepAsync(string step, Task stress)
         {

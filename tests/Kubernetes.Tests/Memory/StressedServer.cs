@@ -21,7 +21,7 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
     /// <summary>A prime. With this step, a writer visits all keys in an order that leaves no page untouched.</summary>
     private const long Stride = 1_000_003;
 
-    private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(15);
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
     private readonly ProxyClient _client = new(address, Port, password) { Timeout = TimeSpan.FromMinutes(2) };
 
@@ -53,34 +53,27 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
     public async Task<InfoText> InfoAsync() => InfoText.Parse(await AskAsync("INFO"));
 
     public Task UntilAsync(Func<InfoText, bool> condition, string what) => Poll.UntilAsync(
-        async () => await _client.AskAsync("INFO") is { } info && condition(InfoText.Parse(info)), s_patience,
+        async () => await _client.AskAsync("INFO") is { } info && condition(InfoText.Parse(info)), Patience,
         () => $"{what} on {pod}");
 
     /// <summary>Writes more than fits, as fast as one client can. Returns the last reply.</summary>
-    public Task<string> WriteAsync(int bytes) => WriteAsync(bytes, Task.CompletedTask);
-
-    /// <summary>The same, but it writes the keys again and again until other work has ended.</summary>
-    public async Task<string> WriteAsync(int bytes, Task until)
+    public Task<string> WriteAsync(int bytes)
     {
-        await using var writer = new ProxyClient(address, Port, password) { Timeout = _client.Timeout };
-        // Files can't compress random values.
-        var value = Convert.ToBase64String(RandomNumberGenerator.GetBytes(bytes / 4 * 3));
-        var keys = MaxMemory * 3 / 2 / bytes;
-        var batch = BatchBytes / bytes;
-        var lastReply = "";
-        for (var written = 0L; written < keys || !until.IsCompleted; written += batch)
-        {
-            // The second round has another order than the first, so that evictions leave holes in all pages.
-            var commands = Enumerable.Range(0, batch)
-                .Select(index => written < keys ? written + index : Random.Shared.NextInt64(keys))
-                .Select(number => RespCommand.Create("SET", $"{bytes}:{number * Stride % keys}", value));
-            var startedAt = Stopwatch.GetTimestamp();
-            lastReply = (await writer.SendAsync([.. commands]))[^1].Text;
-            LongestWait = new[] { LongestWait, Stopwatch.GetElapsedTime(startedAt) }.Max();
-        }
+        var keys = KeysThatOverfill(bytes);
+        return SetAsync(bytes, Enumerable.Range(0, keys).Select(number => (int)(number * Stride % keys)));
+    }
 
+    /// <summary>Writes the same keys at random until other work has ended. That leaves holes in all pages.</summary>
+    public async Task WriteAsync(int bytes, Task until)
+    {
+        await SetAsync(bytes, RandomKeys());
         await until;
-        return lastReply;
+
+        IEnumerable<int> RandomKeys()
+        {
+            while (!until.IsCompleted)
+                yield return Random.Shared.Next(KeysThatOverfill(bytes));
+        }
     }
 
     /// <summary>Subscribers and readers that never read their replies must be closed.</summary>
@@ -89,6 +82,8 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
         var message = new string('x', 100_000);
         var usualClients = (await InfoAsync()).Number("connected_clients");
         var usualSubscribers = (await InfoAsync()).Number("pubsub_clients");
+        // The buffers of clients have less than a third of maxmemory, or a tenth of the smallest memory limit.
+        var published = Math.Max(MaxMemory / 3, 10 << 20);
         Socket[] clients = [];
         // Right after a sync, the server may be above maxmemory, and Redis 8 then refuses SUBSCRIBE.
         await Poll.UntilAsync(SubscribeAsync, Poll.Healing, () => "all clients have subscribed");
@@ -114,7 +109,7 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
 
         async Task AssertClosedAsync()
         {
-            for (var sent = 0L; sent < MaxMemory / 2; sent += message.Length)
+            for (var sent = 0L; sent < published; sent += message.Length)
                 await AskAsync("PUBLISH", "news", message);
             await UntilAsync(
                 info => info.Number("connected_clients") < usualClients + StalledClients - 1,
@@ -149,4 +144,23 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
     }
 
     public ValueTask DisposeAsync() => _client.DisposeAsync();
+
+    private int KeysThatOverfill(int bytes) => (int)(MaxMemory * 3 / 2 / bytes);
+
+    private async Task<string> SetAsync(int bytes, IEnumerable<int> keys)
+    {
+        await using var writer = new ProxyClient(address, Port, password) { Timeout = _client.Timeout };
+        // Files can't compress random values.
+        var value = Convert.ToBase64String(RandomNumberGenerator.GetBytes(bytes / 4 * 3));
+        var commands = keys.Select(key => RespCommand.Create("SET", $"{bytes}:{key}", value));
+        var lastReply = "";
+        foreach (var batch in commands.Chunk(BatchBytes / bytes))
+        {
+            var startedAt = Stopwatch.GetTimestamp();
+            lastReply = (await writer.SendAsync(batch))[^1].Text;
+            LongestWait = new[] { LongestWait, Stopwatch.GetElapsedTime(startedAt) }.Max();
+        }
+
+        return lastReply;
+    }
 }
