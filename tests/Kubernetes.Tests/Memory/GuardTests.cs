@@ -128,13 +128,11 @@ public sealed class GuardTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// The microseconds for each key. The kernel can't sleep much less than 50, so more keys get no delay.
+    /// The microseconds for each key. The kernel sleeps at least 50, so a large server takes longer to save, and the
+    /// writer has the time to fill its larger room.
     /// </summary>
-    private static long DelayFor(long keys)
-    {
-        var microseconds = (long)s_saveTime.TotalMicroseconds / Math.Max(keys, 1);
-        return microseconds < 50 ? 0 : Math.Min(microseconds, 1000);
-    }
+    private static long DelayFor(long keys) =>
+        Math.Clamp((long)s_saveTime.TotalMicroseconds / Math.Max(keys, 1), 1, 1000);
 
     /// <summary>The counters of a server's guard.</summary>
     private static async Task<string> ActionsAsync(StressedServer server)
