@@ -27,9 +27,12 @@ public sealed record GuardPlan(GuardState State)
     /// <summary>Whether the server needs defragmentation to stay below its limit, and can't do it.</summary>
     public bool LacksDefragmentation { get; init; }
 
+    /// <summary>Whether a replica of this master is in a full sync.</summary>
+    public bool WatchesSync { get; init; }
+
     /// <summary>Whether something is under way, so that the next observation must follow soon.</summary>
     public bool IsBusy =>
-        Slows is not null || Defragments || State is not { Child: null, GivenUp: null, AwaitsReplica: false };
+        Slows is not null || Defragments || WatchesSync || State is not { Child: null, GivenUp: null };
 
     /// <param name="Wait">Each client gets one turn to write within this time.</param>
     /// <param name="Reason">Why, as a clause.</param>

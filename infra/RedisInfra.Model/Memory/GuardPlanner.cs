@@ -43,9 +43,6 @@ public sealed class GuardPlanner(GuardLimits limits)
     /// <summary>About as fast as the kernel copies the pages that one thread changes.</summary>
     private const double FastestBytesPerSecond = 1.5e9;
 
-    /// <summary>The fill of the replication buffer from which writers wait for a full sync.</summary>
-    private const double SyncThreshold = 0.5;
-
     /// <summary>
     /// The time until the next measurement; null if the server is too empty to need more than a routine.
     /// </summary>
@@ -89,6 +86,7 @@ public sealed class GuardPlanner(GuardLimits limits)
             SuspendsLoading = suspendsLoading,
             Repeats = repeats,
             Slows = Slowdown(state, server),
+            WatchesSync = server.IsMaster && server.IsSyncing,
             Defragments = needsDefragmentation && server.CanDefragment,
             LacksDefragmentation = needsDefragmentation && !server.CanDefragment,
             Purges = IsCloseToLimit(server.Used) && server.Purgeable > limits.Step / 4 && !server.Info.IsLoading,
@@ -99,14 +97,13 @@ public sealed class GuardPlanner(GuardLimits limits)
     {
         // A child that has ended has no title, and stays until the server notices its end.
         var hasLostTitle = server.ChildTitle == "";
-        var catchesUp = state.AwaitsReplica && server.AreReplicasAlive && server.ReplicationFill > SyncThreshold;
         return new()
         {
             Child = server.Child,
             ChildWork = hasLostTitle ? state.ChildWork : server.Work,
             GivenUp = IsSettled(state, server) ? null : state.GivenUp,
             LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : server.Used,
-            AwaitsReplica = server.IsMaster && (server.IsSyncing || catchesUp),
+            Lag = ReplicaLag.Advance(state.Lag, server),
         };
     }
 
@@ -181,7 +178,8 @@ public sealed class GuardPlanner(GuardLimits limits)
     {
         // Clients that hang until their timeout are better than a replica that never gets its data.
         var isTransfer = server.Child is not null && state.ChildWork == ChildWork.Transfer;
-        if (isTransfer && state.GivenUp is { Attempts: >= 2 })
+        var hasFailedTwice = state.GivenUp is { Attempts: >= 2 } || state.Lag is { RepeatedSyncs: >= 2 };
+        if ((isTransfer || server.IsSyncing) && hasFailedTwice)
             return slowdown;
 
         // A stall would use up the time of a switchover or a backup, during which nobody writes anyway.
@@ -223,11 +221,18 @@ public sealed class GuardPlanner(GuardLimits limits)
 
     private static GuardPlan.Slowdown? ForSync(GuardState state, MemoryObservation server)
     {
-        if (!state.AwaitsReplica || server.ReplicationFill <= SyncThreshold)
+        if (state.Lag is not { SyncedAt: not null } lag)
             return null;
 
-        var fill = Math.Min(1, (server.ReplicationFill - SyncThreshold) / (1 - SyncThreshold));
-        return new(WaitAt(fill), "the writes during a full sync fill the replication buffer");
+        var fill = Math.Clamp((server.ReplicationFill - ReplicaLag.Threshold) / (1 - ReplicaLag.Threshold), 0, 1);
+        // A sync costs more than a save, so each failure doubles the wait twice.
+        if (server.IsSyncing && lag.RepeatedSyncs > 0)
+            return new(WaitAt(fill, 2 * lag.RepeatedSyncs), "a full sync is repeated, because the replica fell behind");
+
+        var doesWaitingHelp = server.IsSyncing || server.AreReplicasAlive;
+        return fill > 0 && doesWaitingHelp
+            ? new(WaitAt(fill), "the writes since a full sync fill the replication buffer")
+            : null;
     }
 
     private static GuardPlan.Slowdown? ForReplica(MemoryObservation server) =>
@@ -236,7 +241,7 @@ public sealed class GuardPlanner(GuardLimits limits)
             : null;
 
     /// <param name="fill">How much of the room is used up: 0 where slowing begins, and 1 where no room is left.</param>
-    /// <param name="attempts">How often the save was given up.</param>
+    /// <param name="attempts">How often the wait is doubled because earlier attempts have failed.</param>
     private static TimeSpan WaitAt(double fill, int attempts = 0) =>
         s_shortestWait * Math.Pow(2, (Doublings * fill) + Math.Min(attempts, MaxAttempts));
 }

@@ -12,7 +12,7 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     private const string BufferLimits = "client-output-buffer-limit";
 
     public static IReadOnlyList<string> InfoSections { get; } =
-        ["server", "clients", "memory", "persistence", "replication"];
+        ["server", "clients", "memory", "persistence", "stats", "replication"];
 
     public static IReadOnlyList<string> SettingNames { get; } = [Defragmentation.MarkSetting, BufferLimits];
 
@@ -64,8 +64,11 @@ public sealed record MemoryObservation(long Used, InfoText Info, IReadOnlyDictio
     internal bool IsSyncing =>
         Info.Replicas.Any(replica => replica.Text("state") != "online" || replica.Number("offset") == 0);
 
+    /// <summary>The number of full syncs that the server has begun as a master.</summary>
+    internal long FullSyncs => Info.Number("sync_full");
+
     /// <summary>Whether every replica has shown within the last seconds that it is alive.</summary>
-    internal bool AreReplicasAlive => Info.Replicas.All(replica => replica.Number("lag") <= 2);
+    internal bool AreReplicasAlive => Info.Replicas.All(replica => replica.Number("lag") <= 10);
 
     /// <summary>
     /// The writes that replicas haven't read, as a fraction of the amount that disconnects a replica.

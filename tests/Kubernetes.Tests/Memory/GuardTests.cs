@@ -94,7 +94,6 @@ public sealed class GuardTests(ITestOutputHelper output)
             await Poll.UntilAsync(
                 async () => (await project.PodsAsync()).Any(pod => pod.Name == replica.Pod && pod.Ready), Patience,
                 () => "the full sync ends");
-            output.WriteLine($"attempts of the full sync: {(await master.InfoAsync()).Number("sync_full") - syncs}");
         }
 
         async Task StepAsync(string step, Task stress)
@@ -104,7 +103,7 @@ public sealed class GuardTests(ITestOutputHelper output)
             var seconds = TimeProvider.System.GetElapsedTime(startedAt).TotalSeconds;
             output.WriteLine(
                 $"{step}: {seconds:0} s, longest wait so far {master.LongestWait.TotalSeconds:0.0} s; "
-                + await ActionsAsync(master));
+                + $"full syncs {(await master.InfoAsync()).Number("sync_full")}, " + await ActionsAsync(master));
             await master.AssertNeverKilledAsync();
             await replica.AssertNeverKilledAsync();
         }
@@ -116,9 +115,17 @@ public sealed class GuardTests(ITestOutputHelper output)
         var keys = (await server.InfoAsync()).KeyCount;
         await server.AskAsync("CONFIG", "SET", "rdb-key-save-delay", $"{DelayFor(keys)}");
         var before = Outcome(await server.InfoAsync());
-        await Poll.UntilAsync(StartAsync, Poll.Healing, () => $"{server.Pod} starts to save");
-        await server.UntilAsync(info => Outcome(info) != before, "the save ends");
+        do
+        {
+            // A replica that has fallen behind cancels its save for a full sync.
+            await server.UntilAsync(info => !IsCutOff(info), "the replica has its link");
+            await Poll.UntilAsync(StartAsync, Patience, () => $"{server.Pod} starts to save");
+            await server.UntilAsync(info => Outcome(info) != before || IsCutOff(info), "the save ends");
+        }
+        while (Outcome(await server.InfoAsync()) == before);
         await server.AskAsync("CONFIG", "SET", "rdb-key-save-delay", "0");
+
+        static bool IsCutOff(InfoText info) => info.Text("master_link_status") == "down";
 
         // A save that was given up changes neither of these fields.
         long Outcome(InfoText info) => info.Number(isRewrite ? "aof_base_size" : "rdb_last_save_time");
