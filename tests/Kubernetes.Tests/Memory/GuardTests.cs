@@ -114,12 +114,13 @@ public sealed class GuardTests(ITestOutputHelper output)
     {
         var keys = (await server.InfoAsync()).KeyCount;
         await server.AskAsync("CONFIG", "SET", "rdb-key-save-delay", $"{DelayFor(keys)}");
-        var before = Outcome(await server.InfoAsync());
+        long before;
         do
         {
             // A replica that has fallen behind cancels its save for a full sync.
             await server.UntilAsync(info => !IsCutOff(info), "the replica has its link");
             await Poll.UntilAsync(StartAsync, Patience, () => $"{server.Pod} starts to save");
+            before = Outcome(await server.InfoAsync());
             await server.UntilAsync(info => Outcome(info) != before || IsCutOff(info), "the save ends");
         }
         while (Outcome(await server.InfoAsync()) == before);
