@@ -22,7 +22,7 @@ internal sealed record SystemUser(string Task, string? Rules, string? SentinelRu
     public static SystemUser Provider { get; } = new(
         "provider",
         "resetchannels ~* +@connection +info +role +cluster +replicaof +config|get +config|set +bgsave +function"
-        + " +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +memory|usage +get +set +setex +psetex"
+        + " +eval +multi +exec +scan +randomkey +dbsize +exists +pttl +type +memory|usage +get +set +setex +psetex"
         + " +dump +restore +restore-asking +migrate +del +unlink +flushall",
         "resetchannels +@connection +info +role +sentinel");
 
