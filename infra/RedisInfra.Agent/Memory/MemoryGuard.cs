@@ -60,7 +60,7 @@ internal sealed class MemoryGuard
     }
 
     /// <summary>Whether a rewrite of the AOF was given up, and hasn't been finished since.</summary>
-    public bool OwesRewrite => _state.Plan?.State.GivenUp?.Work == ChildWork.Rewrite;
+    public bool OwesRewrite => _state.Plan?.State.GivenUp?.Due.Contains(ChildWork.Rewrite) is true;
 
     public string Metrics => _record.Metrics(_limits);
 

@@ -101,24 +101,27 @@ public sealed class GuardPlanner(GuardLimits limits)
         {
             Child = server.Child,
             ChildWork = hasLostTitle ? state.ChildWork : server.Work,
-            GivenUp = IsSettled(state, server) ? null : state.GivenUp,
+            GivenUp = StillUnfinished(state, server),
             LowestSinceBreak = server.Info.IsLoading ? Math.Min(state.LowestSinceBreak, server.Used) : server.Used,
             Lag = ReplicaLag.Advance(state.Lag, server),
         };
     }
 
-    /// <summary>Whether the work that was given up has been done since, or nobody wants it any more.</summary>
-    private static bool IsSettled(GuardState state, MemoryObservation server)
+    /// <summary>The work that was given up, without what has been done since, or what nobody wants any more.</summary>
+    private static GuardState.Unfinished? StillUnfinished(GuardState state, MemoryObservation server)
     {
         if (state.GivenUp is not { } givenUp)
-            return false;
+            return null;
 
+        var due = givenUp.Due.ToList();
         var hasChildFinished = state.Child is { } child && child != server.Child && child != givenUp.Child;
-        if (hasChildFinished && state.ChildWork == givenUp.Work)
-            return true;
+        if (hasChildFinished)
+            due.Remove(state.ChildWork);
 
-        var isOverdue = server.Child is null && server.Now - givenUp.At > s_transferPatience;
-        return givenUp.Work == ChildWork.Transfer && isOverdue;
+        var isTransferOverdue = server.Child is null && server.Now - givenUp.At > s_transferPatience;
+        if (isTransferOverdue)
+            due.Remove(ChildWork.Transfer);
+        return due is [] ? null : givenUp with { Due = due };
     }
 
     private static GuardState.Unfinished GiveUp(GuardState state, MemoryObservation server, int child)
@@ -126,16 +129,21 @@ public sealed class GuardPlanner(GuardLimits limits)
         var earlier = state.GivenUp;
         // Writers aren't slowed during an atomic migration, so its failure says nothing about their wait.
         var attempts = (earlier?.Attempts ?? 0) + (server.IsMigrating ? 0 : 1);
-        // A rewrite stays due if other work fails before it, because up may be waiting for the rewrite.
-        var work = earlier?.Work == ChildWork.Rewrite ? ChildWork.Rewrite : state.ChildWork;
-        return new(work, child, attempts, server.Now);
+        var due = (earlier?.Due ?? []).Union([state.ChildWork]);
+        return new([.. due], child, attempts, server.Now);
     }
 
     private static ChildWork? WorkToRepeat(GuardState state, MemoryObservation server)
     {
-        if (state.GivenUp is not { Work: not ChildWork.Transfer } givenUp || server.Child is not null)
+        if (state.GivenUp is not { } givenUp || server.Child is not null || server.Info.IsLoading)
             return null;
-        return server.Now - givenUp.At >= s_repeatDelay && !server.Info.IsLoading ? givenUp.Work : null;
+        if (server.Now - givenUp.At < s_repeatDelay)
+            return null;
+
+        // A rewrite comes first, because up may be waiting for it.
+        if (givenUp.Due.Contains(ChildWork.Rewrite))
+            return ChildWork.Rewrite;
+        return givenUp.Due.Contains(ChildWork.Snapshot) ? ChildWork.Snapshot : null;
     }
 
     /// <summary>Each break needs new growth, so memory that can't be freed doesn't delay the start for long.</summary>

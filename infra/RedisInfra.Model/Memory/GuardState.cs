@@ -18,9 +18,9 @@ public sealed record GuardState
     /// <summary>The least memory in use since the loading of files has begun, or was last suspended.</summary>
     public long LowestSinceBreak { get; init; }
 
-    /// <param name="Work">What the child did.</param>
+    /// <param name="Due">Each kind of work that is still to be done.</param>
     /// <param name="Child">The id of the process that was stopped last.</param>
-    /// <param name="Attempts">How often the work was given up although writers were slowed.</param>
+    /// <param name="Attempts">How often any work was given up although writers were slowed.</param>
     /// <param name="At">When the last attempt was given up, as <see cref="MemoryObservation.Now"/>.</param>
-    public sealed record Unfinished(ChildWork Work, int Child, int Attempts, TimeSpan At);
+    public sealed record Unfinished(IReadOnlyList<ChildWork> Due, int Child, int Attempts, TimeSpan At);
 }

@@ -127,6 +127,17 @@ public sealed class GuardPlannerTests
     }
 
     [Fact]
+    public void Snapshot_ThatWasGivenUpBesideARewrite_KeepsItsAttemptsAfterThatRewrite()
+    {
+        var plan = s_planner.Next(new(), Observe(490) with { Child = Child, ChildTitle = Rewriting });
+        plan = s_planner.Next(plan.State, Observe(490) with { Child = Child + 1, ChildTitle = Saving });
+        plan = s_planner.Next(plan.State, Observe(340) with { Child = Child + 2, ChildTitle = Rewriting });
+        plan = s_planner.Next(plan.State, Observe(340) with { Now = TimeSpan.FromSeconds(9) });
+
+        Assert.Equal((ChildWork.Snapshot, 2), (plan.Repeats, plan.State.GivenUp?.Attempts));
+    }
+
+    [Fact]
     public void RepeatedSave_ThatEndsBeforeItsTitleIsSeen_IsNotRepeatedAgain()
     {
         var later = Observe(340) with { Now = TimeSpan.FromSeconds(9) };
