@@ -40,11 +40,17 @@ internal static class FillChecks
             var data = draft.Load.Slots[slot];
             if (data.Bytes <= tolerance || !draft.Load.MainContents.TryGetValue(slot, out var content))
                 continue;
+            var fitsAnEvenShare = data.Bytes < shares[master];
+            var remedy = fitsAnEvenShare
+                ? "Another number of shards may divide the large slots more evenly. Otherwise, split the key or use "
+                    + "more hash tags in your application."
+                : null;
             yield return ClusterErrors.TooLargeToBalance.At(
                 draft.Input.Where,
                 $"The {content} is too large to balance: its slot {slot} has {Amounts.Count(data.Keys, "key")} with "
                     + $"about {Amounts.Bytes(data.Bytes)}. {fill.Master} will hold about "
-                    + $"{Amounts.Bytes(fill.BytesAfter)}, and an even share is {Amounts.Bytes(shares[master])}.");
+                    + $"{Amounts.Bytes(fill.BytesAfter)}, and an even share is {Amounts.Bytes(shares[master])}.",
+                remedy: remedy);
         }
     }
 
