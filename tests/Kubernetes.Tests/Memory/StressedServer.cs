@@ -82,8 +82,8 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
         var message = new string('x', 100_000);
         var usualClients = (await InfoAsync()).Number("connected_clients");
         var usualSubscribers = (await InfoAsync()).Number("pubsub_clients");
-        // The buffers of clients have less than a third of maxmemory, or a tenth of the smallest memory limit.
-        var published = Math.Max(MaxMemory / 3, 10 << 20);
+        // More bytes than the buffers of clients may have with any of the tested sizes.
+        var aboveClientLimit = Math.Max(MaxMemory / 7, 64 << 20);
         Socket[] clients = [];
         // Right after a sync, the server may be above maxmemory, and Redis 8 then refuses SUBSCRIBE.
         await Poll.UntilAsync(SubscribeAsync, Poll.Healing, () => "all clients have subscribed");
@@ -92,7 +92,9 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
         // The buffers of the first reader could evict the key, and the other readers would then not stall.
         await AskAsync("SET", "large", message);
         await AskAsync("CONFIG", "SET", "maxmemory-policy", "noeviction");
-        await ReconnectAsync(string.Concat(Enumerable.Repeat("GET large\r\n", 3000)));
+        // Redis 8 shares the value among the replies, so each reader must exceed the limit by itself.
+        var reads = Math.Max(3000, (int)(aboveClientLimit / message.Length));
+        await ReconnectAsync(string.Concat(Enumerable.Repeat("GET large\r\n", reads)));
         await AssertClosedAsync();
 
         async Task ReconnectAsync(string commands)
@@ -109,7 +111,7 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
 
         async Task AssertClosedAsync()
         {
-            for (var sent = 0L; sent < published; sent += message.Length)
+            for (var sent = 0L; sent < aboveClientLimit; sent += message.Length)
                 await AskAsync("PUBLISH", "news", message);
             await UntilAsync(
                 info => info.Number("connected_clients") < usualClients + StalledClients - 1,
