@@ -2,9 +2,9 @@ using System.Net;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Info;
 using RedisInfra.Redis.Resp;
-using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Agent;
 

@@ -4,7 +4,7 @@ namespace RedisInfra.Model.Memory;
 
 /// <summary>
 /// Valkey 9 puts references to large values into replies instead of copies, and doesn't count these values against the
-/// limits of clients. A subscriber that stops reading then fills the memory until the server is killed (seen with 9.1.0
+/// limits of clients. A subscriber that stops reading then fills the memory without any limit (seen with 9.1.0
 /// and 9.1.2). The agent switches that off in the running server, because other versions refuse these directives.
 /// </summary>
 public static class CopyAvoidance

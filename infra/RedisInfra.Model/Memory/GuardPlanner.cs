@@ -1,4 +1,4 @@
-using RedisInfra.Redis.Waiting;
+using RedisInfra.Model.Shared;
 
 namespace RedisInfra.Model.Memory;
 

@@ -1,4 +1,4 @@
-namespace RedisInfra.Redis.Waiting;
+namespace RedisInfra.Model.Shared;
 
 /// <summary>Arithmetic that <see cref="TimeSpan"/> lacks.</summary>
 public static class Durations
