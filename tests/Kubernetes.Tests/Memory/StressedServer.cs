@@ -83,7 +83,7 @@ internal sealed class StressedServer(CliProject project, string pod, string addr
         var usualClients = (await InfoAsync()).Number("connected_clients");
         var usualSubscribers = (await InfoAsync()).Number("pubsub_clients");
         // More bytes than the buffers of clients may have with any of the tested sizes.
-        var aboveClientLimit = Math.Max(MaxMemory / 7, 64 << 20);
+        var aboveClientLimit = Math.Max(MaxMemory / 2, 64 << 20);
         Socket[] clients = [];
         // Right after a sync, the server may be above maxmemory, and Redis 8 then refuses SUBSCRIBE.
         await Poll.UntilAsync(SubscribeAsync, Poll.Healing, () => "all clients have subscribed");
