@@ -1,6 +1,5 @@
 using System.Net;
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Servers;
 using RedisInfra.Redis.Info;
@@ -73,6 +72,8 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
 
     protected override string? OtherCopy => _state.OtherCopy;
 
+    protected override string? PeerWithData => _state.PeerWithData;
+
     public override async Task RunAsync() => await await Task.WhenAny(
         ServePeersAsync(_responder.AnswerAsync), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
         new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
@@ -94,21 +95,6 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         return nodes.Find(nodes.Self?.Master) is { } master
             ? _peers.EndPointOf(_clusterFiles.Names.HostOf(master), PodLayout.PeerPort)
             : null;
-    }
-
-    /// <summary>
-    /// Refuses a repair while another member of the shard has data: that replica would copy the repaired files, and
-    /// lose the writes that only the replica has.
-    /// </summary>
-    protected override AgentReply Repair(bool discard)
-    {
-        if (discard || _state.PeerWithData is not { } peer)
-            return base.Repair(discard);
-        return new(
-            AgentOutcome.Refused,
-            $"nothing was changed, because {peer} has data, too. It may take over within a minute. Otherwise, either "
-            + $"its data or the damaged files have to go. {DestructiveAdvice.DiscardDamagedFiles(Pod.Name)}. "
-            + DestructiveAdvice.DeleteVolume(peer, Evidence.None));
     }
 
     protected override async Task<TimeSpan> StepAsync()
@@ -355,9 +341,7 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
         public string? OtherCopy { get; init; }
 
-        /// <summary>
-        /// While the files are damaged: another member of the shard that has any data; null if there is none.
-        /// </summary>
+        /// <inheritdoc cref="ServerSupervisor.PeerWithData"/>
         public string? PeerWithData { get; init; }
     }
 }

@@ -68,6 +68,8 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
     protected override string? OtherCopy => _state.OtherCopy;
 
+    protected override string? PeerWithData => _state.PeerWithData;
+
     /// <summary>The server may have the fence of the previous agent, for which this agent has no reason yet.</summary>
     private bool IsFenced => _fence.Reason is not null || MinReplicas == WriteFence.CutOff;
 
@@ -141,6 +143,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
         {
             Announced = news,
             OtherCopy = MemberPlanner.CopyOf(self, set),
+            PeerWithData = MemberPlanner.PeerWithData(self, set),
             MissingQuorum = MemberPlanner.CannotElect(self, set) ? set.DescribeUnreachable() : null,
         };
         WatchPromotion(self, set);
@@ -353,6 +356,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <inheritdoc cref="ServerSupervisor.OtherCopy"/>
         public string? OtherCopy { get; init; }
+
+        /// <inheritdoc cref="ServerSupervisor.PeerWithData"/>
+        public string? PeerWithData { get; init; }
 
         /// <inheritdoc cref="HealthReport.MissingQuorum"/>
         public string? MissingQuorum { get; init; }

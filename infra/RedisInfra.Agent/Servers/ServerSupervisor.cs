@@ -46,6 +46,11 @@ internal class ServerSupervisor : RedisSupervisor
     /// </summary>
     protected virtual string? OtherCopy => null;
 
+    /// <summary>
+    /// While the files are damaged: another member of the shard that has any data; null if there is none.
+    /// </summary>
+    protected virtual string? PeerWithData => null;
+
     /// <summary>The server's min-replicas-to-write, when the server last served; null before that.</summary>
     protected int? MinReplicas { get; private set; }
 
@@ -105,6 +110,17 @@ internal class ServerSupervisor : RedisSupervisor
             return base.Repair(discard);
         if (discard)
             return FinishRepair($"discarded. The damaged files are in {Files.Data.SetAside()}");
+
+        // The peer would copy the repaired files, and lose the writes that only the peer still has.
+        if (PeerWithData is { } peer)
+        {
+            return new(
+                AgentOutcome.Refused,
+                $"nothing was changed, because {peer} has data, too. It may take over within a minute. Otherwise, "
+                + $"either its data or the damaged files have to go. {DestructiveAdvice.DiscardDamagedFiles(Pod.Name)}."
+                + $" {DestructiveAdvice.DeleteVolume(peer, Evidence.None)}");
+        }
+
         if (check.Truncation is var (part, length))
             return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");
         return new(

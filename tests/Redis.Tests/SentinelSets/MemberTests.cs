@@ -1,3 +1,4 @@
+using Redis.Tests.ClusterMembers;
 using Redis.Tests.Servers;
 using RedisInfra.Components;
 using RedisInfra.Model.Pods;
@@ -114,11 +115,7 @@ public sealed class MemberTests : SetTest
         var master = await FillAsync();
         await Task.Delay(TimeSpan.FromSeconds(1.5), Set.Deadline);
         Signals.KillGroup(master.Server!);
-        using (var file = File.OpenWrite(Directory.GetFiles($"{master.Store}/appendonlydir", "*.incr.aof").Single()))
-        {
-            file.Position = file.Length / 2;
-            file.Write("damaged-damaged-damaged-damaged"u8);
-        }
+        ClusterPods.Damage(master);
 
         master.StartServer();
         await master.Server!.WaitForExitAsync(Set.Deadline);
@@ -127,6 +124,29 @@ public sealed class MemberTests : SetTest
         Assert.NotEqual(master, await Set.FormedAsync());
         await AllHaveAllAsync();
         Assert.Single(Directory.GetDirectories(master.Store, "damaged-*"));
+    }
+
+    [Fact]
+    public async Task Repair_OfAMasterWhoseRestartedReplicasHaveData_IsRefused()
+    {
+        var master = await FillAsync();
+
+        // The damage hits this second transaction, so the repaired file would still have the first keys.
+        await Set.AskAsync(master, "EVAL", "for i=1,3000 do redis.call('SET','later:'..i,i) end", "0");
+        foreach (var member in Set.Members)
+            await Set.UntilAsync(async () => await Set.AskAsync(member, "DBSIZE") == "4000");
+        await Task.WhenAll(Set.Members.Select(member => Set.KillAsync(member)));
+        ClusterPods.Damage(master);
+        await Task.WhenAll(Set.Members.Where(member => member != master).Select(member => Set.StartAsync(member)));
+        await Set.StartAsync(master);
+        await master.UntilLoggedAsync("redisinfra repair data", Set.Deadline);
+
+        var reply = await master.CallAsync(new AgentCall.Repair(Discard: false), Set.Deadline);
+        await master.CallAsync(new AgentCall.Repair(Discard: true), Set.Deadline);
+        master.StartServer();
+
+        Assert.Equal("4000", await Set.AskAsync(await Set.FormedAsync(), "DBSIZE"));
+        Assert.Contains("has data, too", reply.Message);
     }
 
     [Fact]

@@ -39,6 +39,13 @@ public static class MemberPlanner
     public static string? CopyOf(MemberReport self, SentinelObservation set) =>
         set.Master is { Contents: Contents.Keys } master && master.Host != self.Host ? master.Host : null;
 
+    /// <summary>The host of another member that has keys or is loading its files; null if there is none.</summary>
+    public static string? PeerWithData(MemberReport self, SentinelObservation set) => set.Members
+        .Where(member => member is { Phase: MemberPhase.Loading }
+            or { Phase: not MemberPhase.Stopped, Contents: Contents.Keys })
+        .Select(member => member.Host)
+        .FirstOrDefault(host => host != self.Host);
+
     /// <summary>Whether this replica's master has paused writes, and waits for a replica to confirm them.</summary>
     public static bool IsAwaited(MemberReport self, SentinelObservation set) =>
         self.IsLinkUp && set.RunningMembers.Any(member => member.IsSwitchingOver && member.Host == self.Upstream);
