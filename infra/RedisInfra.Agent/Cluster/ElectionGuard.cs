@@ -50,8 +50,18 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         }
         else if (!IsNeverElected)
         {
-            var next = _delay.Next(await server.ReadNodesAsync(), isCurrent, files.Cluster.NodeTimeout, NowMs);
-            await ApplyAsync(next, isCurrent);
+            var hasRestarted = ReplicaLink.WasNeverUp(replication);
+            var known = await server.ReadNodesAsync();
+            var next = _delay.Next(known, isCurrent, hasRestarted, files.Cluster.NodeTimeout, NowMs);
+            var reason = next.IsOn switch
+            {
+                true when hasRestarted => "this replica has restarted, and waits for its master to return",
+                true => "this replica is cut off from its master and from most other masters",
+                false when isMaster => "this member has been promoted",
+                false when isCurrent => "this replica has caught up with its master",
+                false => "the master is still away, and this replica lacks its latest writes",
+            };
+            await ApplyAsync(next, reason);
         }
     }
 
@@ -61,7 +71,7 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
         return title == ClusterSettings.CutOffTitle ? ElectionDelay.Resume(NowMs) : ElectionDelay.None;
     }
 
-    private async Task ApplyAsync(ElectionDelay next, bool isCurrent)
+    private async Task ApplyAsync(ElectionDelay next, string reason)
     {
         if (next.IsOn != _delay!.IsOn)
         {
@@ -69,12 +79,7 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
             Reset();
             await server.SetAsync(
                 next.IsOn ? ClusterSettings.Marked(ClusterSettings.CutOffTitle) : ClusterSettings.Unmarked(files));
-            if (next.IsOn)
-                _pod.Log.Write("delay-election", "this replica is cut off from its master and from most other masters");
-            else if (isCurrent)
-                _pod.Log.Write("allow-election", "this replica has caught up with its master");
-            else
-                _pod.Log.Write("allow-election", "the master is still away, and this replica lacks its latest writes");
+            _pod.Log.Write(next.IsOn ? "delay-election" : "allow-election", reason);
         }
 
         _delay = next;

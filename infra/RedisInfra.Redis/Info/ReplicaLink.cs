@@ -47,4 +47,7 @@ public static class ReplicaLink
     /// <param name="replica">One of the master's <see cref="InfoText.Replicas"/>.</param>
     public static bool IsInSync(InfoText replica) =>
         replica.Text("state") == "online" && replica.Number("lag") <= MaxLagSeconds;
+
+    /// <summary>Whether a server is a replica that hasn't had a link since its start.</summary>
+    public static bool WasNeverUp(InfoText info) => info.Number("master_link_down_since_seconds") < 0;
 }

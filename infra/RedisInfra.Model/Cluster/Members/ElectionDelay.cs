@@ -5,7 +5,7 @@ namespace RedisInfra.Model.Cluster.Members;
 /// <summary>
 /// Decides for how long a replica that was cut off starts no election. Redis regards a master that has returned as
 /// failed for up to twice the node timeout. A replica whose network heals in that time would be elected, and the master
-/// would lose all writes since the cut. The delay only begins while the replica couldn't get enough votes anyway, so it
+/// would lose all writes since the cut. The delay only begins while the replica couldn't be elected anyway, so it
 /// has no part in an ordinary failover. Times are in milliseconds since 1970, as in CLUSTER NODES. Pure.
 /// </summary>
 internal sealed record ElectionDelay
@@ -27,10 +27,15 @@ internal sealed record ElectionDelay
 
     /// <param name="known">What the member knows.</param>
     /// <param name="hasCurrentLink">Whether the member gets its master's writes.</param>
-    public ElectionDelay Next(NodeTable known, bool hasCurrentLink, TimeSpan nodeTimeout, long nowMs)
+    /// <param name="hasRestarted">Whether the member hasn't had a link since its start.</param>
+    public ElectionDelay Next(NodeTable known, bool hasCurrentLink, bool hasRestarted, TimeSpan nodeTimeout, long nowMs)
     {
         if (known.Find(known.Self?.Master) is not { HasSlots: true } master || (hasCurrentLink && !master.IsFailing))
             return None;
+
+        // Redis only elects a restarted replica once it has a link, which is just when its master takes writes again.
+        if (hasRestarted && master.IsFailing)
+            return this with { IsOn = true, RenewedAtMs = nowMs };
 
         // A master that is only slow now and then must not renew the delay for ever.
         var nodeTimeoutMs = (long)nodeTimeout.TotalMilliseconds;

@@ -53,7 +53,7 @@ public sealed record NodeReport(NodeTable? Nodes)
             Offset = info.Number(info.Text("role") == "master" ? "master_repl_offset" : "slave_repl_offset"),
             Previous = (info.Text("master_replid2"), info.Number("second_repl_offset") - 1),
             IsLinkUp = ReplicaLink.IsCurrent(info, pingSeconds),
-            HasRestarted = info.Number("master_link_down_since_seconds") < 0,
+            HasRestarted = ReplicaLink.WasNeverUp(info),
         };
 
     /// <summary>

@@ -45,11 +45,21 @@ public sealed class ElectionDelayTests
         Assert.False(IsOnAt(20, masterSilence: 23, otherSilence: 3));
     }
 
+    [Fact]
+    public void Next_TheReplicaStartsBeforeItsMaster_LastsUntilTheMasterIsNotFlagged()
+    {
+        Assert.False(IsOnAt(0, masterSilence: 3, isFlagged: false, hasRestarted: true));
+        Assert.True(IsOnAt(40, masterSilence: 43, hasRestarted: true));
+        Assert.True(IsOnAt(41, hasLink: true));
+        Assert.False(IsOnAt(46, hasLink: true, isFlagged: false));
+    }
+
     private static string Id(char digit) => new(digit, 40);
 
     /// <summary>All times are in seconds. A silence is the age of an unanswered ping.</summary>
     private bool IsOnAt(
-        int time, int masterSilence = 0, int otherSilence = 0, bool hasLink = false, bool isFlagged = true)
+        int time, int masterSilence = 0, int otherSilence = 0, bool hasLink = false, bool isFlagged = true,
+        bool hasRestarted = false)
     {
         var now = Start + (time * 1_000);
         var flags = isFlagged ? "master,fail" : "master";
@@ -59,7 +69,7 @@ public sealed class ElectionDelayTests
             {Id('c')} 10.0.0.3:6379@16379 master - {PingSent(otherSilence)} 1 2 connected 100-199
             {Id('d')} 10.0.0.4:6379@16379 master - 0 1 3 connected 200-16383
             """);
-        _delay = _delay.Next(known, hasLink, TimeSpan.FromSeconds(15), now);
+        _delay = _delay.Next(known, hasLink, hasRestarted, TimeSpan.FromSeconds(15), now);
         return _delay.IsOn;
 
         long PingSent(int silence) => silence == 0 ? 0 : now - (silence * 1_000);
