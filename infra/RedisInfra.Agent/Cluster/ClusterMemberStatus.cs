@@ -25,6 +25,9 @@ internal sealed record ClusterMemberStatus
     /// <inheritdoc cref="NodeReport.Declines"/>
     public bool Declines { get; init; }
 
+    /// <inheritdoc cref="NodeReport.IsLeaving"/>
+    public bool IsLeaving { get; init; }
+
     /// <inheritdoc cref="NodeReport.HasDiskError"/>
     public bool HasDiskError { get; init; }
 
@@ -65,7 +68,7 @@ internal sealed record ClusterMemberStatus
         if (Info is not null && Nodes is not null)
         {
             var report = NodeReport.From(InfoText.Parse(Info), Nodes, pingSeconds);
-            return report with { Declines = Declines, HasDiskError = HasDiskError };
+            return report with { Declines = Declines, IsLeaving = IsLeaving, HasDiskError = HasDiskError };
         }
 
         return IsEmpty ? new(Nodes: null) { IsNew = IsNew } : null;

@@ -56,7 +56,7 @@ internal sealed class ClusterResponder(
         {
             var status = await ClusterMemberStatus.ReadAsync(server.SendManyAsync)
                 .WaitAsync(s_answerTimeout, _pod.Time);
-            return status with { Declines = status.Declines || _pod.IsLeaving };
+            return status with { Declines = status.Declines || _pod.IsLeaving, IsLeaving = _pod.IsLeaving };
         }
         catch (Exception exception) when (Supervisor.IsExpected(exception))
         {

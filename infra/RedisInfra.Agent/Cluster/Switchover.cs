@@ -1,4 +1,5 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Agent;
@@ -51,16 +52,22 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             actions.Reset();
         }
 
-        if ((await server.ReadNodesAsync()).Self is not { } self)
+        var nodes = await server.ReadNodesAsync();
+        if (nodes.Self is not { } self)
             return false;
         if (self.HasOpenSlots)
             _state = _state with { SlotsOpenAt = _pod.Time.GetTimestamp() };
         var replicas = replication.Replicas.Where(replica => replica.Text("state") == "online")
             .Select(replica => replica.Text("ip")).ToList();
+        var hasLink = ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
+        if (hasLink && nodes.Find(self.Master) is { } master)
+            await WatchMasterAsync(master);
         var input = new SwitchoverInput(self, isLeaving, replicas, _pod.Time.GetElapsedTime(_state.StartedAt!.Value))
         {
             ClosedFor = _pod.Time.GetElapsedTime(_state.SlotsOpenAt),
-            HasReplicaInSync = replication.Replicas.Any(ReplicaLink.IsInSync),
+            InSync = [.. replication.Replicas.Where(ReplicaLink.IsInSync).Select(replica => replica.Text("ip"))],
+            HasLink = hasLink,
+            IsMasterLeaving = _state.IsMasterLeaving,
             Order = actions.LastOrder,
         };
         var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
@@ -70,6 +77,16 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         if (decision.Step == NodeStep.Stop)
             _mayStop.TrySetResult();
         return isLeaving || input.Waited < NodeOrder.Timeout;
+    }
+
+    /// <summary>
+    /// Asks by name, because the master's IP may belong to a Service that doesn't lead to the agent. A busy master
+    /// gives no report, and its last report then still applies.
+    /// </summary>
+    private async Task WatchMasterAsync(NodeRecord master)
+    {
+        if (await peers.QueryAsync(files.Cluster.Names.HostOf(master), s_answerTimeout) is { } report)
+            _state = _state with { IsMasterLeaving = report.IsLeaving };
     }
 
     /// <summary>
@@ -124,5 +141,8 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
 
         /// <summary>The timestamp at which a slot may last have been open.</summary>
         public long SlotsOpenAt { get; init; }
+
+        /// <inheritdoc cref="SwitchoverInput.IsMasterLeaving"/>
+        public bool IsMasterLeaving { get; init; }
     }
 }

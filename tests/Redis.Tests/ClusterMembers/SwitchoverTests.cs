@@ -104,7 +104,8 @@ public sealed class SwitchoverTests : IAsyncLifetime
     }
 
     [Fact]
-    public Task AllAtOnce_NobodyWaitsForLong() => Task.WhenAll(_pods.All.Select(LeaveAsync));
+    public Task AllAtOnce_NobodyWaitsForLong() =>
+        Task.WhenAll(_pods.All.Select(pod => pod.StopAsync(_pods.Deadline))).WaitAsync(s_notForLong * 2);
 
     [Fact]
     public async Task AMasterWithoutReplicas_EndsAtOnce()

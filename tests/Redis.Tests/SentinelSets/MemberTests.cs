@@ -150,6 +150,25 @@ public sealed class MemberTests : SetTest
     }
 
     [Fact]
+    public async Task Replicas_StopTogetherWithTheirMaster_HaveTheLastWrite()
+    {
+        var master = await FillAsync();
+        var replicas = Set.Members.Where(member => member != master).ToList();
+        foreach (var member in replicas.Append(master))
+            await File.WriteAllTextAsync(member.PathOf(PodLayout.Leaving), "", Set.Deadline);
+        var replicaStops = Task.WhenAll(replicas.Select(replica => replica.StopAsync(Set.Deadline)));
+        await master.LeaveAsync(Set.Deadline);
+        await Task.WhenAll(replicas.Select(replica => replica.UntilLoggedAsync("last writes", Set.Deadline)));
+
+        Assert.Equal("OK", await Set.AskAsync(master, "SET", "last", "1"));
+        await Task.WhenAll(master.StopAsync(Set.Deadline), replicaStops);
+
+        await Set.KillAsync(master, withDisk: true);
+        await Task.WhenAll(Set.Members.Select(member => Set.StartAsync(member)));
+        Assert.Equal("1", await Set.AskAsync(await Set.FormedAsync(), "GET", "last"));
+    }
+
+    [Fact]
     public async Task Master_CannotWriteItsFiles_HandsOver()
     {
         Set.Persistence = RedisPersistence.Rdb();

@@ -38,6 +38,9 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// </summary>
     public bool Declines { get; init; }
 
+    /// <summary>Whether the member's pod is about to stop. Only its agent knows that.</summary>
+    public bool IsLeaving { get; init; }
+
     /// <summary>Whether the member refuses writes because it can't write its files.</summary>
     public bool HasDiskError { get; init; }
 

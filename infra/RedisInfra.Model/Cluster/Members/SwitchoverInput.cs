@@ -12,8 +12,14 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
     /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 
-    /// <summary>Whether the master has heard one of its replicas in the last seconds.</summary>
-    public bool HasReplicaInSync { get; init; }
+    /// <summary>The <see cref="Replicas"/> that the master has heard in the last seconds.</summary>
+    public IReadOnlyList<string> InSync { get; init; } = [];
+
+    /// <summary>Whether the server is a replica that gets its master's writes.</summary>
+    public bool HasLink { get; init; }
+
+    /// <summary>Whether this replica's master has reported that its own pod is about to stop.</summary>
+    public bool IsMasterLeaving { get; init; }
 
     /// <summary>The last failover order; null if this switchover has given none.</summary>
     public NodeOrder? Order { get; init; }

@@ -23,10 +23,7 @@ public static class SwitchoverPlanner
     public static NodeDecision Next(SwitchoverInput input, IReadOnlyDictionary<string, NodeReport> answers)
     {
         if (input.Self.Master is not null)
-        {
-            var hasJustSwitchedOver = input.Order?.Age < s_settleTime;
-            return hasJustSwitchedOver ? Wait("clients learn of the new master") : Finish(input, "it is a replica");
-        }
+            return PlanReplica(input);
 
         // A replica doesn't know of open slots, so clients wouldn't find the keys that have moved already.
         var isOutOfTime = input.IsLeaving && input.Waited >= s_migrationTimeout;
@@ -59,13 +56,28 @@ public static class SwitchoverPlanner
     }
 
     /// <summary>
+    /// If a whole shard stops, its master takes writes until it shuts down, and then sends the last of them to the
+    /// replicas that are still connected.
+    /// </summary>
+    private static NodeDecision PlanReplica(SwitchoverInput input)
+    {
+        if (input.Order?.Age < s_settleTime)
+            return Wait("clients learn of the new master");
+        if (input is { HasLink: true, IsMasterLeaving: true })
+            return Wait("the master's pod stops too, so this replica waits for the last writes");
+        if (input.HasLink && input.Waited < s_settleTime)
+            return Wait("the master's pod may be stopping too");
+        return Finish(input, "it is a replica");
+    }
+
+    /// <summary>
     /// A pod can be evicted in the seconds before its cut-off replica becomes unready. That replica may be elected when
     /// the master has stopped, so the master acknowledges no more writes, and waits for the network to heal.
     /// </summary>
     private static NodeDecision AwaitReplicas(SwitchoverInput input, List<string> replicas)
     {
         var hosts = string.Join(' ', replicas);
-        return input is { IsLeaving: true, HasReplicaInSync: false }
+        return input.IsLeaving && !replicas.Any(input.InSync.Contains)
             ? new(NodeStep.PauseWrites, $"the pod stops, and the master is cut off from its replicas {hosts}")
             : Wait($"the replicas {hosts} don't answer, or have lost their link to this master");
     }

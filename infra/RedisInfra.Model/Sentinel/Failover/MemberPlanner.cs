@@ -78,9 +78,14 @@ public static class MemberPlanner
         if (!self.IsLeaving || !isIdle || isLastSuccessor || IsNeeded(input))
             return decision;
 
+        // A master takes writes until it shuts down, and then sends the last of them to its connected replicas.
+        var haveAllAnswered = input.Set.Members.Count >= input.Set.DeclaredMembers.Count;
+        var isSetStopping = haveAllAnswered && input.Set.Members.All(member => member.IsLeaving);
+        if (isSetStopping && self.IsLinkUp && input.Set.DeclaredMembers.Contains(self.Upstream))
+            return Hold("the master's pod stops too, so this replica waits for the last writes");
+
         // During this delay, proxies notice the new role, and a switchover to this member that is under way ends. The
         // delay is longer if a member doesn't answer, because perhaps only its agent is restarting.
-        var haveAllAnswered = input.Set.Members.Count >= input.Set.DeclaredMembers.Count;
         return input.After(haveAllAnswered ? 1 : 5, "its pod stops", new(MemberStep.Stop, "no other member needs it"));
     }
 

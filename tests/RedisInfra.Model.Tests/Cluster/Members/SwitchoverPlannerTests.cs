@@ -38,6 +38,20 @@ public sealed class SwitchoverPlannerTests
         Assert.Equal(Second, Next(1, new() { [First] = declining, [Second] = s_replica }).Replica);
     }
 
+    [Fact]
+    public void Next_OnlyAStoppingReplicaGetsTheWrites_PausesWrites()
+    {
+        var waited = TimeSpan.FromSeconds(2);
+        var input = new SwitchoverInput(s_master.Nodes!.Self!, IsLeaving: true, [First, Second], waited)
+        {
+            ClosedFor = waited,
+            InSync = [First],
+        };
+        var answers = new Dictionary<string, NodeReport> { [First] = s_replica with { Declines = true } };
+
+        Assert.Equal(NodeStep.PauseWrites, SwitchoverPlanner.Next(input, answers).Step);
+    }
+
     private static NodeDecision Next(int secondsSinceOrder, Dictionary<string, NodeReport> onlineReplicas)
     {
         var waited = TimeSpan.FromSeconds(secondsSinceOrder + 1);
