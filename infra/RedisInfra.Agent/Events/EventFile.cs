@@ -19,10 +19,11 @@ internal sealed partial class EventFile
     private readonly Pod _pod;
     private readonly string _path;
     private readonly Pause _pause;
+    private readonly Lock _volumeLock = new();
     private Content? _saved;
     private bool _hasInherited;
 
-    private EventFile(Pod pod, string path)
+    public EventFile(Pod pod, string path)
     {
         _pod = pod;
         _path = path;
@@ -51,27 +52,34 @@ internal sealed partial class EventFile
     }
 
     /// <summary>Continues the history of the member's previous pods, and never ends.</summary>
-    public static async Task KeepOnVolumeAsync(Pod pod, OwnedFolder folder)
+    public async Task KeepOnVolumeAsync(OwnedFolder folder)
     {
-        var file = new EventFile(pod, folder.EventsPath);
         while (true)
         {
             // A volume that hangs blocks this thread, so the thread must not be one that the supervisors need.
             var saving = Task.Factory.StartNew(
-                () => Try(() => file.SaveTo(folder)), CancellationToken.None, TaskCreationOptions.LongRunning,
+                () => TrySaveTo(folder), CancellationToken.None, TaskCreationOptions.LongRunning,
                 TaskScheduler.Default);
             try
             {
-                await saving.WaitAsync(Supervisor.HealthTimeout, pod.Time);
+                await saving.WaitAsync(Supervisor.HealthTimeout, _pod.Time);
             }
             catch (TimeoutException)
             {
-                pod.Events.VolumeProblem = "the volume doesn't answer";
+                _pod.Events.VolumeProblem = "the volume doesn't answer";
             }
 
-            pod.Events.VolumeProblem = await saving;
-            await file.WaitForChangeAsync();
+            _pod.Events.VolumeProblem = await saving;
+            await WaitForChangeAsync();
         }
+    }
+
+    /// <summary>Saves the history on the volume now. Blocks for as long as the volume hangs.</summary>
+    /// <inheritdoc cref="Try" path="/returns"/>
+    public string? TrySaveTo(OwnedFolder folder)
+    {
+        lock (_volumeLock)
+            return Try(() => SaveTo(folder));
     }
 
     /// <returns>The reason why the work has failed; null if it has succeeded.</returns>

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Events;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Storage;
@@ -20,6 +21,7 @@ internal sealed class FolderSupervisor : Supervisor
     private readonly Func<Supervisor> _createSupervisor;
     private readonly TaskCompletionSource _accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private EventFile? _events;
     private State _state = new(Server: null, Obstacle: "the agent has just started");
 
     public FolderSupervisor(
@@ -90,7 +92,8 @@ internal sealed class FolderSupervisor : Supervisor
     {
         Pod.Events.VolumeProblem = "the agent hasn't got access to the data folder yet";
         await _accepted.Task;
-        await EventFile.KeepOnVolumeAsync(Pod, _folders[0]);
+        _events = new EventFile(Pod, _folders[0].EventsPath);
+        await _events.KeepOnVolumeAsync(_folders[0]);
     }
 
     protected override Task<TimeSpan> StepAsync()
@@ -237,13 +240,17 @@ internal sealed class FolderSupervisor : Supervisor
     }
 
     /// <summary>
-    /// Releases the leases if no server runs. The kubelet normally stops the agent after the server. But a failed
-    /// liveness probe stops only the agent, and then the leases must stay.
+    /// Saves the pod's history and releases the leases if no server runs. The kubelet normally stops the agent after
+    /// the server. But a failed liveness probe stops only the agent, and then the leases must stay.
     /// </summary>
     private Task ReleaseAsync() => Pod.RunInBackground(() => ChangeAsync(() =>
     {
-        if (FindServerProcesses().Count == 0)
-            ReleaseLeases();
+        if (FindServerProcesses().Count > 0)
+            return Task.FromResult(false);
+
+        Pod.Log.Write(EventNames.PodStop, "the pod stops, and its server has ended");
+        _events?.TrySaveTo(_folders[0]);
+        ReleaseLeases();
         return Task.FromResult(true);
     }));
 

@@ -7,6 +7,7 @@ public static class EventNames
     public const string Switchover = "switchover";
     public const string Role = "role";
     public const string PodStart = "pod-start";
+    public const string PodStop = "pod-stop";
     public const string AgentRestart = "agent-restart";
     public const string ServerEnd = "server-end";
 
@@ -19,7 +20,7 @@ public static class EventNames
         Failover => EventKind.Failover,
         Switchover => EventKind.Switchover,
         Role => EventKind.Role,
-        PodStart or AgentRestart or ServerEnd or ContainerEnd or "ended" => EventKind.Restart,
+        PodStart or PodStop or AgentRestart or ServerEnd or ContainerEnd or "ended" => EventKind.Restart,
         "defragment" or "skip-defragment" or "slow-writers" or "slow-loading" or "give-up-save" or "headroom" =>
             EventKind.Memory,
         "begin" or "wait" or "retry" or "prepare" or "start" or "start-front" or "serve" or "stay" or "stop" or "ask"

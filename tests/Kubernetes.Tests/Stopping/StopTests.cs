@@ -48,6 +48,11 @@ public sealed class StopTests : ProjectFixture
             Assert.Empty(await writer.FindLostAsync());
             Console.WriteLine($"{writer.Name}: {writer.WritesSince(default).Count} writes, none lost");
         }
+
+        var events = (await Project.RunAsync("events", "--all")).Succeeded().Output;
+        string[] pods = ["alone-0", "pool-main-0", "set-1", "shards-0-0", "shards-0-1", "zk-0"];
+        Assert.All(pods, pod => Assert.Matches($"{pod} +pod-stop", events));
+        Assert.Matches("shards-.* waits for the last writes", events);
     }
 
     [LabFact]

@@ -48,7 +48,7 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
     {
         var first = CreatePod();
         first.Events.NoteRole(s_failover);
-        _ = EventFile.KeepOnVolumeAsync(first, LeaseFolder(first));
+        _ = KeepOnVolumeAsync(first, LeaseFolder(first));
         await UntilSavedAsync(OnVolume, "b replaced a");
         if (damage is not null)
             await File.WriteAllTextAsync(OnVolume, damage);
@@ -56,7 +56,7 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
         var second = CreatePod(member);
         second.Log.Write("fence", "in the second pod");
         var folder = LeaseFolder(second);
-        _ = EventFile.KeepOnVolumeAsync(second, folder);
+        _ = KeepOnVolumeAsync(second, folder);
         await UntilSavedAsync(OnVolume, "in the second pod");
 
         Assert.Equal(isContinued, second.Events.History.Events.Any(entry => entry.Kind == EventKind.Failover));
@@ -72,7 +72,7 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
         var folder = LeaseFolder(pod);
         // Opening a named pipe blocks until somebody opens its other end.
         SystemCalls.CreatePipe(OnVolume);
-        _ = EventFile.KeepOnVolumeAsync(pod, folder);
+        _ = KeepOnVolumeAsync(pod, folder);
         await UntilAsync(() => pod.Events.VolumeProblem == "the volume doesn't answer");
 
         pod.Events.NoteRole(s_failover);
@@ -91,11 +91,14 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
         var folder = LeaseFolder(pod);
         folder.Lease.Release();
 
-        _ = EventFile.KeepOnVolumeAsync(pod, folder);
+        _ = KeepOnVolumeAsync(pod, folder);
 
         await UntilAsync(() => pod.Events.VolumeProblem?.Contains("lease") is true);
         Assert.False(File.Exists(OnVolume));
     }
+
+    private static Task KeepOnVolumeAsync(Pod pod, OwnedFolder folder) =>
+        new EventFile(pod, folder.EventsPath).KeepOnVolumeAsync(folder);
 
     private static OwnedFolder LeaseFolder(Pod pod)
     {
