@@ -25,7 +25,11 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
         var events = _pod.Events;
         var requests = cluster.Number("cluster_stats_messages_mfstart_sent");
         if (requests > events.Role.SwitchoverRequests)
+        {
+            RecordFailedRequest();
             _askedMasterAt = _pod.Time.GetTimestamp();
+        }
+
         events.Role = events.Role with { SwitchoverRequests = requests };
 
         // CLUSTER NODES is long in a large cluster, so it is only read after a change.
@@ -38,7 +42,17 @@ internal sealed class ClusterRoleWatch(ServerFiles files, LocalServer server)
                 _explainedReplication = current;
         }
 
+        if (!IsRecent(_askedMasterAt))
+            RecordFailedRequest();
         _lastStepAt = _pod.Time.GetTimestamp();
+    }
+
+    /// <summary>Ends the request for a switchover, if there is a request that no promotion has followed.</summary>
+    private void RecordFailedRequest()
+    {
+        if (_askedMasterAt is not null && _pod.Events.Role is { Role: ServingRole.Replica, Master: { } master })
+            _pod.Events.Write(EventNames.FailedSwitchover, $"this replica wasn't promoted, and {master} is the master");
+        _askedMasterAt = null;
     }
 
     private bool TryRecord(NodeTable nodes)

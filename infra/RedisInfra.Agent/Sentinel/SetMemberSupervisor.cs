@@ -1,4 +1,5 @@
 using System.Net;
+using RedisInfra.Model.Events;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Failover;
 using RedisInfra.Model.Servers;
@@ -218,6 +219,10 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             _state = _state with { LinkedAt = null };
         if (isDown || isSteadyMaster)
             _state = _state with { HasClientsOfMaster = false };
+        if (isSteadyMaster && _state.Successor is { } successor)
+            Pod.Log.Write(EventNames.FailedSwitchover, $"{successor} wasn't promoted, so this member stays the master");
+        if (isDown || (isRunning && !self.IsSwitchingOver))
+            _state = _state with { Successor = null };
         _proxies.Publish(self);
         if (isDown && self.IsLeaving)
             _mayStop.TrySetResult();
@@ -291,6 +296,7 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
             case MemberStep.SwitchOver:
                 var timeoutMs = $"{MemberPlanner.CatchUpTimeout.TotalMilliseconds}";
                 await Server.SendAsync("FAILOVER", "TO", decision.Other!, $"{Port}", "TIMEOUT", timeoutMs);
+                _state = _state with { Successor = decision.Other };
                 break;
             case MemberStep.AbortSwitchover:
                 await Server.SendAsync("FAILOVER", "ABORT");
@@ -362,6 +368,9 @@ internal sealed class SetMemberSupervisor : ServerSupervisor
 
         /// <inheritdoc cref="HealthReport.MissingQuorum"/>
         public string? MissingQuorum { get; init; }
+
+        /// <summary>The replica to which this agent is switching over; null if no switchover is under way.</summary>
+        public string? Successor { get; init; }
 
         /// <summary>Whether the member has given up the role of master, and still has its clients.</summary>
         public bool HasClientsOfMaster { get; init; }

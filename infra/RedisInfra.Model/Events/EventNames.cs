@@ -5,6 +5,7 @@ public static class EventNames
 {
     public const string Failover = "failover";
     public const string Switchover = "switchover";
+    public const string FailedSwitchover = "failed-switchover";
     public const string Role = "role";
     public const string PodStart = "pod-start";
     public const string PodStop = "pod-stop";

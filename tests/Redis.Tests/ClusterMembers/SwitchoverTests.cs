@@ -108,6 +108,18 @@ public sealed class SwitchoverTests : IAsyncLifetime
         Task.WhenAll(_pods.All.Select(pod => pod.StopAsync(_pods.Deadline))).WaitAsync(s_notForLong * 2);
 
     [Fact]
+    public async Task Switchover_TheReplicaCannotCatchUp_IsRecordedAsFailed()
+    {
+        await _pods.CliAsync(Replica, "CLIENT", "PAUSE", "60000", "WRITE");
+        await _pods.CliAsync(Master, "SET", "{b}:late", "1");
+
+        Assert.Equal("OK", await _pods.CliAsync(Replica, "CLUSTER", "FAILOVER"));
+
+        await Replica.UntilLoggedAsync("failed-switchover", _pods.Deadline);
+        Assert.True(await _pods.IsMasterAsync(Master));
+    }
+
+    [Fact]
     public async Task AMasterWithoutReplicas_EndsAtOnce()
     {
         await Replica.KillAsync(_pods.Deadline);

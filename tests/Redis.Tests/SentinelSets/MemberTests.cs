@@ -169,6 +169,21 @@ public sealed class MemberTests : SetTest
     }
 
     [Fact]
+    public async Task Switchover_TheReplicaCannotCatchUp_IsRecordedAsFailed()
+    {
+        var master = await FillAsync();
+        var replica = Set.Members.First(member => member != master);
+        await Set.AskAsync(replica, "CLIENT", "PAUSE", "60000", "WRITE");
+        await Set.AskAsync(master, "SET", "late", "1");
+
+        var call = new AgentCall.SwitchOver(replica.Address);
+        await Set.UntilAsync(async () => (await master.CallAsync(call, Set.Deadline)).Outcome == AgentOutcome.Done);
+
+        await master.UntilLoggedAsync("failed-switchover", Set.Deadline);
+        Assert.Equal([master], await Set.MastersAsync());
+    }
+
+    [Fact]
     public async Task Master_CannotWriteItsFiles_HandsOver()
     {
         Set.Persistence = RedisPersistence.Rdb();
