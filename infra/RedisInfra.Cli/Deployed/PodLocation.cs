@@ -1,9 +1,11 @@
 using System.Text.Json.Nodes;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Health;
 using RedisInfra.Provider.Shared;
+using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deployed;
 
@@ -31,6 +33,15 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
             Identity = Text(kubernetes, StateResource.IdentityName),
         };
     }
+
+    /// <summary>
+    /// Whether a command that only reads should report a failure for one deployment, and go on with the others. The
+    /// wrong Kubernetes cluster ends the whole command.
+    /// </summary>
+    public static bool IsUnreadable(Exception failure, CancellationToken cancellationToken) =>
+        failure is DiagnosticException refusal
+            ? !refusal.Has(KubernetesErrors.OtherCluster)
+            : ProviderEnvironment.GaveNoAnswer(failure, cancellationToken);
 
     /// <summary>Opens the API of the Kubernetes cluster; refuses a cluster with another identity.</summary>
     public Task<KubeClient> ConnectAsync(CancellationToken cancellationToken) => KubeClient.ConnectAsync(

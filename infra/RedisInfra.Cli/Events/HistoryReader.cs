@@ -2,13 +2,11 @@ using k8s.Models;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Events;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Pods;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Events;
@@ -38,7 +36,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
             var reader = new HistoryReader(deployed.Name, location, client, observation);
             return await Concurrently.SelectAsync(names, name => reader.ReadPodAsync(name, cancellationToken));
         }
-        catch (Exception failure) when (IsUnreadable(failure, cancellationToken))
+        catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
         {
             return Unread(failure.Message);
         }
@@ -68,11 +66,6 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
                 $"the container {container.Name} {cause}{restarts}");
         }
     }
-
-    private static bool IsUnreadable(Exception failure, CancellationToken cancellationToken) =>
-        failure is DiagnosticException refusal
-            ? !refusal.Diagnostics.Any(finding => finding.Is(KubernetesErrors.OtherCluster))
-            : ProviderEnvironment.GaveNoAnswer(failure, cancellationToken);
 
     private async Task<PodHistory> ReadPodAsync(string name, CancellationToken cancellationToken)
     {

@@ -4,7 +4,6 @@ using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Status;
@@ -36,14 +35,11 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
                 declaration, deployment.ReadLogins(), cancellationToken);
             return await EvaluateAsync(deployment, declaration, observation, cancellationToken);
         }
-        catch (DiagnosticException failure)
-            when (!failure.Diagnostics.Any(finding => finding.Is(KubernetesErrors.OtherCluster)))
+        catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
         {
-            return Unknown(deployment, [.. failure.Diagnostics, HealthErrors.ObjectsUnchecked.At(deployment.Name)]);
-        }
-        catch (Exception failure)
-            when (failure is not DiagnosticException && ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
-        {
+            if (failure is DiagnosticException refusal)
+                return Unknown(deployment, [.. refusal.Diagnostics, HealthErrors.ObjectsUnchecked.At(deployment.Name)]);
+
             var text = $"Kubernetes couldn't be asked: {failure.Message.TrimEnd('.')}.";
             return Unknown(deployment, [HealthErrors.ObjectsUnchecked.At(deployment.Name, text)]);
         }

@@ -6,7 +6,6 @@ using RedisInfra.Cli.Placement;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;
-using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Top;
@@ -35,12 +34,7 @@ internal sealed record DeploymentUsage(string Name, IReadOnlyList<ShardUsage> Sh
                 masters, master => ReadShardAsync(deployment, master, reader, cancellationToken));
             return new(deployed.Name, shards);
         }
-        catch (DiagnosticException failure) when (!failure.Has(KubernetesErrors.OtherCluster))
-        {
-            return new(deployed.Name, [], failure.Message);
-        }
-        catch (Exception failure)
-            when (failure is not DiagnosticException && ProviderEnvironment.GaveNoAnswer(failure, cancellationToken))
+        catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
         {
             return new(deployed.Name, [], failure.Message);
         }
