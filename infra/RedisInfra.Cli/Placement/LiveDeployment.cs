@@ -53,8 +53,8 @@ internal sealed class LiveDeployment(
     }
 
     /// <summary>Judges an observation as <c>status</c> does.</summary>
-    public async Task<DeploymentHealth> EvaluateAsync(Observation observation, CancellationToken cancellationToken) =>
-        (await DeploymentStatus.EvaluateAsync(deployed, declaration, observation, cancellationToken)).Health;
+    public Task<DeploymentHealth> EvaluateAsync(Observation observation, CancellationToken cancellationToken) =>
+        DeploymentStatus.EvaluateAsync(deployed, declaration, observation, cancellationToken);
 
     /// <summary>Only asks Kubernetes.</summary>
     public Task<Observation> ObserveObjectsAsync(CancellationToken cancellationToken) =>

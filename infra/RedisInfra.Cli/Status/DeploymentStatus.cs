@@ -33,7 +33,8 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         {
             var observation = await location.CreateObserver().ObserveAsync(
                 declaration, deployment.ReadLogins(), cancellationToken);
-            return await EvaluateAsync(deployment, declaration, observation, cancellationToken);
+            var status = From(deployment, declaration, observation);
+            return status with { Health = await AddTakeoverAsync(deployment, status.Health, cancellationToken) };
         }
         catch (Exception failure) when (PodLocation.IsUnreadable(failure, cancellationToken))
         {
@@ -45,37 +46,50 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         }
     }
 
-    /// <summary>The status for an observation, together with the progress of a takeover.</summary>
-    public static async Task<DeploymentStatus> EvaluateAsync(
+    /// <summary>The health that an observation shows, together with the progress of a takeover.</summary>
+    public static Task<DeploymentHealth> EvaluateAsync(
         DeployedComponent deployment, Declaration declaration, Observation observation,
-        CancellationToken cancellationToken)
-    {
-        var takeover = await CheckTakeoverAsync(deployment, cancellationToken);
-        return From(deployment, declaration, observation).With(takeover);
-    }
+        CancellationToken cancellationToken) =>
+        AddTakeoverAsync(deployment, Evaluate(deployment, declaration, observation), cancellationToken);
 
     public static DeploymentStatus From(DeployedComponent deployment, Declaration declaration, Observation observation)
     {
-        var unfinished = deployment.UnfinishedParts
-            .Select(part => new Finding(HealthLevel.Unknown, CommandLineErrors.FirstUpdateUnfinished.At(part)));
-        if (deployment.HasUnfinishedResize)
-        {
-            var resize = HealthErrors.UpdateUnfinished.At(
-                deployment.Name, "An update has begun to add or remove servers, and hasn't finished.");
-            unfinished = unfinished.Append(new Finding(HealthLevel.AtRisk, resize));
-        }
-
-        var evaluated = DeploymentHealth.Evaluate(declaration, observation);
-        var health = evaluated with
-        {
-            Findings = DeploymentHealth.Combine(unfinished.Concat(evaluated.Findings)).Findings,
-        };
+        var health = Evaluate(deployment, declaration, observation);
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration))
         {
             Endpoints = deployment.ReadEndpoints(),
             Totals = declaration.IsStopped ? null : DeploymentTotals.From(declaration, observation),
             Gaps = [.. ProductionChecklist.FindGaps(declaration, deployment.IsProtected, health.Predictions)],
         };
+    }
+
+    private static DeploymentHealth Evaluate(
+        DeployedComponent deployment, Declaration declaration, Observation observation)
+    {
+        var health = DeploymentHealth.Evaluate(declaration, observation);
+        var findings = FindUnfinished(deployment).Concat(health.Findings);
+        return health with { Findings = DeploymentHealth.Combine(findings).Findings };
+    }
+
+    /// <summary>After a rollback, all other findings are its consequences, and nobody should repair them.</summary>
+    private static async Task<DeploymentHealth> AddTakeoverAsync(
+        DeployedComponent deployment, DeploymentHealth health, CancellationToken cancellationToken)
+    {
+        var takeover = await CheckTakeoverAsync(deployment, cancellationToken);
+        var isRolledBack = takeover.Any(finding => finding.Message.Is(TakeoverErrors.RolledBack));
+        var findings = isRolledBack ? takeover : takeover.Concat(health.Findings);
+        return health with { Findings = DeploymentHealth.Combine(findings).Findings };
+    }
+
+    private static IEnumerable<Finding> FindUnfinished(DeployedComponent deployment)
+    {
+        foreach (var part in deployment.UnfinishedParts)
+            yield return new(HealthLevel.Unknown, CommandLineErrors.FirstUpdateUnfinished.At(part));
+        if (deployment.HasUnfinishedResize)
+        {
+            const string Text = "An update has begun to add or remove servers, and hasn't finished.";
+            yield return new(HealthLevel.AtRisk, HealthErrors.UpdateUnfinished.At(deployment.Name, Text));
+        }
     }
 
     private static async Task<IReadOnlyList<Finding>> CheckTakeoverAsync(
@@ -92,14 +106,6 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
             var text = $"The takeover couldn't be checked: {failure.Message.TrimEnd('.')}.";
             return [new(HealthLevel.Unknown, HealthErrors.ObjectsUnchecked.At(deployment.Name, text))];
         }
-    }
-
-    /// <summary>After a rollback, all other findings are its consequences, and nobody should repair them.</summary>
-    private DeploymentStatus With(IReadOnlyList<Finding> takeover)
-    {
-        var isRolledBack = takeover.Any(finding => finding.Message.Is(TakeoverErrors.RolledBack));
-        var findings = isRolledBack ? takeover : takeover.Concat(Health.Findings);
-        return this with { Health = Health with { Findings = DeploymentHealth.Combine(findings).Findings } };
     }
 
     private static DeploymentStatus Unknown(DeployedComponent deployment, IEnumerable<Diagnostic> reasons) => new(
