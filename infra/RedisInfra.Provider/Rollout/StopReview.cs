@@ -32,8 +32,7 @@ internal sealed class StopReview(
         await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
         await Concurrently.ForEachAsync(PvcNames.Intersect(existing.Select(pvc => pvc.Name())), name =>
         {
-            var annotations = new JsonObject { [StoppedPvc.Annotation] = "true" };
-            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+            var patch = MergePatch.Annotations(new JsonObject { [StoppedPvc.Annotation] = "true" });
             return client.PatchAsync(
                 "v1", Kinds.Pvc, inputs.Kubernetes.Namespace, name, patch, null, cancellationToken);
         });

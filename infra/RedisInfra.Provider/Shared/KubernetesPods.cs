@@ -69,10 +69,7 @@ internal sealed class KubernetesPods : IKubernetesPods
 
     public async Task RefreshAsync(string pod, string mark, CancellationToken cancellationToken)
     {
-        var patch = new JsonObject
-        {
-            ["metadata"] = new JsonObject { ["annotations"] = new JsonObject { ["redisinfra.io/refreshed"] = mark } },
-        };
+        var patch = MergePatch.Annotations(new JsonObject { ["redisinfra.io/refreshed"] = mark });
         try
         {
             await _client.PatchAsync("v1", "Pod", _namespace, pod, patch, null, cancellationToken);

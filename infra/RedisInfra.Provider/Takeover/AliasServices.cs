@@ -97,7 +97,7 @@ internal sealed class AliasServices(KubeClient client, KubernetesSettings kubern
     public Task NoteFormerPodsAsync(Alias alias, DivertedAlias diversion, CancellationToken cancellationToken)
     {
         var note = new JsonObject { [DeclaredObject.FormerPodsAnnotation] = string.Join(',', diversion.Targets) };
-        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = note } };
+        var patch = MergePatch.Annotations(note);
         return client.PatchAsync("v1", "Service", alias.Namespace, alias.Name, patch, null, cancellationToken);
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes;
 
 namespace RedisInfra.Provider.Takeover;
 
@@ -25,7 +26,7 @@ internal static class KeepAnnotations
         var annotations = new JsonObject { [Added] = string.Join(',', AddedTo(found).Union(missing)) };
         foreach (var key in missing)
             annotations[key] = All[key];
-        return Patch(annotations);
+        return MergePatch.Annotations(annotations);
     }
 
     /// <summary>The merge patch that reverts <see cref="AddTo"/>.</summary>
@@ -34,12 +35,9 @@ internal static class KeepAnnotations
         var annotations = new JsonObject { [Added] = null };
         foreach (var key in AddedTo(found))
             annotations[key] = null;
-        return Patch(annotations);
+        return MergePatch.Annotations(annotations);
     }
 
     private static string[] AddedTo(JsonObject found) =>
         $"{found["metadata"]?["annotations"]?[Added]}".Split(',', StringSplitOptions.RemoveEmptyEntries);
-
-    private static JsonObject Patch(JsonObject annotations) =>
-        new() { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
 }
