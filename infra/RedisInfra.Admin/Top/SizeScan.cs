@@ -55,13 +55,14 @@ internal sealed class SizeScan(KeyServer server, TimeProvider time)
     private async Task<List<LargeKey>> WithTypesAsync(IEnumerable<LargeKey> keys, CancellationToken cancellationToken)
     {
         List<LargeKey> typed = [];
-        foreach (var key in keys)
+        foreach (var database in keys.GroupBy(key => key.Database))
         {
-            var type = await In(key.Database).SendAsync([RespCommand.OfBinary(["TYPE"], key.Name)], cancellationToken);
-            typed.Add(key with { Type = type[0].IsError ? null : type[0].Text });
+            var commands = database.Select(key => RespCommand.OfBinary(["TYPE"], key.Name));
+            var types = await In(database.Key).SendAsync([.. commands], cancellationToken);
+            typed.AddRange(database.Zip(types, (key, type) => key with { Type = type.IsError ? null : type.Text }));
         }
 
-        return typed;
+        return [.. typed.OrderByDescending(key => key.Bytes)];
     }
 
     /// <summary>Each pipeline selects its database, because the connection may be a new one.</summary>
