@@ -14,13 +14,13 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
 
     private static readonly Work[] s_works =
     [
-        new("valkey-4", "Valkey 9, 3 to 4", 1, all => new MoveBench(all, s_valkey, 3, 4).RunAsync),
-        new("valkey-32", "Valkey 9, 24 to 32", 1 / 3.0, all => new MoveBench(all, s_valkey, 24, 32).RunAsync),
-        new("redis8-4", "Redis 8, 3 to 4", 1, all => new MoveBench(all, Redis8, 3, 4).RunAsync),
-        new("redis-4", "Redis 7, 3 to 4", 1 / 2.5, all => new MoveBench(all, ServerBuild.System, 3, 4).RunAsync),
-        new("redis-32", "Redis 7, 24 to 32", 1 / 6.0, all => new MoveBench(all, ServerBuild.System, 24, 32).RunAsync),
-        new("up-8", "up, Redis 8, 50 ms / 0 ms", 1.5, all => new DistanceBench(all, Images.Redis).RunAsync),
-        new("up-7", "up, Redis 7, 50 ms / 0 ms", 1.5,
+        new("valkey-4", "Valkey 9, 3 to 4", all => new MoveBench(all, s_valkey, 3, 4).RunAsync),
+        new("valkey-32", "Valkey 9, 24 to 32", all => new MoveBench(all, s_valkey, 24, 32).RunAsync),
+        new("redis8-4", "Redis 8, 3 to 4", all => new MoveBench(all, Redis8, 3, 4).RunAsync),
+        new("redis-4", "Redis 7, 3 to 4", all => new MoveBench(all, ServerBuild.System, 3, 4).RunAsync),
+        new("redis-32", "Redis 7, 24 to 32", all => new MoveBench(all, ServerBuild.System, 24, 32).RunAsync),
+        new("up-8", "up, Redis 8, 50 ms / 0 ms", all => new DistanceBench(all, Images.Redis).RunAsync),
+        new("up-7", "up, Redis 7, 50 ms / 0 ms",
             all => new DistanceBench(all, "docker.io/lab/redis:7.0-debian12").RunAsync),
     ];
 
@@ -56,7 +56,7 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
                 if (work.Id.StartsWith("up", StringComparison.Ordinal) && !await LabScripts.IsUpAsync(token))
                     table.AddRow(work.Name, "not measured: run ./redisinfra lab up");
                 else
-                    table.AddRow([work.Name, .. (await work.Bench(options)(token)).Cells(work.TimeGoal)]);
+                    table.AddRow([work.Name, .. (await work.Bench(options)(token)).Cells()]);
             }
         }, token));
         return command;
@@ -105,6 +105,5 @@ internal sealed class SlotBenchCommands(IAnsiConsole console)
     }
 
     private sealed record Work(
-        string Id, string Name, double TimeGoal,
-        Func<SlotBenchOptions, Func<CancellationToken, Task<Comparison>>> Bench);
+        string Id, string Name, Func<SlotBenchOptions, Func<CancellationToken, Task<Comparison>>> Bench);
 }

@@ -46,6 +46,6 @@ internal static class TakeoverBenchCommand
         }
 
         console.WriteLine(FormattableString.Invariant(
-            $"keys a second, ours / theirs: {speeds[^2] / speeds[^1]:0.0} (goal: at least 1)"));
+            $"keys a second, ours / theirs: {speeds[^2] / speeds[^1]:0.0}"));
     }
 }

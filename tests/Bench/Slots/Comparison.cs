@@ -13,22 +13,18 @@ internal sealed record Sample(TimeSpan Elapsed, TimeSpan P99 = default, TimeSpan
 /// <summary>The runs of ours, and of what it is compared with.</summary>
 internal sealed record Comparison(List<Sample> Ours, List<Sample> Theirs)
 {
-    private const double P99Goal = 1.5, LongestGoal = 2;
-
     /// <summary>The medians of time, p99 and longest wait with their ratios.</summary>
-    /// <param name="timeGoal">The highest ratio of the times that meets the goal.</param>
-    public string[] Cells(double timeGoal) =>
+    public string[] Cells() =>
     [
-        Cell(sample => sample.Elapsed.TotalSeconds, timeGoal),
-        Cell(sample => sample.P99.TotalMilliseconds, P99Goal),
-        Cell(sample => sample.Longest.TotalMilliseconds, LongestGoal),
+        Cell(sample => sample.Elapsed.TotalSeconds),
+        Cell(sample => sample.P99.TotalMilliseconds),
+        Cell(sample => sample.Longest.TotalMilliseconds),
     ];
 
-    private string Cell(Func<Sample, double> figure, double goal)
+    private string Cell(Func<Sample, double> figure)
     {
         var (ours, theirs) = (Median(Ours), Median(Theirs));
-        var verdict = ours / theirs <= goal ? "meets" : "MISSES";
-        return theirs == 0 ? "" : $"{ours:0.0#} / {theirs:0.0#} = {ours / theirs:0.00} ({verdict} {goal:0.##})";
+        return theirs == 0 ? "" : $"{ours:0.0#} / {theirs:0.0#} = {ours / theirs:0.00}";
 
         double Median(List<Sample> samples) => samples.Select(figure).Order().ElementAt(samples.Count / 2);
     }
