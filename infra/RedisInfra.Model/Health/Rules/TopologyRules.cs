@@ -6,6 +6,7 @@ using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Health.Rules;
 
@@ -48,9 +49,30 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
         if (hasFaultyMember)
             reports = reports.Where(report => !s_symptomsOfAFaultyMember.Contains(report.Code));
 
+        // All members answer, so the other reports are consequences of the lost shard.
+        if (!hasFaultyMember && LostShard(name, views) is { } lost)
+            return [lost];
+
         var outage = hasFaultyMember ? ClusterOutage(name, views) : null;
         var disagreements = reports.GroupBy(report => report.Code).Select(same => Summarize(name, [.. same]));
         return outage is null ? [.. unanswered, .. disagreements] : [.. unanswered, outage, .. disagreements];
+    }
+
+    /// <summary>Finds the slots of a dead master that is no member any more, and that has no replica either.</summary>
+    private static Finding? LostShard(string name, ObservedCluster views)
+    {
+        var lostSlots = views.Live.SelectMany(view => view.Peers)
+            .Where(owner => (owner.IsFailing || !owner.IsConnected) && views.ById(owner.Id) is null)
+            .Where(owner => views.Live.All(view => view.Self.Master != owner.Id))
+            .Aggregate(SlotSet.Empty, (slots, owner) => slots.Union(owner.Slots))
+            .Except(views.ClaimedSlots);
+        if (lostSlots.IsEmpty)
+            return null;
+
+        var message = ClusterErrors.SlotsWithoutOwner.At(
+            name, $"Slots {lostSlots} have no owner: their master is gone, and has no replica.");
+        var emptyMasters = views.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: true });
+        return new(HealthLevel.Failing, message) { Subjects = [.. emptyMasters.Select(view => view.Member.Name)] };
     }
 
     /// <summary>
