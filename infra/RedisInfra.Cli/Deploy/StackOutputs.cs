@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Deploy;
@@ -6,9 +7,6 @@ namespace RedisInfra.Cli.Deploy;
 /// <summary>Shows the outputs of a stack after an update.</summary>
 internal static class StackOutputs
 {
-    /// <summary>The key with which Pulumi marks a map that stands for a special value, such as a secret.</summary>
-    private const string Signature = "4dabf18193072939515e22adb298388d";
-
     /// <summary>The outputs that are new or have another value, after an empty line; "" if there are none.</summary>
     public static string FormatChanges(JsonNode? before, JsonNode? after)
     {
@@ -23,7 +21,7 @@ internal static class StackOutputs
     private static IEnumerable<string> Lines(string path, JsonNode? value) => value switch
     {
         null => [],
-        JsonObject map when map.ContainsKey(Signature) => [$"{path}: [secret]"],
+        JsonObject map when map.ContainsKey(PulumiSecret.Marker) => [$"{path}: [secret]"],
         JsonObject map => map.SelectMany(entry => Lines($"{path}.{entry.Key}".TrimStart('.'), entry.Value)),
         JsonArray list => [$"{path}: {Amounts.Count(list.Count, "item")}"],
         JsonValue scalar when scalar.TryGetValue(out string? text) => [$"{path}: \"{text}\""],
