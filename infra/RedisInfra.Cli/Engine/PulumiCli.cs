@@ -38,7 +38,9 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         }
 
         var path = await PulumiInstall.FindAsync(Console.Error.WriteLine, cancellationToken);
-        return new(path, project.Folder, PulumiEnvironment.Prepare(path, project));
+        var variables = PulumiEnvironment.Prepare(path, project);
+        LocalState.DeleteEmptyAttributeFiles(variables.GetValueOrDefault(PulumiEnvironment.Backend));
+        return new(path, project.Folder, variables);
     }
 
     /// <summary>Runs a command that has the standard streams of this process.</summary>

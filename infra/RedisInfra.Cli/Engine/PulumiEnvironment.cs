@@ -10,7 +10,6 @@ internal static class PulumiEnvironment
     public const string Backend = "PULUMI_BACKEND_URL";
     private const string Home = "PULUMI_HOME";
     private const string Credentials = "PULUMI_CREDENTIALS_PATH";
-    private const string FileScheme = "file://";
 
     /// <summary>What this program was built with: "official" or "stand-ins".</summary>
     public static string Sdk { get; } = typeof(Project).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
@@ -61,18 +60,18 @@ internal static class PulumiEnvironment
     internal static string? BackendOf(Project project, string? login, Func<string, string?> variable)
     {
         var url = variable(Backend) ?? project.Backend ?? DefaultBackend(project, login, variable);
-        if (url is null || !url.StartsWith(FileScheme, StringComparison.Ordinal))
+        if (url is null || !url.StartsWith(LocalState.Scheme, StringComparison.Ordinal))
             return url;
 
         // A relative path is made absolute, because the CLI may be started in another folder.
-        var folder = url[FileScheme.Length..];
+        var folder = url[LocalState.Scheme.Length..];
         var isAbsolute = folder is ['/' or '~', ..];
-        return isAbsolute ? url : FileScheme + Path.GetFullPath(Path.Combine(project.Folder, folder));
+        return isAbsolute ? url : LocalState.Scheme + Path.GetFullPath(Path.Combine(project.Folder, folder));
     }
 
     private static string? DefaultBackend(Project project, string? login, Func<string, string?> variable)
     {
-        var local = FileScheme + project.Folder;
+        var local = LocalState.Scheme + project.Folder;
         if (Directory.Exists(Path.Combine(project.Folder, ".pulumi", "stacks")))
             return local;
         if (login is not null)

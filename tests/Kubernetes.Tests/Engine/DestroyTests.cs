@@ -34,6 +34,9 @@ public sealed class DestroyTests
         await KillAsync(project, "up", Says("Topology orders-topology creating"), seen);
         await KillAsync(project, "up", Wait(1.5), seen);
 
+        // A kill while Pulumi saves the state leaves this file empty, but rarely hits that moment.
+        await File.WriteAllTextAsync($"{project.StateFile}.attrs", "");
+
         (await project.UpAsync()).Succeeded();
 
         var objects = await project.ObjectsAsync();
