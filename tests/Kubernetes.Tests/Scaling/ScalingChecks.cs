@@ -76,7 +76,7 @@ internal static partial class ScalingChecks
     private static bool IsEven(string nodes, int shards, int members)
     {
         var lines = nodes.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        var allAreKnown = lines.Length == members && !nodes.Contains("fail", StringComparison.Ordinal);
+        var allAreKnown = lines.Length == members && !nodes.Contains(",fail", StringComparison.Ordinal);
 
         var slots = lines.Select(CountSlots).Where(count => count > 0).ToList();
         var slotsAreEven = slots.Count == shards && slots.Sum() == SlotCount && slots.Max() - slots.Min() <= 1;
