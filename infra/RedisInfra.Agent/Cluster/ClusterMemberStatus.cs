@@ -57,6 +57,7 @@ internal sealed record ClusterMemberStatus
             Nodes = nodes.Text,
             Info = $"{clusterInfo.Text}\n{info.Text}",
             Declines = isNeverElected || values.Contains(ClusterSettings.RetiredTimeout),
+            IsLeaving = values.Contains(ClusterSettings.StoppingTitle),
             HasDiskError = ping.ErrorCode == "MISCONF",
         };
     }

@@ -143,6 +143,6 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
         public long SlotsOpenAt { get; init; }
 
         /// <inheritdoc cref="SwitchoverInput.IsMasterLeaving"/>
-        public bool IsMasterLeaving { get; init; }
+        public bool? IsMasterLeaving { get; init; }
     }
 }

@@ -38,7 +38,7 @@ public sealed record NodeReport(NodeTable? Nodes)
     /// </summary>
     public bool Declines { get; init; }
 
-    /// <summary>Whether the member's pod is about to stop. Only its agent knows that.</summary>
+    /// <summary>Whether the member's pod is about to stop.</summary>
     public bool IsLeaving { get; init; }
 
     /// <summary>Whether the member refuses writes because it can't write its files.</summary>

@@ -18,8 +18,8 @@ public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyL
     /// <summary>Whether the server is a replica that gets its master's writes.</summary>
     public bool HasLink { get; init; }
 
-    /// <summary>Whether this replica's master has reported that its own pod is about to stop.</summary>
-    public bool IsMasterLeaving { get; init; }
+    /// <summary>Whether this replica's master is about to stop; null until the master has answered.</summary>
+    public bool? IsMasterLeaving { get; init; }
 
     /// <summary>The last failover order; null if this switchover has given none.</summary>
     public NodeOrder? Order { get; init; }

@@ -17,6 +17,9 @@ public static class SwitchoverPlanner
     /// </summary>
     private static readonly TimeSpan s_settleTime = TimeSpan.FromSeconds(1);
 
+    /// <summary>A master may answer slowly, because its node is busy with many pods that stop at once.</summary>
+    private static readonly TimeSpan s_masterReportTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>The next step.</summary>
     /// <param name="input">What the agent knows.</param>
     /// <param name="answers">The reports of the replicas that have answered, by their addresses.</param>
@@ -65,7 +68,8 @@ public static class SwitchoverPlanner
             return Wait("clients learn of the new master");
         if (input is { HasLink: true, IsMasterLeaving: true })
             return Wait("the master's pod stops too, so this replica waits for the last writes");
-        if (input.HasLink && input.Waited < s_settleTime)
+        var patience = input.IsMasterLeaving is null ? s_masterReportTimeout : s_settleTime;
+        if (input.HasLink && input.Waited < patience)
             return Wait("the master's pod may be stopping too");
         return Finish(input, "it is a replica");
     }

@@ -3,7 +3,7 @@ using RedisInfra.Model.Cluster.Members;
 namespace RedisInfra.Model.Tests.Cluster.Members;
 
 /// <summary>
-/// A stopping master has ordered the first of its two replicas to take over. The simulations rarely hit these moments.
+/// Moments in the stop of a master or a replica that the simulations rarely hit.
 /// </summary>
 public sealed class SwitchoverPlannerTests
 {
@@ -52,6 +52,26 @@ public sealed class SwitchoverPlannerTests
         Assert.Equal(NodeStep.PauseWrites, SwitchoverPlanner.Next(input, answers).Step);
     }
 
+    [Theory]
+    [InlineData(false, 0, NodeStep.Wait)]
+    [InlineData(false, 1, NodeStep.Stop)]
+    [InlineData(null, 9, NodeStep.Wait)]
+    [InlineData(null, 10, NodeStep.Stop)]
+    [InlineData(true, 30, NodeStep.Wait)]
+    public void Next_AReplicaStops_WaitsWhileItsMasterMayStopToo(bool? isMasterLeaving, int seconds, NodeStep step)
+    {
+        var input = new SwitchoverInput(s_replica.Nodes!.Self!, IsLeaving: true, [], TimeSpan.FromSeconds(seconds))
+        {
+            HasLink = true,
+            IsMasterLeaving = isMasterLeaving,
+        };
+        Dictionary<string, NodeReport> noAnswers = [];
+
+        Assert.Equal(step, SwitchoverPlanner.Next(input, noAnswers).Step);
+        Assert.Equal(NodeStep.Stop, SwitchoverPlanner.Next(input with { HasLink = false }, noAnswers).Step);
+    }
+
+    /// <summary>A stopping master has ordered the first of its two replicas to take over.</summary>
     private static NodeDecision Next(int secondsSinceOrder, Dictionary<string, NodeReport> onlineReplicas)
     {
         var waited = TimeSpan.FromSeconds(secondsSinceOrder + 1);
