@@ -4,6 +4,7 @@ namespace RedisInfra.Model.Events;
 public static class PromotionCauses
 {
     public const string ServerEnded = "the old master's process had ended";
+    public const string DataLost = "the old master had lost its data";
     public const string Unreachable = "the old master was unreachable";
     public const string Unresponsive = "the old master had stopped answering";
     public const string Forced = "the old master had failed, or somebody forced the promotion";

@@ -165,7 +165,9 @@ public sealed class MemberTests : SetTest
 
         await Set.KillAsync(master, withDisk: true);
         await Task.WhenAll(Set.Members.Select(member => Set.StartAsync(member)));
-        Assert.Equal("1", await Set.AskAsync(await Set.FormedAsync(), "GET", "last"));
+        var promoted = await Set.FormedAsync();
+        Assert.Equal("1", await Set.AskAsync(promoted, "GET", "last"));
+        Assert.Contains("because the old master had lost its data", promoted.Log);
     }
 
     [Fact]

@@ -17,11 +17,15 @@ public static class SetPromotion
         if (!self.IsMaster)
             return ExplainReplica(last, self, set);
 
-        var isStartOfSet = last.Role == ServingRole.None && set.IsComplete;
-        if (last.Master is not { Length: > 0 } host || host == self.Host || isStartOfSet)
+        if (last.Master is not { Length: > 0 } host || host == self.Host)
             return RoleChange.ToMaster;
 
         var former = set.Members.FirstOrDefault(member => member.Host == host);
+        var isStartOfSet = last.Role == ServingRole.None && set.IsComplete;
+        if (isStartOfSet && former?.Contents < self.Contents)
+            return RoleChange.Failover(self.Host, host, PromotionCauses.DataLost);
+        if (isStartOfSet)
+            return RoleChange.ToMaster;
         if (former is not { Phase: MemberPhase.Running })
             return RoleChange.Failover(self.Host, host, CauseOfFailover(former));
         if (former.IsMaster || former.IsSwitchingOver)
