@@ -112,7 +112,7 @@ internal class ServerSupervisor : RedisSupervisor
             return FinishRepair($"discarded. The damaged files are in {Files.Data.SetAside()}");
 
         // The peer would copy the repaired files, and lose the writes that only the peer still has.
-        if (PeerWithData is { } peer)
+        if (check.Truncation is not null && PeerWithData is { } peer)
         {
             return new(
                 AgentOutcome.Refused,
