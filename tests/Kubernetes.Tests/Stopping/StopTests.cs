@@ -1,6 +1,7 @@
 namespace Kubernetes.Tests.Stopping;
 
-/// <summary>docs/how-to/stop.md, for all topologies.</summary>
+/// <summary>docs/how-to/stop.md, for all topologies. Their 26 pods need two cores to themselves.</summary>
+[Collection(WholeLabCollection.Name)]
 public sealed class StopTests : ProjectFixture
 {
     private const string Stopped = "stopped: true,";
