@@ -105,7 +105,7 @@ public sealed class SwitchoverTests : IAsyncLifetime
 
     [Fact]
     public Task AllAtOnce_NobodyWaitsForLong() =>
-        Task.WhenAll(_pods.All.Select(pod => pod.StopAsync(_pods.Deadline))).WaitAsync(s_notForLong * 2);
+        Task.WhenAll(_pods.All.Select(pod => pod.StopAsync(_pods.Deadline))).WaitAsync(s_notForLong);
 
     [Fact]
     public async Task Switchover_TheReplicaCannotCatchUp_IsRecordedAsFailed()
