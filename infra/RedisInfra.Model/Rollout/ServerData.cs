@@ -23,9 +23,7 @@ public abstract record ServerData
         var isFirstRewrite = isRewriting && info.Number("aof_base_size") == 0;
         var hasAof = info.Number("aof_enabled") == 1 && !isFirstRewrite;
         var saveSeconds = Math.Max(info.Number("rdb_last_bgsave_time_sec"), info.Number("rdb_current_bgsave_time_sec"));
-        // The time is -1 if the replica has never had a link.
-        var hasLostLink = info.Text("master_link_status") == "down"
-            && info.Number("master_link_down_since_seconds") >= 0;
+        var hasLostLink = info.Text("master_link_status") == "down" && !ReplicaLink.WasNeverUp(info);
         return new RedisServer(info.Text("master_replid"), info.Number("master_repl_offset"))
         {
             Summary = DataSummary.From(report),
