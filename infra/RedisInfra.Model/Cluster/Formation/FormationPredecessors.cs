@@ -4,7 +4,6 @@ using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Slots;
 
 namespace RedisInfra.Model.Cluster.Formation;
 
@@ -42,9 +41,8 @@ internal static class FormationPredecessors
     /// </summary>
     public static FormationResult? Inherit(FormationInput input)
     {
-        var free = SlotSet.All.Except(input.Observed.ClaimedSlots);
-        var takeovers = input.Observed.Live.SelectMany(view => view.Peers)
-            .Where(record => record.Slots.Overlaps(free) && Is(input, record)).DistinctBy(record => record.Id)
+        var takeovers = input.Observed.OwnersOfUnclaimedSlots()
+            .Where(record => Is(input, record)).DistinctBy(record => record.Id)
             .Select(record => new FormationStep.TakeOver(Heirs(input, record), record.Slots)).ToList();
         if (takeovers.Count == 0)
             return null;
@@ -69,7 +67,7 @@ internal static class FormationPredecessors
     /// </summary>
     private static ImmutableArray<Member> Heirs(FormationInput input, NodeRecord record)
     {
-        var replicas = input.Observed.Live.Where(view => view.Self.Master == record.Id).ToList();
+        var replicas = input.Observed.ReplicasOf(record.Id).ToList();
         var areEmpty = replicas.All(view => view.KeyCount == 0);
         return [.. replicas.Where(view => areEmpty || view.KeyCount > 0).Select(view => view.Member)];
     }

@@ -33,6 +33,16 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     public SlotSet ClaimedSlots =>
         Live.Aggregate(SlotSet.Empty, (slots, view) => slots.Union(view.Self.Slots));
 
+    /// <summary>What members report about masters that own slots which no answering member claims.</summary>
+    internal IEnumerable<NodeRecord> OwnersOfUnclaimedSlots()
+    {
+        var unclaimed = SlotSet.All.Except(ClaimedSlots);
+        return Live.SelectMany(view => view.Peers).Where(record => record.Slots.Overlaps(unclaimed));
+    }
+
+    /// <summary>The answering members that replicate this master.</summary>
+    internal IEnumerable<NodeView.Live> ReplicasOf(NodeId master) => Live.Where(view => view.Self.Master == master);
+
     /// <summary>
     /// Whether data may be lost if the member is reset, removed or made a replica. Functions don't count if another
     /// member that owns slots has the same ones: every member has them, and keeps them when it leaves the cluster.

@@ -61,9 +61,9 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
     /// <summary>Finds the slots of a dead master that is no member any more, and that has no replica either.</summary>
     private static Finding? LostShard(string name, ObservedCluster views)
     {
-        var lostSlots = views.Live.SelectMany(view => view.Peers)
+        var lostSlots = views.OwnersOfUnclaimedSlots()
             .Where(owner => (owner.IsFailing || !owner.IsConnected) && views.ById(owner.Id) is null)
-            .Where(owner => views.Live.All(view => view.Self.Master != owner.Id))
+            .Where(owner => !views.ReplicasOf(owner.Id).Any())
             .Aggregate(SlotSet.Empty, (slots, owner) => slots.Union(owner.Slots))
             .Except(views.ClaimedSlots);
         if (lostSlots.IsEmpty)
