@@ -111,8 +111,16 @@ internal class ServerSupervisor : RedisSupervisor
         if (discard)
             return FinishRepair($"discarded. The damaged files are in {Files.Data.SetAside()}");
 
+        if (check.Truncation is not var (part, length))
+        {
+            return new(
+                AgentOutcome.Refused,
+                "these files can't be repaired, so nothing was changed. Restore a backup if you have one. "
+                + DestructiveAdvice.DiscardDamagedFiles(Pod.Name));
+        }
+
         // The peer would copy the repaired files, and lose the writes that only the peer still has.
-        if (check.Truncation is not null && PeerWithData is { } peer)
+        if (PeerWithData is { } peer)
         {
             return new(
                 AgentOutcome.Refused,
@@ -121,12 +129,7 @@ internal class ServerSupervisor : RedisSupervisor
                 + $" {DestructiveAdvice.DeleteVolume(peer, Evidence.None)}");
         }
 
-        if (check.Truncation is var (part, length))
-            return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");
-        return new(
-            AgentOutcome.Refused,
-            "these files can't be repaired, so nothing was changed. Restore a backup if you have one. "
-            + DestructiveAdvice.DiscardDamagedFiles(Pod.Name));
+        return FinishRepair($"repaired. The damaged files are in {Files.Data.TruncateAof(part, length)}");
     }
 
     protected override async Task<TimeSpan> StepAsync()
