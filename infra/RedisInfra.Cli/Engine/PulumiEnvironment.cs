@@ -33,7 +33,7 @@ internal static class PulumiEnvironment
             ["PATH"] = string.Join(Path.PathSeparator, neededFolders.Except(path).Concat(path)),
             ["PulumiSdk"] = Sdk,
         };
-        var login = Variable(Credentials) ?? Variable(Home) ?? Path.Combine(UserFolder, ".pulumi");
+        var login = Variable(Credentials) ?? Variable(Home) ?? Path.Combine(LocalState.UserFolder, ".pulumi");
         if (Sdk != "official")
         {
             var home = Programs.PrepareStandInHome();
@@ -60,11 +60,10 @@ internal static class PulumiEnvironment
     internal static string? BackendOf(Project project, string? login, Func<string, string?> variable)
     {
         var url = variable(Backend) ?? project.Backend ?? DefaultBackend(project, login, variable);
-        if (url is null || !url.StartsWith(LocalState.Scheme, StringComparison.Ordinal))
+        if (LocalState.PathIn(url) is not { } folder)
             return url;
 
         // A relative path is made absolute, because the CLI may be started in another folder.
-        var folder = url[LocalState.Scheme.Length..];
         var isAbsolute = folder is ['/' or '~', ..];
         return isAbsolute ? url : LocalState.Scheme + Path.GetFullPath(Path.Combine(project.Folder, folder));
     }
@@ -72,14 +71,12 @@ internal static class PulumiEnvironment
     private static string? DefaultBackend(Project project, string? login, Func<string, string?> variable)
     {
         var local = LocalState.Scheme + project.Folder;
-        if (Directory.Exists(Path.Combine(project.Folder, ".pulumi", "stacks")))
+        if (LocalState.StacksIn(project.Folder).Exists)
             return local;
         if (login is not null)
             return login;
         return variable("PULUMI_ACCESS_TOKEN") is null ? local : null;
     }
-
-    private static string UserFolder => Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
 
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
