@@ -7,7 +7,7 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// A copy of the <see cref="EventRecorder"/>'s history. The copy in the pod's memory is for the next agent of this pod,
-/// and the copy on the volume is for the member's next pod.
+/// and the copy on the volume (<see cref="VolumeEventFile"/>) is for the member's next pod.
 /// </summary>
 internal sealed partial class EventFile
 {
@@ -19,9 +19,7 @@ internal sealed partial class EventFile
     private readonly Pod _pod;
     private readonly string _path;
     private readonly Pause _pause;
-    private readonly Lock _volumeLock = new();
     private Content? _saved;
-    private bool _hasInherited;
 
     public EventFile(Pod pod, string path)
     {
@@ -51,39 +49,8 @@ internal sealed partial class EventFile
         }
     }
 
-    /// <summary>Continues the history of the member's previous pods, and never ends.</summary>
-    public async Task KeepOnVolumeAsync(OwnedFolder folder)
-    {
-        while (true)
-        {
-            // A volume that hangs blocks this thread, so the thread must not be one that the supervisors need.
-            var saving = Task.Factory.StartNew(
-                () => TrySaveTo(folder), CancellationToken.None, TaskCreationOptions.LongRunning,
-                TaskScheduler.Default);
-            try
-            {
-                await saving.WaitAsync(Supervisor.HealthTimeout, _pod.Time);
-            }
-            catch (TimeoutException)
-            {
-                _pod.Events.VolumeProblem = "the volume doesn't answer";
-            }
-
-            _pod.Events.VolumeProblem = await saving;
-            await WaitForChangeAsync();
-        }
-    }
-
-    /// <summary>Saves the history on the volume now. Blocks for as long as the volume hangs.</summary>
-    /// <inheritdoc cref="Try" path="/returns"/>
-    public string? TrySaveTo(OwnedFolder folder)
-    {
-        lock (_volumeLock)
-            return Try(() => SaveTo(folder));
-    }
-
     /// <returns>The reason why the work has failed; null if it has succeeded.</returns>
-    private static string? Try(Action work)
+    public static string? Try(Action work)
     {
         try
         {
@@ -96,7 +63,7 @@ internal sealed partial class EventFile
         }
     }
 
-    private async Task WaitForChangeAsync()
+    public async Task WaitForChangeAsync()
     {
         do
         {
@@ -104,6 +71,16 @@ internal sealed partial class EventFile
         }
         while (Current == _saved);
     }
+
+    public void Save()
+    {
+        var content = Current;
+        _pod.Files.Write(_path, JsonSerializer.Serialize(content, EventJson.Default.Content));
+        _saved = content;
+    }
+
+    /// <inheritdoc cref="Read"/>
+    public EventHistory? ReadHistory() => Read()?.History;
 
     private void Resume()
     {
@@ -117,23 +94,6 @@ internal sealed partial class EventFile
         _pod.Events.Inherit(previous.History);
         _pod.Events.Role = previous.Role;
         _pod.Events.Write(EventNames.AgentRestart, "the agent has restarted, and recorded nothing while it was down");
-    }
-
-    private void SaveTo(OwnedFolder folder)
-    {
-        if (!folder.Lease.IsOwn)
-            throw new IOException("the pod doesn't hold the lease of its data folder");
-        if (!_hasInherited && Read() is { } previous)
-            _pod.Events.Inherit(previous.History);
-        _hasInherited = true;
-        Save();
-    }
-
-    private void Save()
-    {
-        var content = Current;
-        _pod.Files.Write(_path, JsonSerializer.Serialize(content, EventJson.Default.Content));
-        _saved = content;
     }
 
     /// <summary>Null if the file is missing or damaged, or came with the data of another member.</summary>

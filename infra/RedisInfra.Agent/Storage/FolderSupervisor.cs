@@ -21,7 +21,7 @@ internal sealed class FolderSupervisor : Supervisor
     private readonly Func<Supervisor> _createSupervisor;
     private readonly TaskCompletionSource _accepted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private EventFile? _events;
+    private VolumeEventFile? _events;
     private State _state = new(Server: null, Obstacle: "the agent has just started");
 
     public FolderSupervisor(
@@ -92,8 +92,8 @@ internal sealed class FolderSupervisor : Supervisor
     {
         Pod.Events.VolumeProblem = "the agent hasn't got access to the data folder yet";
         await _accepted.Task;
-        _events = new EventFile(Pod, _folders[0].EventsPath);
-        await _events.KeepOnVolumeAsync(_folders[0]);
+        _events = new VolumeEventFile(Pod, _folders[0]);
+        await _events.KeepAsync();
     }
 
     protected override Task<TimeSpan> StepAsync()
@@ -249,7 +249,7 @@ internal sealed class FolderSupervisor : Supervisor
             return Task.FromResult(false);
 
         Pod.Log.Write(EventNames.PodStop, "the pod stops, and its server has ended");
-        _events?.TrySaveTo(_folders[0]);
+        _events?.TrySave();
         ReleaseLeases();
         return Task.FromResult(true);
     }));

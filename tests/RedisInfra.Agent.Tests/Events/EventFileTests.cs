@@ -98,7 +98,7 @@ public sealed class EventFileTests : IDecisionLog, IDisposable
     }
 
     private static Task KeepOnVolumeAsync(Pod pod, OwnedFolder folder) =>
-        new EventFile(pod, folder.EventsPath).KeepOnVolumeAsync(folder);
+        new VolumeEventFile(pod, folder).KeepAsync();
 
     private static OwnedFolder LeaseFolder(Pod pod)
     {
