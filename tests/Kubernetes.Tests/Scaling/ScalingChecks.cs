@@ -77,6 +77,7 @@ internal static partial class ScalingChecks
     {
         var lines = nodes.Split('\n', StringSplitOptions.RemoveEmptyEntries);
         var allAreKnown = lines.Length == members && !nodes.Contains(",fail", StringComparison.Ordinal);
+        var allCanFailOver = !nodes.Contains(",nofailover", StringComparison.Ordinal);
 
         var slots = lines.Select(CountSlots).Where(count => count > 0).ToList();
         var slotsAreEven = slots.Count == shards && slots.Sum() == SlotCount && slots.Max() - slots.Min() <= 1;
@@ -86,7 +87,7 @@ internal static partial class ScalingChecks
         var replicasAreEven = members == shards
             || replicasByMaster.Count(master => master.Value == (members / shards) - 1) == shards;
 
-        return allAreKnown && slotsAreEven && replicasAreEven;
+        return allAreKnown && allCanFailOver && slotsAreEven && replicasAreEven;
     }
 
     /// <summary>The slots in a line of CLUSTER NODES. Words in brackets are slots that are being moved.</summary>
