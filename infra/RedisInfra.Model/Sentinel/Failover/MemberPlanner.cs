@@ -39,10 +39,10 @@ public static class MemberPlanner
     public static string? CopyOf(MemberReport self, SentinelObservation set) =>
         set.Master is { Contents: Contents.Keys } master && master.Host != self.Host ? master.Host : null;
 
-    /// <summary>The host of another member that has keys or is loading its files; null if there is none.</summary>
+    /// <summary>The host of another member that has data or is loading its files; null if there is none.</summary>
     public static string? PeerWithData(MemberReport self, SentinelObservation set) => set.Members
         .Where(member => member is { Phase: MemberPhase.Loading }
-            or { Phase: not MemberPhase.Stopped, Contents: Contents.Keys })
+            or { Phase: not MemberPhase.Stopped, Contents: not Contents.Nothing })
         .Select(member => member.Host)
         .FirstOrDefault(host => host != self.Host);
 
