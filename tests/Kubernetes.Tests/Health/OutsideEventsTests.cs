@@ -101,6 +101,10 @@ public sealed class OutsideEventsTests : ProjectFixture
         Declare($"allowDataLoss: {refused.Consent}");
         (await Project.UpAsync()).Succeeded();
         Assert.Equal("alone", await TargetOfAliasAsync());
+
+        // The other servers keep running, so the user has to confirm that no client is still connected to them.
+        await AssertFailingAsync($"Service {Alias}", "RI8041");
+        await Project.KubectlAsync("annotate", "service", Alias, $"{DeclaredObject.FormerPodsAnnotation}-");
     }
 
     private async Task ExpiredCertificateIsNamedAsync()
