@@ -177,7 +177,8 @@ internal sealed class ExclusivityRules(Declaration declaration, Observation obse
         var running = observation.Pods.Where(pod => former.Contains(pod.Name) && !pod.IsStopped).ToList();
         if (running.Count == 0)
             return null;
-        var text = $"The Service has led to {Amounts.List(running.Select(pod => pod.Name))}, which still runs.";
+        var names = Amounts.List(running.Select(pod => pod.Name));
+        var text = $"The Service used to lead to servers that are still running: {names}.";
         return Finding.About($"{alias}", HealthLevel.Failing, TakeoverErrors.FormerPodsRun, text);
     }
 
