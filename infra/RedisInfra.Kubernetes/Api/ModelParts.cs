@@ -27,6 +27,10 @@ public static class ModelParts
     /// <summary>Whether the pod's containers have ended and won't be started again.</summary>
     public static bool HasEnded(this V1Pod pod) => pod.Status?.Phase is "Succeeded" or "Failed";
 
+    /// <summary>Whether the pod's name begins like the names that this workload gives to its pods.</summary>
+    public static bool IsNamedAfter(this V1Pod pod, string workload) =>
+        pod.Name().StartsWith($"{workload}-", StringComparison.Ordinal);
+
     /// <summary>The declared number of pods. The default of Kubernetes is 1.</summary>
     public static int Size(this V1StatefulSet set) => set.Spec?.Replicas ?? 1;
 

@@ -18,4 +18,15 @@ public sealed record PodData(string Name, bool IsEphemeral, bool WasReady, Serve
 
     /// <summary>Whether the user has accepted that this change loses the keys which only the pod has.</summary>
     public bool IsLossAllowed { get; init; }
+
+    /// <summary>
+    /// For the new server, files in another folder are as lost as the files of an emptyDir. But a server that has
+    /// crashed still has these files, so it counts as a server that doesn't say what it holds.
+    /// </summary>
+    public PodData WithFilesLeftBehind()
+    {
+        var hasCrashed = WasReady && Server is ServerData.Stopped;
+        var server = hasCrashed ? new ServerData.Unreachable("its server doesn't run") : Server;
+        return this with { IsEphemeral = true, Server = server };
+    }
 }

@@ -95,7 +95,7 @@ internal sealed class RestartReview(
             Gaps = [.. Unchecked.Create("the data", DataRules.Unasked(servers))],
         };
 
-        JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => Owns(workload.Name(), pod));
+        JsonObject? WorkloadOf(V1Pod pod) => workloads.FirstOrDefault(workload => pod.IsNamedAfter(workload.Name()));
 
         bool IsReverted(V1Pod pod) => moving.Contains(pod) || environment.RevertedPods.Restarts(pod.Uid()) is true;
 
@@ -106,7 +106,7 @@ internal sealed class RestartReview(
             var expectsVolume = inputs.Servers.IsOnVolume && (durability is null or Durability.Volume);
             var leavesFilesBehind = data.IsEphemeral ? expectsVolume : moving.Contains(pod);
             if (leavesFilesBehind)
-                data = WithFilesLeftBehind(data);
+                data = data.WithFilesLeftBehind();
             var memoryLimit = (long)PodResources.MemoryLimit(pod.Spec);
             return new(data, durability ?? Durability.Volume, memoryLimit, old?.Servers.MaxMemory ?? 0)
             {
@@ -206,7 +206,7 @@ internal sealed class RestartReview(
         if (inputs.Digests is not { } digests)
             return true;
 
-        var declaredDigests = digests.Where(entry => Owns(entry.Key, pod)).Select(entry => entry.Value).ToList();
+        var declaredDigests = digests.Where(entry => pod.IsNamedAfter(entry.Key)).Select(entry => entry.Value).ToList();
         if (declaredDigests.Count == 0)
             return false;
         if (workload is null)
@@ -222,20 +222,6 @@ internal sealed class RestartReview(
         environment.RevertedPods.Record(pod.Uid(), restarts);
         return restarts;
     }
-
-    /// <summary>
-    /// For the new server, files in another folder are as lost as the files of an emptyDir. But a server that has
-    /// crashed still has these files, so it counts as a server that doesn't say what it holds.
-    /// </summary>
-    internal static PodData WithFilesLeftBehind(PodData data)
-    {
-        if (data is { Server: ServerData.Stopped, WasReady: true })
-            data = data with { Server = new ServerData.Unreachable("its server doesn't run") };
-        return data with { IsEphemeral = true };
-    }
-
-    internal static bool Owns(string workload, V1Pod pod) =>
-        pod.Name().StartsWith($"{workload}-", StringComparison.Ordinal);
 
     private static string? Annotation(JsonObject? workload, string key) => workload?.Metadata().Annotations.Find(key);
 }

@@ -68,10 +68,10 @@ internal sealed class StopReview(
         async Task<PodData> ReadAsync(V1Pod pod)
         {
             var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
-            var workload = workloads.FirstOrDefault(found => RestartReview.Owns(found.Name(), pod));
+            var workload = workloads.FirstOrDefault(found => pod.IsNamedAfter(found.Name()));
             // The storage can't change together with a stop, so the declared template is also the last one.
             var leavesFilesBehind = TemplateEdits.MovesFiles(pod, inputs.Pod, last: inputs.Pod, workload);
-            return leavesFilesBehind ? RestartReview.WithFilesLeftBehind(data) : data;
+            return leavesFilesBehind ? data.WithFilesLeftBehind() : data;
         }
     }
 
