@@ -24,11 +24,8 @@ internal sealed class ClusterMasters(MoveContext context, ObservedCluster observ
         new(from, ViewOf(from).Self.Id, to, ViewOf(to).Self.Id, slots, bytesPerKey);
 
     /// <summary>A master's replicas when the plan was made.</summary>
-    public IEnumerable<Member> ReplicasOf(Member master)
-    {
-        var id = ViewOf(master).Self.Id;
-        return observed.Live.Where(view => view.Self.Master == id).Select(view => view.Member);
-    }
+    public IEnumerable<Member> ReplicasOf(Member master) =>
+        observed.ReplicasOf(ViewOf(master).Self.Id).Select(view => view.Member);
 
     /// <summary>A slot's owner when the plan was made.</summary>
     public Member OwnerOf(int slot) =>

@@ -41,7 +41,7 @@ public sealed record ObservedCluster(ImmutableArray<NodeView> Views)
     }
 
     /// <summary>The answering members that replicate this master.</summary>
-    internal IEnumerable<NodeView.Live> ReplicasOf(NodeId master) => Live.Where(view => view.Self.Master == master);
+    public IEnumerable<NodeView.Live> ReplicasOf(NodeId master) => Live.Where(view => view.Self.Master == master);
 
     /// <summary>
     /// Whether data may be lost if the member is reset, removed or made a replica. Functions don't count if another

@@ -32,7 +32,7 @@ internal static class ResetChoice
 
         if (!observed.HasOwnData(member))
         {
-            var hasReplicaWithKeys = observed.Live.Any(view => view.Self.Master == member.Self.Id && view.KeyCount > 0);
+            var hasReplicaWithKeys = observed.ReplicasOf(member.Self.Id).Any(view => view.KeyCount > 0);
             return hasReplicaWithKeys ? Evidence.None : Evidence.SeenEmpty(member.Member.Name);
         }
 

@@ -141,7 +141,7 @@ internal static class RemovalChecks
             return null;
         foreach (var (_, record) in input.UnknownPeers.Where(peer => peer.Record.Slots.Overlaps(uncovered)))
         {
-            var replica = input.Observed.Live.FirstOrDefault(view => view.Self.Master == record.Id);
+            var replica = input.Observed.ReplicasOf(record.Id).FirstOrDefault();
             if (replica is not null)
                 return $"{record.Id.Short} doesn't answer, and {replica.Member.Name} is about to be promoted";
         }

@@ -21,7 +21,7 @@ internal static class ReplicaChoice
         var unrepaired = ImmutableArray.CreateBuilder<Diagnostic>();
         var owners = observed.Live.Where(view => view.Self is { IsMaster: true, Slots.IsEmpty: false }).ToList();
         var followers = owners.ToDictionary(view => view.Self.Id,
-            view => observed.Live.Where(other => other.Self.IsReplica && other.Self.Master == view.Self.Id).ToList());
+            view => observed.ReplicasOf(view.Self.Id).Where(other => other.Self.IsReplica).ToList());
         foreach (var replica in observed.Live.Where(view => view.Self.IsReplica))
         {
             if (replica.Self.Master is { } id && observed.ById(id) is { Self.IsMaster: true })
