@@ -83,7 +83,8 @@ public sealed class BackupRulesTests
     public void HourlyAfter_AnySchedule_RunsTenMinutesLater(string schedule, string expected) =>
         Assert.Equal(expected, CronSchedule.HourlyAfter(schedule));
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task Alerts_UseMetricsOfKubeStateMetrics()
     {
         HashSet<string> told =
@@ -99,6 +100,6 @@ public sealed class BackupRulesTests
         Assert.Matches(
             @"last_schedule_time.* unless max\(kube_cronjob_status_active.*-hold""}\) > 0\)$",
             watched.Alerts("prod").Single(rule => rule.Name == "RedisKeysDropped").Expression);
-        return PromQl.ReadByPrometheusAsync(watched.Alerts("prod"));
+        return Promtool.CheckAsync(watched.Alerts("prod"));
     }
 }

@@ -14,7 +14,8 @@ public class FailoverAlertsTests
         Assert.Empty(FailoverMonitoring.Alerts("a", "prod", s_cluster with { HasReplicas = false }));
 
     /// <summary>Each pod has one value a minute, in promtool's notation, where "_" is a missing value.</summary>
-    [Theory]
+    [PromtoolTheory]
+    [Trait("Category", "Default")]
     [InlineData("RedisFailover", 31, 0, "a-0-1=0x99")]
     [InlineData("RedisFailover", 31, 1, "a-0-1=_x30 1790x60")]
     [InlineData("RedisFailover", 40, 1, "a-0-1=_x30 1790 stale")]
@@ -40,6 +41,6 @@ public class FailoverAlertsTests
             exp_samples = new[] { new { labels = "{}", value = expected } },
         };
         var test = new { interval = "1m", input_series = series, promql_expr_test = new[] { query } };
-        return PromQl.RunPromtoolAsync("test", JsonSerializer.Serialize(new { tests = new[] { test } }));
+        return Promtool.TestAsync(JsonSerializer.Serialize(new { tests = new[] { test } }));
     }
 }

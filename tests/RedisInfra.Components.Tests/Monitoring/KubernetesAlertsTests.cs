@@ -5,7 +5,8 @@ public sealed class KubernetesAlertsTests
     private static readonly MonitoringSpec s_servers =
         MonitoringSpec.Servers("cache", new MonitoredServers(1, false, false, false), route: null!);
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task Alerts_VolumesAndCertificate_UseMetricsOfKubeletAndCertManager()
     {
         HashSet<string> metrics =
@@ -19,7 +20,7 @@ public sealed class KubernetesAlertsTests
         Assert.Equal(["RedisVolumeFillingUp", "RedisCertificateNotRenewed"], added.Select(rule => rule.Name));
         Assert.Contains("persistentvolumeclaim=~\"data-cache-0|data-cache-1\"", added[0].Expression);
         Assert.All(added, rule => PromQl.Check(rule.Expression, metrics));
-        return PromQl.ReadByPrometheusAsync(added);
+        return Promtool.CheckAsync(added);
     }
 
     [Fact]

@@ -46,7 +46,8 @@ public sealed class RedisAlertsTests
         ],
         RedisAlerts.Create("cache", "prod", new MonitoredServers(1, false, false, false)).Select(rule => rule.Name));
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task PrometheusRule_Everything_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(MonitoringSpec.Servers("cache", s_all, route: null!).Alerts("prod"));
+        Promtool.CheckAsync(MonitoringSpec.Servers("cache", s_all, route: null!).Alerts("prod"));
 }

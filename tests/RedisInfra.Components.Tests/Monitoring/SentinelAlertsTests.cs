@@ -20,7 +20,8 @@ public sealed class SentinelAlertsTests
         SentinelPanels.Create(Series).SelectMany(panel => panel.Queries),
         query => PromQl.Check(query.Expression, s_told));
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task PrometheusRule_Sentinels_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(SentinelAlerts.Create("cache", "prod", Series, 2));
+        Promtool.CheckAsync(SentinelAlerts.Create("cache", "prod", Series, 2));
 }

@@ -33,7 +33,8 @@ public sealed class TwemproxyAlertsTests
         Assert.Equal(["TwemproxyShardLeftOut"], Names(true).Except(Names(false)));
     }
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task PrometheusRule_Proxies_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true));
+        Promtool.CheckAsync(TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true));
 }

@@ -39,7 +39,8 @@ public sealed class ZookeeperAlertsTests
         ZookeeperAlerts.Create("zk", "prod", Series, 3),
         rule => rule.Expression == $"count(leader_uptime{Series} > 0) > 1");
 
-    [Fact]
+    [PromtoolFact]
+    [Trait("Category", "Default")]
     public Task PrometheusRule_Ensemble_IsReadByPrometheus() =>
-        PromQl.ReadByPrometheusAsync(ZookeeperAlerts.Create("zk", "prod", Series, 3));
+        Promtool.CheckAsync(ZookeeperAlerts.Create("zk", "prod", Series, 3));
 }

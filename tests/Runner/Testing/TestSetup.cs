@@ -5,7 +5,7 @@ using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
 
-/// <summary>Builds the tests, and meanwhile gets what they need: Redis servers, ShellCheck and the lab.</summary>
+/// <summary>Builds the tests, and meanwhile gets what they need: Redis servers, linters and the lab.</summary>
 internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider time)
 {
     /// <summary>False if something failed. The reason is printed.</summary>
@@ -45,9 +45,11 @@ internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider 
         if (plan.IsQuick)
             return true;
 
-        // Where it can't be installed, its test says what that means.
+        // Where these can't be installed, their tests say what that means.
         if (!SearchPath.Has("shellcheck"))
             await LabScripts.RunAsync("packages.sh", ["shellcheck"], null, cancellationToken);
+        if (!SearchPath.Has("promtool"))
+            await LabScripts.RunAsync("packages.sh", ["prometheus"], null, cancellationToken);
 
         if (!await InstallServersAsync(cancellationToken))
             return false;
