@@ -87,7 +87,7 @@ public sealed class BackupRulesTests
     [Trait("Category", "Default")]
     public Task Alerts_UseMetricsOfKubeStateMetrics()
     {
-        HashSet<string> told =
+        HashSet<string> published =
         [
             "kube_cronjob_created", "kube_cronjob_status_last_successful_time", "kube_job_status_start_time",
             "kube_job_failed", "kube_cronjob_spec_suspend", "kube_cronjob_status_last_schedule_time",
@@ -95,8 +95,8 @@ public sealed class BackupRulesTests
         ];
         var watched = BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual());
 
-        Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression, told));
-        Assert.All(watched.Panels("prod"), panel => PromQl.Check(panel.Queries.Single().Expression, told));
+        Assert.All(watched.Alerts("prod"), rule => PromQl.Check(rule.Expression, published));
+        Assert.All(watched.Panels("prod"), panel => PromQl.Check(panel.Queries.Single().Expression, published));
         Assert.Matches(
             @"last_schedule_time.* unless max\(kube_cronjob_status_active.*-hold""}\) > 0\)$",
             watched.Alerts("prod").Single(rule => rule.Name == "RedisKeysDropped").Expression);

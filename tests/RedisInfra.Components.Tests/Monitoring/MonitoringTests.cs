@@ -44,7 +44,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task Check_EverythingWrong_AllToldAtOnce()
+    public async Task Check_EverythingWrong_ReportsAllAtOnce()
     {
         var found = new Violations("a component");
         MonitoringRules.Check(

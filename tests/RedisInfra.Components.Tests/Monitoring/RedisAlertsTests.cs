@@ -5,7 +5,7 @@ using RedisInfra.Model.Memory;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
-/// <summary>Alerts and dashboards are about figures that there are.</summary>
+/// <summary>Alerts and dashboards only use metrics that are published.</summary>
 public sealed class RedisAlertsTests
 {
     private static readonly MonitoredServers s_all = new(6, IsCluster: true, HasReplicas: true, IsPersistent: true);
@@ -14,7 +14,7 @@ public sealed class RedisAlertsTests
     /// The metrics that a redis_exporter with our ACL permissions has published for a master and its replica, and the
     /// metrics of the agents.
     /// </summary>
-    private static readonly HashSet<string> s_told =
+    private static readonly HashSet<string> s_published =
     [
         .. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "exporter-metrics.txt")), "up",
         GuardMetrics.Used, GuardMetrics.Threshold, GuardMetrics.Limit, GuardMetrics.SlowedSeconds,
@@ -22,11 +22,11 @@ public sealed class RedisAlertsTests
     ];
 
     [Fact]
-    public void Of_Everything_UsesFiguresThatAnExporterTells() =>
-        Assert.All(RedisAlerts.Create("cache", "prod", s_all), rule => PromQl.Check(rule.Expression, s_told));
+    public void Create_Everything_UsesPublishedMetrics() =>
+        Assert.All(RedisAlerts.Create("cache", "prod", s_all), rule => PromQl.Check(rule.Expression, s_published));
 
     [Fact]
-    public void Dashboard_Everything_UsesFiguresThatAnExporterTells()
+    public void Dashboard_Everything_UsesPublishedMetrics()
     {
         var watched = MonitoringSpec.Servers("cache", s_all, route: null!);
         var panels = JsonNode.Parse(Dashboard.Render("cache", "prod", watched))!["panels"]!
@@ -35,11 +35,11 @@ public sealed class RedisAlertsTests
         Assert.Equal(panels.Count, panels.Select(panel => (int)panel!["id"]!).Distinct().Count());
         Assert.All(
             panels.SelectMany(panel => panel!["targets"]!.AsArray()),
-            target => PromQl.Check((string)target!["expr"]!, s_told));
+            target => PromQl.Check((string)target!["expr"]!, s_published));
     }
 
     [Fact]
-    public void Of_WhatThereIsNot_HasNoAlert() => Assert.Equal(
+    public void Create_SingleCache_HasOnlyTheBasicAlerts() => Assert.Equal(
         [
             "RedisDown", "RedisNotScraped", "RedisMembersMissing", "RedisMemoryNearlyFull", "RedisRefusesWrites",
             "RedisRejectedConnections",

@@ -2,7 +2,7 @@ using RedisInfra.Components.Tests.Harness;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
-/// <summary>Alerts and panels are about figures that ZooKeeper has.</summary>
+/// <summary>Alerts and panels only use metrics that ZooKeeper publishes.</summary>
 public sealed class ZookeeperAlertsTests
 {
     private const string Series = "{namespace=\"prod\",job=\"zk-metrics\"}";
@@ -11,20 +11,20 @@ public sealed class ZookeeperAlertsTests
     /// What ZooKeeper 3.8 and 3.9 register with their metrics provider (registerMetrics, ServerMetrics), as the
     /// Prometheus provider names it, with two of Java's own.
     /// </summary>
-    private static readonly HashSet<string> s_told =
+    private static readonly HashSet<string> s_published =
         [.. File.ReadAllLines(Path.Combine(Snapshots.TestFolder, "Texts", "zookeeper-metrics.txt")), "up"];
 
     [Fact]
-    public void Of_Ensemble_UsesFiguresThatZooKeeperTells() => Assert.All(
-        ZookeeperAlerts.Create("zk", "prod", Series, 3), rule => PromQl.Check(rule.Expression, s_told));
+    public void Create_Ensemble_UsesPublishedMetrics() => Assert.All(
+        ZookeeperAlerts.Create("zk", "prod", Series, 3), rule => PromQl.Check(rule.Expression, s_published));
 
     [Fact]
-    public void Panels_Ensemble_UseFiguresThatZooKeeperTells() => Assert.All(
+    public void Panels_Ensemble_UsePublishedMetrics() => Assert.All(
         ZookeeperPanels.Create(Series).SelectMany(panel => panel.Queries),
-        query => PromQl.Check(query.Expression, s_told));
+        query => PromQl.Check(query.Expression, s_published));
 
     [Fact]
-    public void Of_OneServer_HasNoAlertOnFollowers()
+    public void Create_OneServer_HasNoAlertOnFollowers()
     {
         var names = ZookeeperAlerts.Create("zk", "prod", Series, 1).Select(rule => rule.Name).ToList();
 
