@@ -30,9 +30,6 @@ public class WaitingTests
 
         // A task races against a timer.
         "Admin/Takeover/TakeoverSwitch", "Agent/Sentinel/SetPeer", "Cli.Common/Child",
-
-        // Cli.Common references no project, so that `test` and `lab` start while the product doesn't compile.
-        "Cli.Common/Tools/ToolInstaller",
     ];
 
     private static IEnumerable<string> Listed => s_mayDelay.Select(name => $"infra/RedisInfra.{name}.cs");

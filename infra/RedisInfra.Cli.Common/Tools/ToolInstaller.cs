@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Cli.Common.Tools;
 
@@ -16,6 +17,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
 {
     private const int MaxMicromambaAttempts = 3;
     private static readonly TimeSpan s_installTimeout = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan s_lockInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Another process may try two ways to install, and each has <see cref="s_installTimeout"/>.</summary>
     private static readonly TimeSpan s_lockTimeout = s_installTimeout * 3;
@@ -149,7 +151,7 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
     private async Task<FileStream> LockAsync(Tool tool, string file, CancellationToken cancellationToken)
     {
         var wouldBlock = OperatingSystem.IsLinux() ? 11 : 35; // EWOULDBLOCK
-        var start = TimeProvider.System.GetTimestamp();
+        var wait = new Wait($"another process to release {file}", s_lockTimeout, s_lockInterval, TimeProvider.System);
         var hasReported = false;
         while (true)
         {
@@ -159,13 +161,12 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             }
             catch (IOException locked) when (locked.HResult == wouldBlock)
             {
-                if (TimeProvider.System.GetElapsedTime(start) > s_lockTimeout)
-                    throw new IOException($"another process has held {file} for {s_lockTimeout.TotalMinutes} min");
                 if (!hasReported)
                     report($"Waiting for another process that installs {tool.Name}.");
                 hasReported = true;
 
-                await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
+                if (!await wait.TryPauseAsync(cancellationToken))
+                    throw new IOException(wait.TimeoutMessage);
             }
         }
     }
