@@ -29,9 +29,12 @@ internal sealed class SwitchoverCommand(IAnsiConsole console)
     private Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var approval = new Approval(console, parsed.GetValue(_yes), nodesOff: []);
-        var pod = parsed.GetValue(_pod);
-        return _deployment.RunAsync(
-            parsed, live => new SwitchoverRun(console, live, approval).RunAsync(pod, cancellationToken),
-            cancellationToken);
+        return _deployment.RunAsync(parsed, SwitchOverAsync, cancellationToken);
+
+        async Task<bool> SwitchOverAsync(LiveDeployment deployment)
+        {
+            await new SwitchoverRun(console, deployment, approval).RunAsync(parsed.GetValue(_pod), cancellationToken);
+            return true;
+        }
     }
 }

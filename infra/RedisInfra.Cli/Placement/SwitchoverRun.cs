@@ -1,11 +1,8 @@
-using RedisInfra.Admin.Placement;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
-using RedisInfra.Redis.Info;
-using RedisInfra.Redis.Waiting;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Placement;
@@ -15,8 +12,7 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
 {
     private const int HoldSeconds = 3600;
 
-    /// <returns>Whether the replica is the master now.</returns>
-    public async Task<bool> RunAsync(string? pod, CancellationToken cancellationToken)
+    public async Task RunAsync(string? pod, CancellationToken cancellationToken)
     {
         var observation = await deployment.ObserveAsync(cancellationToken);
         var shown = ManualSwitchover.Plan(deployment.Name, observation, pod);
@@ -31,21 +27,15 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
         if (plan.Master != shown.Master)
             throw new DiagnosticException(PlacementErrors.PlanChanged.At(deployment.Name));
 
-        var isDone = plan.Topology switch
-        {
-            ObservedTopology.RedisCluster cluster => await SwitchShardAsync(plan, cluster, cancellationToken),
-            ObservedTopology.SentinelSet set => await SwitchSetAsync(plan, set, cancellationToken),
-            _ => throw new InvalidOperationException("bug in RedisInfra: this topology has no switchover"),
-        };
-        if (isDone)
-            console.WriteLine($"{plan.Replica} is the master now.");
-        return isDone;
+        // The hold comes first, so that no agent makes a switchover of its own at the same time.
+        if (plan.Topology is ObservedTopology.RedisCluster)
+            await HoldRolesAsync(plan, cancellationToken);
+        await new SwitchoverExecutor(deployment).RunAsync(plan, cancellationToken);
+        console.WriteLine($"{plan.Replica} is the master now.");
     }
 
-    private async Task<bool> SwitchShardAsync(
-        ManualSwitchover plan, ObservedTopology.RedisCluster cluster, CancellationToken cancellationToken)
+    private async Task HoldRolesAsync(ManualSwitchover plan, CancellationToken cancellationToken)
     {
-        // The hold comes first, so that no agent makes a switchover of its own at the same time.
         var hold = new AgentCall.HoldRoles(HoldSeconds);
         var replies = await Task.WhenAll(
             deployment.CallAsync(plan.Master, hold, cancellationToken),
@@ -53,35 +43,5 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
         console.WriteLine(replies.Any(reply => reply.Outcome == AgentOutcome.Done)
             ? "The agents don't spread the masters for one hour. The next up does, unless spreadMasters is false."
             : $"warning: the agents may spread the masters again in a few minutes: {replies[0].Message}");
-
-        await using var connections = await deployment.ConnectToMembersAsync(cancellationToken);
-        await using var switcher = new MasterSwitcher(connections, deployment.Name, cluster.Views);
-        await switcher.SwitchOverAsync(plan.Master, plan.Replica, cancellationToken);
-        return true;
-    }
-
-    private async Task<bool> SwitchSetAsync(
-        ManualSwitchover plan, ObservedTopology.SentinelSet set, CancellationToken cancellationToken)
-    {
-        var host = SetRecovery.HostOf(set.Declared.Members.Single(member => member.Name == plan.Replica));
-        var reply = await deployment.CallAsync(plan.Master, new AgentCall.SwitchOver(host), cancellationToken);
-        if (reply.Outcome != AgentOutcome.Done)
-        {
-            console.WriteLine($"{plan.Master} hasn't confirmed the switchover: {reply.Message}");
-            return false;
-        }
-
-        var wait = new Wait(
-            $"{plan.Replica} to replace {plan.Master} as the master", TimeSpan.FromSeconds(30),
-            TimeSpan.FromMilliseconds(500), TimeProvider.System);
-        await wait.UntilAsync(IsMasterAsync, cancellationToken);
-        return true;
-
-        async Task<bool> IsMasterAsync()
-        {
-            var answer = await deployment.CallAsync(plan.Replica, new AgentCall.CheckHealth(), cancellationToken);
-            return answer.Status is { IsReady: true }
-                && InfoText.Parse(answer.Health?.Info ?? "").Text("role") == "master";
-        }
     }
 }

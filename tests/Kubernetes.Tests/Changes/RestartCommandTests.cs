@@ -41,7 +41,7 @@ public sealed class RestartCommandTests(ITestOutputHelper output) : ProjectFixtu
 
         (await RunAsync("restart", "cache")).Refused("RI4677");
         (await RunAsync("restart", "single")).Succeeded().Says("no other pod serves");
-        (await RunAsync("restart", "orders")).Succeeded().Says("Restarted 6 of 6 pods");
+        (await RunAsync("restart", "orders")).Succeeded().Says("has replaced", "Restarted 6 of 6 pods");
 
         await applications.GoOnAsync();
         await applications.HaveLostNothingAsync();

@@ -1,6 +1,7 @@
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Model.Placement.Recovery;
@@ -38,6 +39,14 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));
     }
 
+    /// <summary>Whether the pod is a ready master with a replica that a failover could promote.</summary>
+    public static bool IsNeededBeforeRestart(Observation observation, string pod)
+    {
+        var isReady = observation.Pods.Any(found => found.Name == pod && found.IsReady);
+        var shards = observation.Topologies.SelectMany(ShardsOf);
+        return isReady && shards.Any(shard => shard.Master == pod && shard.Replicas.Count > 0);
+    }
+
     /// <summary>The nodes and zones that have half of a cluster's masters or more after the switchover.</summary>
     public IReadOnlyList<FailureDomain> CrowdedAfterwards(Observation observation)
     {
@@ -62,7 +71,9 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
             return only;
 
         var masters = Amounts.List(shards.Select(shard => shard.Master).DefaultIfEmpty("none"));
-        var problem = pod is null ? "No pod is named" : $"{pod} is neither a master that serves nor its replica";
+        var problem = pod is null
+            ? "No pod is named"
+            : $"{pod} doesn't answer, or is neither a master that serves nor a replica that may be promoted";
         throw new DiagnosticException(PlacementErrors.NoShardChosen.At(name, $"{problem}. Masters: {masters}."));
     }
 
@@ -70,7 +81,8 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
     {
         if (topology is ObservedTopology.RedisCluster cluster)
         {
-            var replicas = cluster.Views.Live.ToLookup(view => view.Self.Master, view => view.Member.Name);
+            var replicas = cluster.Views.Live.Where(view => !view.Self.Flags.HasFlag(NodeFlags.NoFailover))
+                .ToLookup(view => view.Self.Master, view => view.Member.Name);
             foreach (var master in cluster.Views.Live.Where(IsServingMaster))
                 yield return new(topology, master.Member.Name, [.. replicas[master.Self.Id]]);
         }
