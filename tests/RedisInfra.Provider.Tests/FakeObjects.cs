@@ -15,6 +15,8 @@ namespace RedisInfra.Provider.Tests;
 /// <summary>A cluster that serves some kinds and keeps what is applied.</summary>
 internal sealed class FakeObjects : IKubernetesObjects
 {
+    public TimeSpan ClockOffset => TimeSpan.Zero;
+
     public HashSet<string> Served { get; } = [];
 
     public Dictionary<string, JsonObject> Standing { get; } = [];

@@ -54,7 +54,7 @@ internal sealed class EventsCommand(IAnsiConsole console)
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
-        var since = TimeProvider.System.GetUtcNow() - ParsePeriod(parsed.GetValue(_since) ?? DefaultPeriod);
+        var period = ParsePeriod(parsed.GetValue(_since) ?? DefaultPeriod);
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
         var deployments = parsed.GetValue(_name) is { } name ? [records.Find(name)] : records.Deployments;
@@ -62,7 +62,9 @@ internal sealed class EventsCommand(IAnsiConsole console)
         List<PodHistory> pods = [];
         foreach (var deployment in deployments)
             pods.AddRange(await HistoryReader.ReadAsync(deployment, cancellationToken));
-        var timeline = new EventTimeline(pods, since, showsRoutine: parsed.GetValue(_all));
+        // A fast clock on this machine would hide recent events.
+        var now = pods.Min(pod => pod.ReadAt) ?? TimeProvider.System.GetUtcNow();
+        var timeline = new EventTimeline(pods, now - period, showsRoutine: parsed.GetValue(_all));
         if (parsed.GetValue(_json))
             await parsed.InvocationConfiguration.Output.WriteLineAsync(EventsView.ToJson(timeline));
         else if (deployments.Count == 0)

@@ -69,7 +69,7 @@ internal sealed class HistoryReader(string deployment, PodLocation location, Kub
 
     private async Task<PodHistory> ReadPodAsync(string name, CancellationToken cancellationToken)
     {
-        var history = new PodHistory(deployment, name);
+        var history = new PodHistory(deployment, name) { ReadAt = observation.Time };
         if (await client.GetAsync<V1Pod>(location.Namespace, name, cancellationToken) is not { } pod)
             return history with { Failure = "the pod doesn't exist" };
 

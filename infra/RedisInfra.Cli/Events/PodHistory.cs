@@ -7,6 +7,9 @@ namespace RedisInfra.Cli.Events;
 /// <param name="Pod">The pod's name, or the deployment's name if no pod of the deployment is known.</param>
 internal sealed record PodHistory(string Deployment, string Pod)
 {
+    /// <summary>When the pod was read, on the clock of its Kubernetes cluster; null if no pod is known.</summary>
+    public DateTimeOffset? ReadAt { get; init; }
+
     /// <summary>What the agent has recorded; null if the pod has no agent, or the agent wasn't read.</summary>
     public EventHistory? Recorded { get; init; }
 

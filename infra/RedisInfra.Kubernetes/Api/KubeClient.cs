@@ -24,6 +24,9 @@ public sealed partial class KubeClient : IAsyncDisposable
     /// </summary>
     private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(3);
 
+    /// <summary>A smaller difference between the clocks may only be the delay of the API server's response.</summary>
+    private static readonly TimeSpan s_minClockOffset = s_checkTimeout;
+
     private readonly HttpMessageInvoker _http;
     private readonly Uri _server;
     private readonly RetryPolicy _retry;
@@ -50,6 +53,12 @@ public sealed partial class KubeClient : IAsyncDisposable
 
     /// <summary>The clock of this client's deadlines and pauses.</summary>
     public TimeProvider Time => _time;
+
+    /// <summary>
+    /// How far the API server's clock is ahead of <see cref="Time"/>; negative if it is behind. It is zero if the
+    /// clocks differ by at most 30 s, or if the server sends no Date header.
+    /// </summary>
+    public TimeSpan ClockOffset { get; private set; }
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
     /// <exception cref="UnreachableException">
@@ -142,7 +151,7 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Checks that the API server answers and accepts the credentials.</summary>
+    /// <summary>Checks that the API server answers and accepts the credentials, and reads its clock.</summary>
     private async Task CheckAsync(CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -159,6 +168,9 @@ public sealed partial class KubeClient : IAsyncDisposable
                 var text = await response.Content.ReadAsStringAsync(deadline.Token);
                 throw KubeErrors.NoAnswer(Context.Name, Context.Server, Describe(response, text));
             }
+
+            var offset = (response.Headers.Date - _time.GetUtcNow()) ?? TimeSpan.Zero;
+            ClockOffset = offset.Duration() > s_minClockOffset ? offset : TimeSpan.Zero;
         }
         catch (HttpRequestException exception)
         {

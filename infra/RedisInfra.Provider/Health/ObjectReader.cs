@@ -40,7 +40,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
 
     public async Task<Observation> ReadAsync(Declaration declaration, CancellationToken cancellationToken)
     {
-        var observation = new Observation(time.GetUtcNow());
+        // The observed timestamps come from the cluster. A slow clock on this machine would hide overdue backups.
+        var observation = new Observation(time.GetUtcNow() + objects.ClockOffset);
         await Task.WhenAll(
             Concurrently.ForEachAsync(KindsToList(declaration), kind => ListAsync(kind, cancellationToken)),
             Concurrently.ForEachAsync(

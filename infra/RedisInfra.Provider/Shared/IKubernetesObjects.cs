@@ -8,6 +8,9 @@ namespace RedisInfra.Provider.Shared;
 /// <summary>Objects of any kind in a Kubernetes cluster.</summary>
 internal interface IKubernetesObjects : IAsyncDisposable
 {
+    /// <inheritdoc cref="RedisInfra.Kubernetes.KubeClient.ClockOffset"/>
+    TimeSpan ClockOffset { get; }
+
     /// <summary>Whether the cluster serves the kind in this version.</summary>
     Task<bool> IsServedAsync(string apiVersion, string kind, CancellationToken cancellationToken);
 

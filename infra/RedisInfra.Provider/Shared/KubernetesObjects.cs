@@ -19,6 +19,8 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         _settings = settings;
     }
 
+    public TimeSpan ClockOffset => _client.ClockOffset;
+
     public static async Task<IKubernetesObjects> OpenAsync(
         KubernetesSettings settings, CancellationToken cancellationToken) => new KubernetesObjects(
         await KubeClient.ShareAsync(settings.Target, cancellationToken), settings);

@@ -21,6 +21,8 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
 
     public string Namespace => @namespace;
 
+    public TimeSpan ClockOffset { get; set; }
+
     public IReadOnlyList<JsonObject> All => [.. _objects.Values];
 
     /// <summary>Runs before each request with the kind that is read, and may delay or refuse the request.</summary>

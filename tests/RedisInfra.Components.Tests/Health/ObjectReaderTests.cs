@@ -76,6 +76,18 @@ public sealed class ObjectReaderTests
     }
 
     [Fact]
+    public async Task Read_LocalClockIsBehind_ReportsOverdueBackups()
+    {
+        var run = await ClusterRun.OfAsync(new RedisClusterArgs { Backups = ArgsTests.Usual() });
+        var deployed = new DeployedVariant(run);
+        deployed.Api.ClockOffset = TimeSpan.FromDays(3);
+
+        var health = DeploymentHealth.Evaluate(deployed.Declared, await ReadAsync(deployed));
+
+        Assert.Contains(health.Findings, finding => finding.Message.Code == "RI7010");
+    }
+
+    [Fact]
     public async Task Read_NameEndsInRestore_FindsNoRestore()
     {
         var run = await ClusterRun.OfAsync(() => _ = new RedisCluster("drill-restore", new()));

@@ -21,6 +21,23 @@ public sealed class KubeLoginTests
         Assert.Equal(["HTTP/2 /version Bearer 123", "HTTP/2 /version Bearer 123"], seen);
     }
 
+    [Theory]
+    [InlineData(-2)]
+    [InlineData(0)]
+    [InlineData(72)]
+    public async Task ConnectAsync_ServerSendsItsTime_KnowsTheClockOffset(int hours)
+    {
+        await using var server = await TlsServer.StartAsync(request =>
+        {
+            request.Response.Headers.Date = $"{TimeProvider.System.GetUtcNow().AddHours(hours):R}";
+            return request.Response.WriteAsync("{}");
+        });
+
+        await using var client = await KubeClient.ConnectAsync(new KubeTarget(server.Kubeconfig("token: 123")));
+
+        Assert.Equal(hours, (int)Math.Round(client.ClockOffset.TotalHours));
+    }
+
     [Fact]
     public async Task ConnectAsync_ClientCertificateAndImpersonation_AreUsed()
     {

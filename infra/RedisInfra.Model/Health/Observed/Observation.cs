@@ -10,7 +10,7 @@ namespace RedisInfra.Model.Health.Observed;
 /// Everything that was read about a deployment at about the same time. Something that isn't listed doesn't exist,
 /// unless <see cref="Gaps"/> says that it couldn't be read.
 /// </summary>
-/// <param name="Time">When the observation began.</param>
+/// <param name="Time">When the observation began, on the clock of the Kubernetes cluster.</param>
 public sealed record Observation(DateTimeOffset Time)
 {
     /// <summary>

@@ -11,7 +11,7 @@ namespace RedisInfra.Model.Health.Rules;
 /// </summary>
 internal sealed class PodRules(Declaration declaration, Observation observation, PodRoster roster)
 {
-    /// <summary>A new certificate may be valid by the servers' clocks, but not yet by this machine's.</summary>
+    /// <summary>A new certificate may be valid by the servers' clocks, but not yet by the API server's.</summary>
     private static readonly TimeSpan s_clockSkew = TimeSpan.FromMinutes(5);
 
     /// <summary>The findings, whose subjects are the pods that don't work.</summary>
