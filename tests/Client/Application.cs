@@ -11,6 +11,7 @@ namespace RedisInfra.Client;
 internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
 {
     private const int Writers = 8;
+    private const int FirstConnectTimeoutMs = 20_000;
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_readWithin = TimeSpan.FromSeconds(30);
     private readonly CancellationTokenSource _stopping = new();
@@ -43,8 +44,16 @@ internal sealed class Application(int keys, TimeSpan pause) : IAsyncDisposable
             options.TrustIssuer(authority);
         if (own is not null)
             options.SetUserPemCertificate(own, own);
+
+        // A new process on a busy machine is slow at its first TLS handshake. Tests measure how long reconnecting
+        // takes, so the usual timeout applies again afterwards.
+        var usualTimeout = options.ConnectTimeout;
         var old = _redis;
+        if (old is null)
+            options.ConnectTimeout = FirstConnectTimeoutMs;
         _redis = await ConnectionMultiplexer.ConnectAsync(options);
+        options.ConnectTimeout = usualTimeout;
+
         _writing ??= Task.WhenAll(Enumerable.Range(0, Writers).Select(writer => Task.Run(() => WriteAsync(writer))));
         if (old is not null)
             await old.CloseAsync();
