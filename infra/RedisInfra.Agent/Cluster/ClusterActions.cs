@@ -1,5 +1,4 @@
 using RedisInfra.Model.Cluster.Members;
-using RedisInfra.Model.Events;
 using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Agent;
@@ -35,16 +34,9 @@ internal sealed class ClusterActions(Pod pod, ClusterFiles files, ClusterPeers p
             files.WriteNodes(nodes);
         if (decision.Replica is { } replica)
         {
-            await peers.OrderFailoverAsync(replica, decision.Step, self?.OpenSlots ?? [], CauseOf(decision.Step));
+            await peers.OrderFailoverAsync(replica, decision.Step, self?.OpenSlots ?? [], decision.Cause);
             _lastOrder = decision;
             _orderedAt = pod.Time.GetTimestamp();
         }
-    }
-
-    private string CauseOf(NodeStep order)
-    {
-        if (order != NodeStep.SwitchOver)
-            return PromotionCauses.ServerEnded;
-        return pod.IsLeaving ? PromotionCauses.PodStops : PromotionCauses.DiskError;
     }
 }

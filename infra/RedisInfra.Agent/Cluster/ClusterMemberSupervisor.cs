@@ -78,8 +78,12 @@ internal sealed class ClusterMemberSupervisor : ServerSupervisor
         ServePeersAsync(_responder.AnswerAsync), new ServiceIpWatcher(Pod, _clusterFiles).RunAsync(), base.RunAsync(),
         new SpreadCoordinator(Files, Server, _peers, _roles).RunAsync(isMaster: () => _state.LastPosition is not null));
 
-    public override Task<AgentReply> AnswerAsync(AgentCall call) =>
-        call is AgentCall.HoldRoles hold ? Task.FromResult(_roles.Hold(hold)) : base.AnswerAsync(call);
+    public override Task<AgentReply> AnswerAsync(AgentCall call) => call switch
+    {
+        AgentCall.HoldRoles hold => Task.FromResult(_roles.Hold(hold)),
+        AgentCall.SwitchOver { Replica: null } => ChangeAsync(_switchover.RequestAsync),
+        _ => base.AnswerAsync(call),
+    };
 
     protected override async Task<HealthReport> CheckHealthAsync() => await base.CheckHealthAsync() with
     {

@@ -1,4 +1,6 @@
 using RedisInfra.Model.Cluster.Members;
+using RedisInfra.Model.Placement.Spreading;
+using RedisInfra.Model.Pods;
 using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Info;
 
@@ -6,7 +8,7 @@ namespace RedisInfra.Agent;
 
 /// <summary>
 /// Prepares the stop of a cluster's member, and executes the decisions of <see cref="SwitchoverPlanner"/>. A master
-/// that can't write its files also switches over.
+/// also switches over if it can't write its files, or on request.
 /// </summary>
 internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterPeers peers, ClusterActions actions)
 {
@@ -14,6 +16,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
     private const string PauseMs = "4000";
 
     private static readonly TimeSpan s_answerTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_clientListTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_exitTimeout = TimeSpan.FromSeconds(15);
 
     private readonly Pod _pod = files.Pod;
@@ -57,8 +60,7 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             return false;
         if (self.HasOpenSlots)
             _state = _state with { SlotsOpenAt = _pod.Time.GetTimestamp() };
-        var replicas = replication.Replicas.Where(replica => replica.Text("state") == "online")
-            .Select(replica => replica.Text("ip")).ToList();
+        var replicas = OnlineReplicas(replication);
         var hasLink = ReplicaLink.IsCurrent(replication, files.Access.PingSeconds);
         if (hasLink && nodes.Find(self.Master) is { } master)
             await WatchMasterAsync(master);
@@ -78,6 +80,35 @@ internal sealed class Switchover(ServerFiles files, LocalServer server, ClusterP
             _mayStop.TrySetResult();
         return isLeaving || input.Waited < NodeOrder.Timeout;
     }
+
+    /// <summary>Answers <see cref="AgentCall.SwitchOver"/>.</summary>
+    public async Task<AgentReply> RequestAsync() =>
+        await Requests.TryAsync(_pod.Time, s_clientListTimeout, BeginAsync)
+        ?? new(AgentOutcome.Unavailable, "the server doesn't answer");
+
+    private async Task<AgentReply?> BeginAsync(CancellationToken cancellationToken)
+    {
+        // The promoted replica wouldn't know the slots that the run opens after the order.
+        if (await server.HasClientAsync(HoldingClients.IsRun, cancellationToken))
+            return new(AgentOutcome.Refused, "another run is moving slots or changing roles");
+        if ((await server.ReadNodesAsync()).Self is not { } self)
+            return new(AgentOutcome.Refused, "it isn't a master");
+
+        var replicas = OnlineReplicas(await server.InfoAsync("replication"));
+        var input = new SwitchoverInput(self, _pod.IsLeaving, replicas, Waited: TimeSpan.Zero)
+        {
+            IsRequested = true,
+            Order = actions.LastOrder,
+        };
+        var decision = SwitchoverPlanner.Next(input, await peers.QueryAsync(replicas, s_answerTimeout));
+        if (decision.Step != NodeStep.SwitchOver)
+            return new(AgentOutcome.Refused, decision.Reason);
+        await actions.ExecuteAsync(decision, self: self);
+        return new(AgentOutcome.Done, decision.Reason);
+    }
+
+    private static List<string> OnlineReplicas(InfoText replication) =>
+        [.. from replica in replication.Replicas where replica.Text("state") == "online" select replica.Text("ip")];
 
     /// <summary>
     /// Asks by name, because the master's IP may belong to a Service that doesn't lead to the agent. A busy master

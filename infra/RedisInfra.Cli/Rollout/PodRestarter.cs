@@ -51,7 +51,7 @@ internal sealed class PodRestarter(
         var review = await _deleter.ReviewAsync(pod, set, cancellationToken);
         if (!review.IsSafe)
             return PodDeletion.ManualRefusal(review.Data);
-        return isDryRun ? null : await _deleter.TryDeleteAsync(pod, review, cancellationToken);
+        return isDryRun ? null : await _deleter.TryDeleteAsync(pod, set, review, cancellationToken);
     }
 
     public Task<MemberPlaces> ReadPlacesAsync(IEnumerable<string> members, CancellationToken cancellationToken) =>

@@ -88,12 +88,7 @@ internal sealed class RestartRun(
 
     private async Task RestartAsync(RolloutPod next, CancellationToken cancellationToken)
     {
-        // A master takes two steps: the switchover, and then the deletion of the pod, which is a replica by then.
-        Observation before;
-        do
-            before = await WaitAsync($"a safe moment to restart {next.Name}", TryNextStepAsync, cancellationToken);
-        while (ManualSwitchover.IsNeededBeforeRestart(before, next.Name));
-
+        var before = await WaitAsync($"a safe moment to restart {next.Name}", TryDeleteAsync, cancellationToken);
         _deleted.Add(next.Name);
         if (FindIn(before) is { } deleted)
             await WaitAsync($"{next.Name} to be ready again", now => CheckNewPodAsync(deleted, now), cancellationToken);
@@ -101,14 +96,16 @@ internal sealed class RestartRun(
         // The pod of a Kubernetes Deployment has another name if somebody else has replaced it since the plan.
         ObservedPod? FindIn(Observation observation) => observation.Pods.FirstOrDefault(pod => pod.Name == next.Name);
 
-        async Task<IReadOnlyList<Diagnostic>> TryNextStepAsync(Observation now)
+        async Task<IReadOnlyList<Diagnostic>> TryDeleteAsync(Observation now)
         {
             var obstacles = await FindObstaclesAsync(now, next, cancellationToken);
             if (obstacles.Count > 0 || FindIn(now) is not { } pod)
                 return obstacles;
-            if (ManualSwitchover.IsNeededBeforeRestart(now, pod.Name))
-                return await TrySwitchOverAsync(now, pod.Name, cancellationToken);
             var refusal = await restarter.TryDeleteAsync(pod, isDryRun: false, cancellationToken);
+
+            // Each further attempt at a switchover could pause the clients' writes again.
+            if (refusal is not null && refusal.Is(RolloutErrors.SwitchoverFailed))
+                throw new DiagnosticException(refusal);
             return refusal is null ? [] : [refusal];
         }
 
@@ -118,32 +115,6 @@ internal sealed class RestartRun(
                 return [];
             var obstacles = await FindObstaclesAsync(now, next: null, cancellationToken);
             return [.. obstacles.DefaultIfEmpty(HealthErrors.PodNotReady.At(next.Name))];
-        }
-    }
-
-    /// <summary>
-    /// The agent would also switch over when its pod is deleted. But a deleted pod stops even if that switchover fails,
-    /// and a replica that lacks the last writes could then be elected.
-    /// </summary>
-    /// <returns>The reasons why the switchover was refused; none if it is done.</returns>
-    /// <exception cref="TimeoutException">The switchover has failed. Another try would pause writes again.</exception>
-    private async Task<IReadOnlyList<Diagnostic>> TrySwitchOverAsync(
-        Observation observation, string master, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var plan = ManualSwitchover.Plan(deployment.Name, observation, master);
-            await new SwitchoverExecutor(deployment).RunAsync(plan, cancellationToken);
-            console.WriteLine($"switchover: {plan.Replica} has replaced {master} as the master");
-            return [];
-        }
-        catch (DiagnosticException refusal)
-        {
-            return refusal.Diagnostics;
-        }
-        catch (IOException refusal)
-        {
-            return [PlacementErrors.NoCurrentCopy.At(master, $"{refusal.Message.TrimEnd('.')}.")];
         }
     }
 

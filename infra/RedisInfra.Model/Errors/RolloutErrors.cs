@@ -57,4 +57,12 @@ public static class RolloutErrors
         Cause: "",
         Remedy: "The server needs either persistence on a volume, or a replica that is in sync. To give the keys up "
             + "instead, see docs/how-to/delete-data.md#delete-a-pod.");
+
+    public static readonly DiagnosticDescriptor SwitchoverFailed = new(
+        "RI4678",
+        Text: "The master has to restart, but it hasn't switched over to a replica. Its pod wasn't deleted, because "
+            + "a replica could then be elected without the last writes.",
+        Cause: "",
+        Remedy: "Check the replicas with `redisinfra status`, and the network between the pods, including the agents' "
+            + "port 6376. Then run the command again.");
 }

@@ -39,6 +39,13 @@ public static class PodDeletion
             _ => false,
         };
 
+    /// <summary>
+    /// Whether the pod's server must switch over before the pod is deleted. The agent also tries a switchover when its
+    /// pod stops. But the pod stops even if that fails, and a replica without the last writes could then be elected.
+    /// </summary>
+    public static bool NeedsSwitchover(PodData pod) =>
+        pod is { IsReady: true, IsOnlyMember: false, Server: RedisServer { CanFailOver: true } };
+
     /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)
     {

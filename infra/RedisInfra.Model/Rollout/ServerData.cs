@@ -28,6 +28,7 @@ public abstract record ServerData
         {
             Summary = DataSummary.From(report),
             IsMaster = isMaster,
+            CanFailOver = isMaster && (report.IsInSentinelSet || CanShardFailOver(report, info, self)),
             IsLinked = info.Text("master_link_status") == "up",
             HasLostMaster = hasLostLink || ReplicaLink.IsStale(info, ReplicaLink.DefaultPingSeconds),
             IsMigrating = AtomicMigrationInfo.IsActive(InfoText.Parse($"{report.Info}\n{report.ClusterInfo}")),
@@ -41,6 +42,23 @@ public abstract record ServerData
                 : report.SavesSnapshots && info.Text("rdb_last_bgsave_status") == "ok",
             Slots = self?.Slots ?? (isOnlyMaster ? SlotSet.All : SlotSet.Empty),
         };
+    }
+
+    private static bool CanShardFailOver(ServerReport report, InfoText info, NodeRecord? master)
+    {
+        // A cluster that is down accepts no writes, may have no votes for a switchover, and may need the restart.
+        var isClusterUp = InfoText.Parse(report.ClusterInfo ?? "").Text("cluster_state") == "ok";
+        if (master is not { HasSlots: true } || !isClusterUp)
+            return false;
+
+        return ClusterNodesText.Find(report.ClusterNodes, $"{master.Id}", MayBeElected) is not null;
+
+        bool MayBeElected(NodeRecord node)
+        {
+            // A replica that has just restarted is connected, but may still be flagged as failed.
+            var isGone = node.IsFailing && !info.Replicas.Any();
+            return node.Master == master.Id && !node.Flags.HasFlag(NodeFlags.NoFailover) && !isGone;
+        }
     }
 
     /// <summary>No server runs, so nothing is in memory.</summary>
@@ -68,6 +86,9 @@ public abstract record ServerData
 
         /// <summary>Whether the server is a master.</summary>
         public bool IsMaster { get; init; }
+
+        /// <summary>Whether the server is a master in whose place a replica may be elected when it stops.</summary>
+        public bool CanFailOver { get; init; }
 
         /// <summary>Whether the server is a replica whose link to its master is up.</summary>
         public bool IsLinked { get; init; }

@@ -2,11 +2,13 @@ using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Rollout;
 
@@ -16,6 +18,11 @@ namespace RedisInfra.Provider.Rollout;
 internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
 {
     private const string Instance = "app.kubernetes.io/instance";
+
+    /// <summary>For the agent to begin a switchover, and then again for the switchover to end.</summary>
+    private static readonly TimeSpan s_switchoverTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <inheritdoc cref="PodData.IsLossAllowed"/>
     public bool IsLossAllowed { get; init; }
@@ -32,7 +39,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 
         var review = await ReviewAsync(pod, set, cancellationToken);
         if (review.IsSafe)
-            return await TryDeleteAsync(pod, review, cancellationToken);
+            return await TryDeleteAsync(pod, set, review, cancellationToken);
 
         var data = review.Data;
         var lacksConsent = PodDeletion.IsAllowed(DurabilityOf(set), data with { IsLossAllowed = true }, []);
@@ -59,12 +66,27 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         return new Review(data, needsCopy, isSafe);
     }
 
-    /// <summary>Deletes a pod that was just found to be safe, unless its PVCs or its budget forbid that.</summary>
+    /// <summary>
+    /// Deletes a pod that was just found to be safe, unless its PVCs or its budget forbid that. A master is only
+    /// deleted after it has switched over.
+    /// </summary>
     /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
-    public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, Review review, CancellationToken cancellationToken)
+    public async Task<Diagnostic?> TryDeleteAsync(
+        V1Pod pod, V1StatefulSet? set, Review review, CancellationToken cancellationToken)
     {
         if (!review.IsSafe)
             throw new InvalidOperationException($"bug in RedisInfra: it isn't safe to delete {pod.Name()}");
+
+        if (PodDeletion.NeedsSwitchover(review.Data))
+        {
+            if (await TrySwitchOverAsync(pod, cancellationToken) is { } failure)
+                return failure;
+
+            // The switchover may have taken seconds, in which the pod with the copy may have gone.
+            review = await ReviewAsync(pod, set, cancellationToken);
+            if (!review.IsSafe)
+                return PodDeletion.Refusal(review.Data);
+        }
 
         // The PVCs are read last, because asking the servers can take seconds.
         if (await VolumeFaults.FindAsync(objects, pod, cancellationToken) is [var fault, ..])
@@ -92,6 +114,39 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             IsReady = PodDiagnosis.IsReady(pod),
             GracePeriod = PodDiagnosis.GracePeriod(pod),
         };
+    }
+
+    /// <returns>Null if the master has become a replica; otherwise the reason why its pod stays.</returns>
+    private async Task<Diagnostic?> TrySwitchOverAsync(V1Pod master, CancellationToken cancellationToken)
+    {
+        var wait = new Wait($"a successor of {master.Name()}", s_switchoverTimeout, s_pollInterval, environment.Time);
+        var reply = new AgentReply(AgentOutcome.Unavailable);
+        ServerData server;
+        do
+        {
+            // A refusal may pass, because a replica has often just restarted. A switchover that has begun isn't
+            // repeated, because it pauses writes.
+            if (reply.Outcome != AgentOutcome.Done)
+            {
+                reply = await CallAsync(environment, pods, master, new AgentCall.SwitchOver(null), cancellationToken);
+                if (reply.Outcome == AgentOutcome.Done)
+                    wait.Renew();
+            }
+
+            // During FAILOVER, a master already calls itself a replica before its successor has agreed.
+            server = await AskAsync(environment, pods, master, cancellationToken);
+            if (server is ServerData.RedisServer { IsLinked: true })
+                return null;
+        }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        // By now, the switchover has either ended or been aborted. The link may still need a full sync.
+        if (server is ServerData.RedisServer { IsMaster: false })
+            return null;
+        var cause = reply.Outcome == AgentOutcome.Done
+            ? "The switchover has begun, but the replica wasn't promoted in time."
+            : $"The master's agent hasn't begun the switchover: {reply.Message.TrimEnd('.')}.";
+        return RolloutErrors.SwitchoverFailed.At(master.Name(), cause: cause);
     }
 
     /// <summary>
@@ -138,15 +193,25 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             return new ServerData.Zookeeper();
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
-        var why = "";
-        var agent = PodAgent.From(pod);
-        var reply = await environment.AskAsync(
-            Timeouts.Read, deadline => pods.CallAsync(agent, new AgentCall.Describe(), deadline),
-            reason => Task.FromResult(why = reason.Text), cancellationToken);
-        var server = reply is null ? new ServerData.Unreachable(why) : reply.ToServerData();
+        var reply = await CallAsync(environment, pods, pod, new AgentCall.Describe(), cancellationToken);
+        var server = reply.ToServerData();
+
         // A ready pod has a server, even if the usual port is closed.
         return server is ServerData.Stopped && PodDiagnosis.IsReady(pod)
             ? new ServerData.Unreachable("it refuses the connection") : server;
+    }
+
+    /// <summary>Calls the agent of a pod. An agent that doesn't answer counts as unavailable.</summary>
+    private static async Task<AgentReply> CallAsync(
+        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, AgentCall call,
+        CancellationToken cancellationToken)
+    {
+        var why = "";
+        var agent = PodAgent.From(pod);
+        var reply = await environment.AskAsync(
+            Timeouts.Read, deadline => pods.CallAsync(agent, call, deadline),
+            reason => Task.FromResult(why = reason.Text), cancellationToken);
+        return reply ?? new AgentReply(AgentOutcome.Unavailable, why);
     }
 
     private static string ServerOf(V1Pod pod) =>

@@ -22,8 +22,6 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>The time for the controller to see a change. It includes the election of another controller.</summary>
     private static readonly TimeSpan s_controllerTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Long enough for a second election if the first election fails.</summary>
-    private static readonly TimeSpan s_switchoverTimeout = TimeSpan.FromSeconds(15);
     private readonly Inputs<RolloutSpec> _inputs;
     private readonly IKubernetesObjects _objects;
     private readonly IKubernetesPods _pods;
@@ -142,32 +140,14 @@ internal sealed class RolloutPods : IAsyncDisposable
         });
     }
 
-    /// <summary>Waits until a replica in the same StatefulSet has been promoted in place of a deleted master.</summary>
-    /// <returns>
-    /// True if a replica was promoted in time, and the StatefulSets in which no pod was deleted are still ready.
-    /// </returns>
-    public async Task<bool> AwaitSwitchoverAsync(
-        RolloutPod master, IEnumerable<string> deleted, CancellationToken cancellationToken)
+    /// <summary>Whether the StatefulSets in which no pod was deleted are still ready.</summary>
+    public async Task<bool> AreOtherShardsReadyAsync(IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"a successor of {master.Name}", s_switchoverTimeout, s_pollInterval, _environment.Time);
         var sets = await SetsAsync(cancellationToken);
         var ready = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
-            .Where(PodDiagnosis.IsReady).ToDictionary(pod => pod.Name());
-        var shards = sets.Select(set => set.PodNames()).ToList();
-        var untouchedShards = shards.Where(names => !names.Intersect(deleted).Any());
-        if (!untouchedShards.All(names => names.All(ready.ContainsKey)))
-            return false;
-        var shardPeers = shards.Where(names => names.Contains(master.Name)).SelectMany(names => names)
-            .Where(name => name != master.Name && ready.ContainsKey(name)).ToList();
-        return await wait.TryUntilAsync(HasSuccessorAsync, cancellationToken);
-
-        async Task<bool> HasSuccessorAsync()
-        {
-            var answers = await Concurrently.SelectAsync(
-                shardPeers, name => PodDeleter.ReadAsync(_environment, _pods, ready[name], cancellationToken));
-            return answers.Any(answer => answer.Server is ServerData.RedisServer { IsMaster: true } server
-                && server.FormerReplicationId == master.ReplicationId);
-        }
+            .Where(PodDiagnosis.IsReady).Select(pod => pod.Name()).ToHashSet();
+        var otherShards = sets.Select(set => set.PodNames()).Where(names => !names.Intersect(deleted).Any());
+        return otherShards.All(ready.IsSupersetOf);
     }
 
     /// <summary>Waits until a pod has another UID than <paramref name="old"/>, and is ready.</summary>

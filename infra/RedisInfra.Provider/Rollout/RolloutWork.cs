@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
 /// Restarts pods in the rounds that <see cref="RolloutPlan"/> chooses. A round begins only while all pods are ready,
-/// and ends when its replacements are. A server that stops does a switchover by itself first.
+/// and ends when its replacements are. <see cref="PodDeleter"/> switches each master over first.
 /// </summary>
 internal sealed class RolloutWork(
     ProviderEnvironment environment, EngineLog log, RolloutPods pods, Change<Inputs<RolloutSpec>> change)
@@ -115,10 +115,9 @@ internal sealed class RolloutWork(
     /// <returns>The reason why a pod was kept to protect its data; null if no pod was.</returns>
     private async Task<Diagnostic?> DeleteAsync(ImmutableArray<RolloutPod> round, CancellationToken cancellationToken)
     {
-        RolloutPod? last = null;
         foreach (var step in RolloutPlan.Steps(round))
         {
-            if (last is { IsMaster: true } && !await pods.AwaitSwitchoverAsync(last, _deleted.Keys, cancellationToken))
+            if (_deleted.Count > 0 && !await pods.AreOtherShardsReadyAsync(_deleted.Keys, cancellationToken))
                 break;
             var tried = await pods.TryDeleteAsync(step, cancellationToken);
             foreach (var (name, old, _) in tried.Where(pod => pod.Refusal is null))
@@ -126,7 +125,6 @@ internal sealed class RolloutWork(
             _kept.UnionWith(tried.Where(pod => pod.Refusal is not null).Select(pod => pod.Name));
             if (tried.Select(pod => pod.Refusal).OfType<Diagnostic>().FirstOrDefault() is { } refusal)
                 return refusal;
-            last = step[0];
         }
 
         return null;

@@ -15,6 +15,9 @@ public sealed record ServerReport(string Info, string ClusterNodes, bool SavesSn
     /// <summary>Its answer to CLUSTER INFO; null outside of a Redis Cluster.</summary>
     public string? ClusterInfo { get; init; }
 
+    /// <summary>Whether the server is a member of a Sentinel set, which INFO doesn't say.</summary>
+    public bool IsInSentinelSet { get; init; }
+
     /// <summary>
     /// Whether the agent has given up a rewrite of the AOF for lack of memory, and will repeat it. INFO can't tell such
     /// a rewrite from a rewrite that has succeeded.

@@ -30,6 +30,7 @@ public static class ServerReportReader
         {
             Restore = restore,
             ClusterInfo = clusterInfo,
+            IsInSentinelSet = kind == ServerKind.Member,
         };
 
         // The server may refuse this while it loads its data.

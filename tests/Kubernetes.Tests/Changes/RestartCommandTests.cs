@@ -1,3 +1,4 @@
+using RedisInfra.Model.Events;
 using Xunit.Abstractions;
 
 namespace Kubernetes.Tests.Changes;
@@ -41,7 +42,8 @@ public sealed class RestartCommandTests(ITestOutputHelper output) : ProjectFixtu
 
         (await RunAsync("restart", "cache")).Refused("RI4677");
         (await RunAsync("restart", "single")).Succeeded().Says("no other pod serves");
-        (await RunAsync("restart", "orders")).Succeeded().Says("has replaced", "Restarted 6 of 6 pods");
+        (await RunAsync("restart", "orders")).Succeeded().Says("Restarted 6 of 6 pods");
+        (await Project.RunAsync("events", "orders", "--json")).Says(PromotionCauses.Requested);
 
         await applications.GoOnAsync();
         await applications.HaveLostNothingAsync();

@@ -34,6 +34,20 @@ internal sealed class PodFaults : IAsyncDisposable
         return new PodFaults(() => SetLinkAsync(node, link, "up"));
     }
 
+    /// <summary>The pod can't reach these ports of any other pod. Connections to the pod still work.</summary>
+    public static async Task<PodFaults> BlockPortsAsync(string uid, params int[] ports)
+    {
+        var process = FindProcess(uid);
+        await ApplyAsync("add table inet fault; add chain inet fault out { type filter hook output priority 0; }; "
+            + $"add rule inet fault out oifname != lo tcp dport {{ {string.Join(',', ports)} }} drop");
+
+        // The rules of a pod that was deleted have gone with its network namespace.
+        return new PodFaults(
+            () => Directory.Exists($"/proc/{process}") ? ApplyAsync("delete table inet fault") : Task.CompletedTask);
+
+        Task ApplyAsync(string rules) => RunAsync("nsenter", "-t", $"{process}", "-n", "nft", rules);
+    }
+
     /// <summary>A server of the lab is killed, such as etcd. The lab's start script starts it again.</summary>
     public static async Task<PodFaults> KillLabServerAsync(string name)
     {

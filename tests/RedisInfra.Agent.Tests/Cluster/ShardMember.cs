@@ -66,6 +66,11 @@ internal sealed class ShardMember : SimulatedPod
     /// <summary>Until then, the member only reaches other shards, because links return one after another.</summary>
     public long ApartUntil { get; set; }
 
+    /// <summary>The name of the only client in CLIENT LIST.</summary>
+    public string ClientName { get; set; } = "";
+
+    public override string ClientList => $"id=1 name={ClientName} resp=2\n";
+
     /// <summary>When the other masters have flagged this member as failed; null if they don't flag it.</summary>
     public long? FailedAt { get; private set; }
 

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using RedisInfra.Agent.Tests.Harness;
+using RedisInfra.Model.Placement.Spreading;
+using RedisInfra.Model.Pods;
 using Xunit.Abstractions;
 
 namespace RedisInfra.Agent.Tests.Cluster;
@@ -50,6 +52,34 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
     public void Simulation_WhenOnlyTheSnapshotNamesAHistory_FindsTheLoss() => Finds("writes are lost", new()
     {
         File = file => file.Name == "redisinfra-replication-id" ? null : file,
+    });
+
+    [Fact]
+    public void SwitchOver_OnRequest_LosesNoWrite_AndIsRefusedDuringARunOrAPartition() => Seeds.AllPass(0, 20, seed =>
+    {
+        var world = new ShardWorld(seed);
+        world.Start();
+        var master = world.Master!;
+        var call = new AgentCall.SwitchOver(Replica: null);
+
+        master.ClientName = $"{HoldingClients.RunPrefix}1";
+        Assert.Contains("another run", world.Call(master, call).Message);
+        master.ClientName = "";
+
+        master.CutUntil = world.Now + 3_000;
+        Assert.Equal(AgentOutcome.Refused, world.Call(master, call).Outcome);
+
+        // The simulated network loses some messages.
+        for (var left = 30; left > 0 && master.IsMaster; left--)
+        {
+            world.Call(master, call);
+            world.Pass(1_000);
+        }
+
+        world.Recover();
+        Assert.NotSame(master, world.Master);
+        Assert.Equal(AgentOutcome.Refused, world.Call(master, call).Outcome);
+        world.RequireAllWrites();
     });
 
     private static void Finds(string text, Deception deception) =>

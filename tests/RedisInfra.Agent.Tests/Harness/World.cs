@@ -1,5 +1,6 @@
 using System.Net;
 using RedisInfra.Admin.Tests.Simulation.Engine;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Agent.Tests.Harness;
 
@@ -86,6 +87,28 @@ internal abstract class World
         Pump.Until(() => _failure is not null, Agenda.NowUs + (milliseconds * 1_000L));
         if (_failure is not null)
             throw _failure;
+    }
+
+    /// <summary>Calls the agent of a pod, as the command line does, and waits for the reply.</summary>
+    public AgentReply Call(SimulatedPod pod, AgentCall call)
+    {
+        AgentReply? reply = null;
+        Agenda.After(0, () => _ = CallAsync());
+        while (reply is null)
+            Pass(50);
+        return reply;
+
+        async Task CallAsync()
+        {
+            try
+            {
+                reply = await pod.Agent!.Supervisor.AnswerAsync(call);
+            }
+            catch (Exception exception)
+            {
+                Fail($"the call {call} to {pod.Host} has failed: {exception}");
+            }
+        }
     }
 
     /// <summary>Lets time pass until a story, which only awaits the simulation, has ended.</summary>

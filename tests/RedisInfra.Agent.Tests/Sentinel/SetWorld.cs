@@ -121,28 +121,6 @@ internal sealed class SetWorld : World
         return [.. _writes.Where((_, index) => !kept.Contains(index + 1))];
     }
 
-    /// <summary>Calls the agent of a pod, as the command line does, and waits for the reply.</summary>
-    public AgentReply Call(SimulatedPod pod, AgentCall call)
-    {
-        AgentReply? reply = null;
-        Agenda.After(0, () => _ = CallAsync());
-        while (reply is null)
-            Pass(50);
-        return reply;
-
-        async Task CallAsync()
-        {
-            try
-            {
-                reply = await pod.Agent!.Supervisor.AnswerAsync(call);
-            }
-            catch (Exception exception)
-            {
-                Fail($"the call {call} to {pod.Host} has failed: {exception}");
-            }
-        }
-    }
-
     private bool IsCutOff(SimulatedPod pod) => _cutOffUntil.Count > 0 && Now < _cutOffUntil.GetValueOrDefault(pod);
 
     private IEnumerable<int> Serve()

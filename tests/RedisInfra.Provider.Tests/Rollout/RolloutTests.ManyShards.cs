@@ -6,6 +6,7 @@ using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Provider.Tests.Rollout;
 
@@ -14,10 +15,14 @@ public sealed partial class RolloutTests
     /// <summary>Pods that were deleted, and that nobody has waited for yet.</summary>
     private readonly List<string> _down = [];
 
-    /// <summary>The shard whose master was deleted, until its replica has said that it has taken over.</summary>
+    /// <summary>The masters that have become replicas.</summary>
+    private readonly HashSet<string> _demoted = [];
+
+    /// <summary>The master that has begun a switchover, until it is asked for its role.</summary>
     private string? _electing;
     private string? _failing;
     private bool _takesOver = true;
+    private AgentReply _switchoverReply = AgentReply.Done;
 
     [Fact]
     public async Task Update_100Shards_RestartsTenAtOnce()
@@ -26,7 +31,7 @@ public sealed partial class RolloutTests
 
         Assert.Contains(_engine.Lines, line => line.Message.StartsWith("200 pods restarted, up to 10 shards at once"));
         // 21 rounds, and 100 handovers that must follow each other.
-        Assert.InRange(calls.Depth, 1, 21 * 14 + 100 * 7);
+        Assert.InRange(calls.Depth, 1, 21 * 14 + 100 * 9);
     }
 
     [Fact]
@@ -81,12 +86,24 @@ public sealed partial class RolloutTests
         Assert.Equal("cache-2-0", _restarted[^1]);
     }
 
-    [Fact]
-    public async Task Update_NoReplicaTakesOver_WaitsForTheMasterBeforeTheNext()
+    [Theory]
+    [InlineData(AgentOutcome.Done, "the replica wasn't promoted in time")]
+    [InlineData(AgentOutcome.Refused, "hasn't begun the switchover: no link")]
+    public async Task Update_SwitchoverFails_KeepsTheMaster_AndTheNextOneContinues(AgentOutcome outcome, string cause)
     {
+        var inputs = Shards(7);
         _takesOver = false;
+        _switchoverReply = new(outcome, "no link");
 
-        await RollAsync(Shards(7), provider: _provider);
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => RollAsync(inputs, provider: _provider));
+
+        Assert.StartsWith("RI4678 cache-0-0: ", stopped.Message);
+        Assert.Contains(cause, stopped.Message);
+        Assert.DoesNotContain(_restarted, pod => pod.EndsWith("-0"));
+
+        _takesOver = true;
+        _switchoverReply = AgentReply.Done;
+        await RollAsync(inputs);
 
         Assert.Equal(14, _restarted.Count);
     }
@@ -123,31 +140,52 @@ public sealed partial class RolloutTests
             PutPod(pod, "old");
         }
 
-        _pods.Agent = (pod, _) => AgentReply.Done with { Server = new(InfoOf(pod), nodes, false, 1) };
+        _pods.Agent = (pod, call) => call is AgentCall.SwitchOver
+            ? BeginSwitchover(pod)
+            : AgentReply.Done with { Server = Describe(pod, nodes) };
         _cluster.Deleted += pod =>
         {
             _down.Add(pod.Name);
             Assert.Distinct(_down.Select(name => name[..^2]));
             Assert.True(2 * _down.Count < count);
-            Assert.Null(_electing);
-            _electing = pod.Name.EndsWith("-0") ? pod.Name[..^2] : null;
+            Assert.False(IsMaster(pod.Name));
         };
         _cluster.WhyNotReady = pod =>
         {
             _down.Remove(pod.Name());
-            _electing = pod.Name() == $"{_electing}-0" ? null : _electing;
             return pod.Name() == _failing ? new ReadinessException("it crashes", [], isTimeout: false, pod) : null;
         };
         return Inputs("").WithSpec("maxUnavailable", new(10.0)).WithSpec("workloads", PropertyValues.Texts(sets))
             .SetItem("workloads", Bags.Map([.. sets.Select(set => (set, new PropertyValue("same")))]));
     }
 
-    private string InfoOf(string pod)
+    private bool IsMaster(string pod) => pod.EndsWith(_demoted.Contains($"{pod[..^2]}-0") ? "-1" : "-0");
+
+    private AgentReply BeginSwitchover(string master)
     {
-        var isElected = _takesOver && pod == $"{_electing}-1";
-        _electing = isElected ? null : _electing;
-        return $"role:{(isElected || pod.EndsWith("-0") ? "master" : "slave")}\nslave0:port=6379\ndb0:keys=1\n"
-            + (_lastCopies.Contains(pod) ? $"master_replid:{pod}\n"
-                : $"master_replid{(isElected ? "2" : "")}:{pod[..^2]}\naof_enabled:1\naof_last_write_status:ok\n");
+        Assert.Null(_electing);
+        _electing = _takesOver ? master : null;
+        return _switchoverReply;
+    }
+
+    /// <param name="masters">The masters' lines of CLUSTER NODES. Each master takes itself for the first.</param>
+    private ServerReport Describe(string pod, string masters)
+    {
+        if (pod == _electing)
+        {
+            _demoted.Add(pod);
+            _electing = null;
+        }
+
+        var role = IsMaster(pod) ? "role:master\nslave0:port=6379" : "role:slave\nmaster_link_status:up";
+        var data = _lastCopies.Contains(pod)
+            ? $"master_replid:{pod}"
+            : $"master_replid:{pod[..^2]}\naof_enabled:1\naof_last_write_status:ok";
+        var nodes = IsMaster(pod) ? masters.Insert(masters.IndexOf("master"), "myself,") : masters;
+        var replica = $"{int.MaxValue:x40} :1@2 slave {0:x40} 0 0 1 connected";
+        return new($"{role}\n{data}\ndb0:keys=1\n", $"{nodes}\n{replica}", SavesSnapshots: false, Databases: 1)
+        {
+            ClusterInfo = "cluster_state:ok",
+        };
     }
 }

@@ -1,3 +1,5 @@
+using RedisInfra.Model.Events;
+
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>A step and the reason for it, which is logged and answers probes.</summary>
@@ -6,4 +8,7 @@ public sealed record NodeDecision(NodeStep Step, string Reason, string? Replica 
 {
     /// <summary>The nodes.conf that <see cref="NodeStep.RecoverIdentity"/> writes; null for other steps.</summary>
     public NodeTable? Nodes { get; init; }
+
+    /// <summary>Why <see cref="Replica"/> is promoted, for its history: one of <see cref="PromotionCauses"/>.</summary>
+    public string Cause { get; init; } = PromotionCauses.ServerEnded;
 }

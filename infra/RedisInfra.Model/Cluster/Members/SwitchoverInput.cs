@@ -2,13 +2,16 @@ using RedisInfra.Redis.ClusterNodes;
 
 namespace RedisInfra.Model.Cluster.Members;
 
-/// <summary>What an agent knows while its pod is about to stop, or its server can't write its files.</summary>
+/// <summary>What an agent knows while its pod is about to stop, or its server has to switch over.</summary>
 /// <param name="Self">The server's own line.</param>
 /// <param name="IsLeaving">Whether the pod is about to stop.</param>
 /// <param name="Replicas">The addresses of the replicas that are online.</param>
 /// <param name="Waited">The time since the switchover began.</param>
 public sealed record SwitchoverInput(NodeRecord Self, bool IsLeaving, IReadOnlyList<string> Replicas, TimeSpan Waited)
 {
+    /// <summary>Whether an update or a command has asked for the switchover.</summary>
+    public bool IsRequested { get; init; }
+
     /// <summary>The time since a slot was last open, or since the switchover began.</summary>
     public TimeSpan ClosedFor { get; init; }
 

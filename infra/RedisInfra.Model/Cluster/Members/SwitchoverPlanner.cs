@@ -1,3 +1,5 @@
+using RedisInfra.Model.Events;
+
 namespace RedisInfra.Model.Cluster.Members;
 
 /// <summary>
@@ -29,8 +31,9 @@ public static class SwitchoverPlanner
             return PlanReplica(input);
 
         // A replica doesn't know of open slots, so clients wouldn't find the keys that have moved already.
+        // A request is only accepted while no run moves slots, so nobody would close the slots that are open then.
         var isOutOfTime = input.IsLeaving && input.Waited >= s_migrationTimeout;
-        if (input.ClosedFor < s_settleTime && !isOutOfTime)
+        if (input.ClosedFor < s_settleTime && !isOutOfTime && !input.IsRequested)
             return Wait("the switchover waits until no slot is being moved");
 
         if (input.Order is { } order && MayTakeEffect(order))
@@ -42,8 +45,7 @@ public static class SwitchoverPlanner
         if (current.MaxBy(host => answers[host].Offset) is not { } best)
             return AwaitReplicas(input, candidates);
 
-        var cause = input.IsLeaving ? "the master's pod stops" : "the master can't write its files";
-        return new(NodeStep.SwitchOver, $"{cause}, so the replica at {best} is promoted", best);
+        return Promote(input, best);
 
         bool MayBeWilling(NodeReport? replica) =>
             replica is null || (replica.Follows(input.Self) && !replica.Declines && !replica.HasDiskError);
@@ -84,6 +86,20 @@ public static class SwitchoverPlanner
         return input.IsLeaving && !replicas.Any(input.InSync.Contains)
             ? new(NodeStep.PauseWrites, $"the pod stops, and the master is cut off from its replicas {hosts}")
             : Wait($"the replicas {hosts} don't answer, or have lost their link to this master");
+    }
+
+    private static NodeDecision Promote(SwitchoverInput input, string replica)
+    {
+        var (reason, cause) = input switch
+        {
+            { IsLeaving: true } => ("the master's pod stops", PromotionCauses.PodStops),
+            { IsRequested: true } => ("a switchover was requested", PromotionCauses.Requested),
+            _ => ("the master can't write its files", PromotionCauses.DiskError),
+        };
+        return new(NodeStep.SwitchOver, $"{reason}, so the replica at {replica} is promoted", replica)
+        {
+            Cause = cause,
+        };
     }
 
     private static NodeDecision Finish(SwitchoverInput input, string reason) =>

@@ -39,14 +39,6 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));
     }
 
-    /// <summary>Whether the pod is a ready master with a replica that a failover could promote.</summary>
-    public static bool IsNeededBeforeRestart(Observation observation, string pod)
-    {
-        var isReady = observation.Pods.Any(found => found.Name == pod && found.IsReady);
-        var shards = observation.Topologies.SelectMany(ShardsOf);
-        return isReady && shards.Any(shard => shard.Master == pod && shard.Replicas.Count > 0);
-    }
-
     /// <summary>The nodes and zones that have half of a cluster's masters or more after the switchover.</summary>
     public IReadOnlyList<FailureDomain> CrowdedAfterwards(Observation observation)
     {

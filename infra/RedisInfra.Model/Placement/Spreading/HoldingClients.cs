@@ -13,7 +13,10 @@ public static class HoldingClients
 
     /// <param name="client">A line of CLIENT LIST.</param>
     internal static bool Contains(string client) =>
-        client.Contains($" name={RunPrefix}", StringComparison.Ordinal)
+        IsRun(client)
         || client.Contains($" user={BackupLayout.User} ", StringComparison.Ordinal)
         || client.Contains($" user={BackupLayout.RestoreUser} ", StringComparison.Ordinal);
+
+    /// <inheritdoc cref="Contains"/>
+    internal static bool IsRun(string client) => client.Contains($" name={RunPrefix}", StringComparison.Ordinal);
 }

@@ -90,7 +90,7 @@ public static class MemberPlanner
     }
 
     /// <summary>
-    /// The step for a switchover that a person has asked for: <see cref="MemberStep.SwitchOver"/>,
+    /// The step for a switchover that an update or a person has asked for: <see cref="MemberStep.SwitchOver"/>,
     /// <see cref="MemberStep.Stay"/> if there is nothing left to do, or <see cref="MemberStep.Wait"/> to refuse.
     /// </summary>
     /// <param name="input">The member and its set.</param>

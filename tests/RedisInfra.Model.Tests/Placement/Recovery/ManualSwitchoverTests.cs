@@ -38,22 +38,6 @@ public sealed class ManualSwitchoverTests
         Assert.Equal("c-1-1", ManualSwitchover.Plan("c", scene.Observe(), "c-1-1").Replica);
     }
 
-    [Theory]
-    [InlineData("c-1-0", true)]
-    [InlineData("c-1-1", false)]
-    [InlineData("c-1-0", false, "c-1-0")]
-    [InlineData("c-1-0", false, "c-1-1", "c-1-2")]
-    public void IsNeededBeforeRestart_OnlyForAReadyMasterWithAReplica(string pod, bool expected, params string[] down)
-    {
-        var observation = new Scene { Down = [.. down] }.Observe();
-
-        Assert.Equal(expected, ManualSwitchover.IsNeededBeforeRestart(observation, pod));
-    }
-
-    [Fact]
-    public void IsNeededBeforeRestart_NoReplicaMayBePromoted_IsFalse() =>
-        Assert.False(ManualSwitchover.IsNeededBeforeRestart(new Scene { ForbidsFailovers = true }.Observe(), "c-1-0"));
-
     [Fact]
     public void Plan_OpenSlot_IsRefused()
     {

@@ -35,9 +35,6 @@ internal sealed class Scene
     /// <summary>The replicas that follow the master of another shard, with the number of that shard.</summary>
     public Dictionary<string, int> Strays { get; } = [];
 
-    /// <summary>Whether all replicas have cluster-replica-no-failover.</summary>
-    public bool ForbidsFailovers { get; init; }
-
     public string OpenSlot { get; init; } = "";
 
     public bool IsStateOk { get; init; } = true;
@@ -102,12 +99,11 @@ internal sealed class Scene
     {
         var myself = member == viewer ? "myself," : "";
         var failing = IsNoticed && Down.Contains(member.Name) ? ",fail?" : "";
-        var noFailover = ForbidsFailovers ? ",nofailover" : "";
         var start = $"{IdOf(member.Shard, member.Index)} 10.0.{member.Shard}.{member.Index}:6379@16379,{member.Host}";
         var openSlot = member == viewer ? OpenSlot : "";
         var master = IdOf(Strays.GetValueOrDefault(member.Name, member.Shard), 0);
         return member.Index == 0
             ? $"{start} {myself}master{failing} - 0 0 {member.Shard + 1} connected {s_slots[member.Shard]} {openSlot}"
-            : $"{start} {myself}slave{failing}{noFailover} {master} 0 0 {member.Shard + 1} connected";
+            : $"{start} {myself}slave{failing} {master} 0 0 {member.Shard + 1} connected";
     }
 }

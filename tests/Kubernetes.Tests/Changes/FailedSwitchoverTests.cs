@@ -1,0 +1,43 @@
+using RedisInfra.Model.Events;
+using RedisInfra.Model.Pods;
+
+namespace Kubernetes.Tests.Changes;
+
+/// <summary>
+/// A deleted pod stops even if its switchover fails, and a replica that lacks the last writes may then be elected.
+/// </summary>
+public sealed class FailedSwitchoverTests : ProjectFixture
+{
+    [LabTheory]
+    [InlineData("cluster")]
+    [InlineData("sentinel")]
+    public async Task Up_MasterCantConnectToItsReplicas_KeepsTheMaster_AndContinuesLater(string topology)
+    {
+        Declare(topology, memory: "128Mi");
+        (await Project.UpAsync()).Succeeded();
+        await using var applications = await Applications.InsideAsync(Project, "orders");
+        var master = (await new LiveServers(Project, "orders").MastersAsync())[0].Name;
+        var uid = await Project.UidAsync(master);
+        Declare(topology, memory: "160Mi");
+
+        // Replication goes on, so the replicas stay ready, as in the first seconds of a real partition.
+        await using (await PodFaults.BlockPortsAsync(uid, PodLayout.PeerPort, PodLayout.ServerPort))
+        {
+            var stopped = await Project.UpAsync();
+
+            Assert.Equal(uid, await Project.UidAsync(master));
+            stopped.Failed($"RI4678 {master}");
+        }
+
+        (await Project.UpAsync()).Succeeded();
+
+        Assert.NotEqual(uid, await Project.UidAsync(master));
+        await applications.GoOnAsync();
+        await applications.HaveLostNothingAsync();
+        (await Project.RunAsync("events", "orders", "--json")).Says(PromotionCauses.Requested);
+    }
+
+    private void Declare(string topology, string memory) => Project.WriteDeployments($$"""
+        orders: { topology: {{topology}}, networkPolicy: false, resources: { cpu: 10m, memory: {{memory}} } }
+        """);
+}
