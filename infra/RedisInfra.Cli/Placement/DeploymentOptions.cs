@@ -15,9 +15,21 @@ internal sealed class DeploymentOptions(IAnsiConsole console)
 
     public Option<string?> Stack { get; } = StackOption.Create();
 
+    /// <summary>Runs work that throws an exception if it fails, and returns the exit code.</summary>
+    public Task<int> RunAsync(ParseResult parsed, Func<LiveDeployment, Task> work, CancellationToken cancellationToken)
+    {
+        return TryRunAsync(parsed, SucceedAsync, cancellationToken);
+
+        async Task<bool> SucceedAsync(LiveDeployment deployment)
+        {
+            await work(deployment);
+            return true;
+        }
+    }
+
     /// <summary>Connects to the chosen deployment, runs the work, and returns the exit code.</summary>
     /// <param name="work">Returns whether it has succeeded.</param>
-    public async Task<int> RunAsync(
+    public async Task<int> TryRunAsync(
         ParseResult parsed, Func<LiveDeployment, Task<bool>> work, CancellationToken cancellationToken)
     {
         var records = await StateReader.ReadAsync(

@@ -39,7 +39,7 @@ internal sealed class FailoverCommand(IAnsiConsole console)
         }
 
         var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
-        return _deployment.RunAsync(
+        return _deployment.TryRunAsync(
             parsed, live => new FailoverRun(console, live, approval).RunAsync(cancellationToken), cancellationToken);
     }
 }

@@ -31,10 +31,7 @@ internal sealed class SwitchoverCommand(IAnsiConsole console)
         var approval = new Approval(console, parsed.GetValue(_yes), nodesOff: []);
         return _deployment.RunAsync(parsed, SwitchOverAsync, cancellationToken);
 
-        async Task<bool> SwitchOverAsync(LiveDeployment deployment)
-        {
-            await new SwitchoverRun(console, deployment, approval).RunAsync(parsed.GetValue(_pod), cancellationToken);
-            return true;
-        }
+        Task SwitchOverAsync(LiveDeployment deployment) =>
+            new SwitchoverRun(console, deployment, approval).RunAsync(parsed.GetValue(_pod), cancellationToken);
     }
 }

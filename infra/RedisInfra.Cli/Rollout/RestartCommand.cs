@@ -32,12 +32,11 @@ internal sealed class RestartCommand(IAnsiConsole console)
         var approval = new Approval(console, parsed.GetValue(_yes), nodesOff: []);
         return _deployment.RunAsync(parsed, RestartAsync, cancellationToken);
 
-        async Task<bool> RestartAsync(LiveDeployment deployment)
+        async Task RestartAsync(LiveDeployment deployment)
         {
             await using var restarter = await PodRestarter.OpenAsync(deployment.Settings, cancellationToken);
             var run = new RestartRun(console, deployment, restarter, approval);
             await run.RunAsync(parsed.GetValue(_pods) ?? [], cancellationToken);
-            return true;
         }
     }
 }
