@@ -16,6 +16,9 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
     /// <inheritdoc cref="DeployedComponent.ReadEndpoints"/>
     public IReadOnlyList<string> Endpoints { get; init; } = [];
 
+    /// <summary>The <see cref="Observation.Time"/>; null if the deployment couldn't be observed.</summary>
+    public DateTimeOffset? ObservedAt { get; init; }
+
     /// <summary>Null if the pods couldn't be read, or the deployment is stopped.</summary>
     public DeploymentTotals? Totals { get; init; }
 
@@ -57,6 +60,7 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
         var health = Evaluate(deployment, declaration, observation);
         return new(deployment.Name, health, new StatusTables(observation, health).Create(deployment, declaration))
         {
+            ObservedAt = observation.Time,
             Endpoints = deployment.ReadEndpoints(),
             Totals = declaration.IsStopped ? null : DeploymentTotals.From(declaration, observation),
             Gaps = [.. ProductionChecklist.FindGaps(declaration, deployment.IsProtected, health.Predictions)],

@@ -13,8 +13,9 @@ internal sealed record StackStatus(IReadOnlyList<DeploymentStatus> Deployments)
     public DeploymentHealth Health { get; init; } =
         DeploymentHealth.Combine(Deployments.SelectMany(deployment => deployment.Health.Findings));
 
-    /// <summary>When the check ended.</summary>
-    public DateTimeOffset CheckedAt { get; } = TimeProvider.System.GetUtcNow();
+    /// <summary>When the check began, on the clock of the Kubernetes cluster if that could be asked.</summary>
+    public DateTimeOffset CheckedAt { get; } =
+        Deployments.Min(deployment => deployment.ObservedAt) ?? TimeProvider.System.GetUtcNow();
 
     public int ExitCode => Health.Level switch
     {

@@ -90,6 +90,7 @@ public sealed class StatusViewTests
         var json = JsonNode.Parse(text)!;
         Assert.False((bool)json["ok"]!);
         Assert.Equal("at risk", (string?)json["level"]);
+        Assert.Equal(observation.Time, (DateTimeOffset)json["checkedAt"]!);
         Assert.Equal("RI4901", (string?)json["findings"]![0]!["code"]);
         Assert.Equal("at risk", (string?)json["deployments"]![0]!["level"]);
         var row = json["deployments"]![0]!["tables"]![0]!["rows"]![0]!;
