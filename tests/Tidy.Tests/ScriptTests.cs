@@ -1,3 +1,5 @@
+using RedisInfra.Tests;
+
 namespace Tidy.Tests;
 
 /// <summary>Scripts are readable by their interpreter, have no known mistakes, and may be run.</summary>
@@ -23,7 +25,7 @@ public class ScriptTests
     }
 
     /// <summary>With the settings of .shellcheckrc.</summary>
-    [ShellCheckFact]
+    [ProgramFact("shellcheck")]
     [Trait("Category", "Default")]
     public Task Script_Always_PassesShellCheck() => Tool.PassesAsync(
         "shellcheck",

@@ -1,5 +1,6 @@
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Monitoring;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Backups;
 
@@ -83,9 +84,8 @@ public sealed class BackupRulesTests
     public void HourlyAfter_AnySchedule_RunsTenMinutesLater(string schedule, string expected) =>
         Assert.Equal(expected, CronSchedule.HourlyAfter(schedule));
 
-    [PromtoolFact]
-    [Trait("Category", "Default")]
-    public Task Alerts_UseMetricsOfKubeStateMetrics()
+    [Fact]
+    public void Alerts_UseMetricsOfKubeStateMetrics()
     {
         HashSet<string> published =
         [
@@ -100,6 +100,10 @@ public sealed class BackupRulesTests
         Assert.Matches(
             @"last_schedule_time.* unless max\(kube_cronjob_status_active.*-hold""}\) > 0\)$",
             watched.Alerts("prod").Single(rule => rule.Name == "RedisKeysDropped").Expression);
-        return Promtool.CheckAsync(watched.Alerts("prod"));
     }
+
+    [ProgramFact(Promtool.Program)]
+    [Trait("Category", "Default")]
+    public Task Alerts_AreAcceptedByPrometheus() =>
+        Promtool.CheckAsync(BackupAlerts.Create("cache", ["cache-backup"], ArgsTests.Usual()).Alerts("prod"));
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using RedisInfra.Model.Events;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -14,7 +15,7 @@ public class FailoverAlertsTests
         Assert.Empty(FailoverMonitoring.Alerts("a", "prod", s_cluster with { HasReplicas = false }));
 
     /// <summary>Each pod has one value a minute, in promtool's notation, where "_" is a missing value.</summary>
-    [PromtoolTheory]
+    [ProgramTheory(Promtool.Program)]
     [Trait("Category", "Default")]
     [InlineData("RedisFailover", 31, 0, "a-0-1=0x99")]
     [InlineData("RedisFailover", 31, 1, "a-0-1=_x30 1790x60")]

@@ -1,20 +1,13 @@
 using RedisInfra.Cli.Common;
-using RedisInfra.Cli.Common.Tools;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
 /// <summary>Prometheus's own tool for checking and testing rules. <c>./redisinfra test</c> installs it.</summary>
 internal static class Promtool
 {
-    private const string Program = "promtool";
+    public const string Program = "promtool";
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(2);
-
-    /// <summary>Null if promtool is installed, and in continuous integration, where its absence is a failure.</summary>
-    public static string? SkipReason =>
-        SearchPath.Has(Program) || Environment.GetEnvironmentVariable("CI") is "true" or "1"
-            ? null
-            : "there is no promtool: install the Debian package prometheus";
 
     /// <summary>Asserts that Prometheus accepts the PrometheusRule with these alerts.</summary>
     public static Task CheckAsync(IEnumerable<AlertRule> alerts)

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Events;
 using RedisInfra.Model.Memory;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -46,7 +47,7 @@ public sealed class RedisAlertsTests
         ],
         RedisAlerts.Create("cache", "prod", new MonitoredServers(1, false, false, false)).Select(rule => rule.Name));
 
-    [PromtoolFact]
+    [ProgramFact(Promtool.Program)]
     [Trait("Category", "Default")]
     public Task PrometheusRule_Everything_IsReadByPrometheus() =>
         Promtool.CheckAsync(MonitoringSpec.Servers("cache", s_all, route: null!).Alerts("prod"));

@@ -1,4 +1,5 @@
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -20,7 +21,7 @@ public sealed class SentinelAlertsTests
         SentinelPanels.Create(Series).SelectMany(panel => panel.Queries),
         query => PromQl.Check(query.Expression, s_published));
 
-    [PromtoolFact]
+    [ProgramFact(Promtool.Program)]
     [Trait("Category", "Default")]
     public Task PrometheusRule_Sentinels_IsReadByPrometheus() =>
         Promtool.CheckAsync(SentinelAlerts.Create("cache", "prod", Series, 2));

@@ -1,4 +1,5 @@
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -33,7 +34,7 @@ public sealed class TwemproxyAlertsTests
         Assert.Equal(["TwemproxyShardLeftOut"], Names(true).Except(Names(false)));
     }
 
-    [PromtoolFact]
+    [ProgramFact(Promtool.Program)]
     [Trait("Category", "Default")]
     public Task PrometheusRule_Proxies_IsReadByPrometheus() =>
         Promtool.CheckAsync(TwemproxyAlerts.Create("cache", "prod", Series, 2, ejects: true));

@@ -1,4 +1,5 @@
 using RedisInfra.Components.Tests.Harness;
+using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 
@@ -39,7 +40,7 @@ public sealed class ZookeeperAlertsTests
         ZookeeperAlerts.Create("zk", "prod", Series, 3),
         rule => rule.Expression == $"count(leader_uptime{Series} > 0) > 1");
 
-    [PromtoolFact]
+    [ProgramFact(Promtool.Program)]
     [Trait("Category", "Default")]
     public Task PrometheusRule_Ensemble_IsReadByPrometheus() =>
         Promtool.CheckAsync(ZookeeperAlerts.Create("zk", "prod", Series, 3));

@@ -9,8 +9,6 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     private readonly long _startedAt = time.GetTimestamp();
     private readonly List<SuiteResult> _results = [];
 
-    private static bool IsCi => Environment.GetEnvironmentVariable("CI") is "true" or "1";
-
     public async Task<int> RunAsync(TestPlan plan, CancellationToken cancellationToken)
     {
         if (!await new TestSetup(console, root, time).PrepareAsync(plan, cancellationToken))
@@ -110,7 +108,7 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
 
     private int Conclude(params string[] notes)
     {
-        var report = new TestReport(_results, IsCi);
+        var report = new TestReport(_results, ContinuousIntegration.IsActive);
         string[] lines = [.. report.Durations(), .. notes, $"total: {Since(_startedAt)}", .. report.Conclusion()];
         foreach (var line in lines)
             console.WriteLine(line);
