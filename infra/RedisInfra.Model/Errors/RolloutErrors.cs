@@ -63,6 +63,6 @@ public static class RolloutErrors
         Text: "The master has to restart, but it hasn't switched over to a replica. Its pod wasn't deleted, because "
             + "a replica could then be elected without the last writes.",
         Cause: "",
-        Remedy: "Check the replicas with `redisinfra status`, and the network between the pods, including the agents' "
-            + "port 6376. Then run the command again.");
+        Remedy: "Check the replicas with `redisinfra status`, and run the command again. For the usual causes, see "
+            + "docs/how-to/restart.md#when-a-switchover-fails.");
 }

@@ -43,8 +43,13 @@ public static class PodDeletion
     /// Whether the pod's server must switch over before the pod is deleted. The agent also tries a switchover when its
     /// pod stops. But the pod stops even if that fails, and a replica without the last writes could then be elected.
     /// </summary>
-    public static bool NeedsSwitchover(PodData pod) =>
-        pod is { IsReady: true, IsOnlyMember: false, Server: RedisServer { CanFailOver: true } };
+    /// <param name="needsCopy">
+    /// Whether the data only outlives the pod in a replica. The agents would then promote that replica in the end,
+    /// even if it has cluster-replica-no-failover.
+    /// </param>
+    public static bool NeedsSwitchover(PodData pod, bool needsCopy) =>
+        pod is { IsReady: true, IsOnlyMember: false, Server: RedisServer server }
+        && (needsCopy ? server.CanSwitchOver : server.CanFailOver);
 
     /// <summary>The refusal to delete a pod for which <see cref="IsAllowed"/> is false.</summary>
     public static Diagnostic Refusal(PodData pod)

@@ -17,6 +17,7 @@ public abstract record ServerData
         var info = InfoText.Parse(report.Info);
         var isMaster = info.Text("role") == "master";
         var self = ClusterNodesText.Find(report.ClusterNodes, "myself", node => node.IsMyself);
+        var isMasterOfSet = isMaster && report.IsInSentinelSet;
         var isOnlyMaster = isMaster && info.Number("cluster_enabled") == 0;
         // Until its first rewrite has ended, an AOF that was just switched on can't be loaded.
         var isRewriting = info.Number("aof_rewrite_in_progress") == 1 || info.Number("aof_rewrite_scheduled") == 1;
@@ -28,7 +29,8 @@ public abstract record ServerData
         {
             Summary = DataSummary.From(report),
             IsMaster = isMaster,
-            CanFailOver = isMaster && (report.IsInSentinelSet || CanShardFailOver(report, info, self)),
+            CanSwitchOver = isMasterOfSet || HasSuccessor(report, info, self, excluded: NodeFlags.None),
+            CanFailOver = isMasterOfSet || HasSuccessor(report, info, self, excluded: NodeFlags.NoFailover),
             IsLinked = info.Text("master_link_status") == "up",
             HasLostMaster = hasLostLink || ReplicaLink.IsStale(info, ReplicaLink.DefaultPingSeconds),
             IsMigrating = AtomicMigrationInfo.IsActive(InfoText.Parse($"{report.Info}\n{report.ClusterInfo}")),
@@ -44,20 +46,24 @@ public abstract record ServerData
         };
     }
 
-    private static bool CanShardFailOver(ServerReport report, InfoText info, NodeRecord? master)
+    /// <summary>Whether the master of a cluster's shard has a replica with none of the excluded flags.</summary>
+    private static bool HasSuccessor(ServerReport report, InfoText info, NodeRecord? master, NodeFlags excluded)
     {
         // A cluster that is down accepts no writes, may have no votes for a switchover, and may need the restart.
         var isClusterUp = InfoText.Parse(report.ClusterInfo ?? "").Text("cluster_state") == "ok";
         if (master is not { HasSlots: true } || !isClusterUp)
             return false;
 
-        return ClusterNodesText.Find(report.ClusterNodes, $"{master.Id}", MayBeElected) is not null;
+        return ClusterNodesText.Find(report.ClusterNodes, $"{master.Id}", IsSuccessor) is not null;
 
-        bool MayBeElected(NodeRecord node)
+        bool IsSuccessor(NodeRecord node)
         {
             // A replica that has just restarted is connected, but may still be flagged as failed.
-            var isGone = node.IsFailing && !info.Replicas.Any();
-            return node.Master == master.Id && !node.Flags.HasFlag(NodeFlags.NoFailover) && !isGone;
+            var isDown = node.IsFailing && !info.Replicas.Any();
+
+            // After CLUSTER RESET HARD, a replica's old id stays listed until the update rejoins the member.
+            var wasReset = node.Flags.HasFlag(NodeFlags.NoAddress);
+            return node.Master == master.Id && (node.Flags & excluded) == 0 && !isDown && !wasReset;
         }
     }
 
@@ -86,6 +92,9 @@ public abstract record ServerData
 
         /// <summary>Whether the server is a master.</summary>
         public bool IsMaster { get; init; }
+
+        /// <summary>Whether the server is a master with a replica that could be promoted on request.</summary>
+        public bool CanSwitchOver { get; init; }
 
         /// <summary>Whether the server is a master in whose place a replica may be elected when it stops.</summary>
         public bool CanFailOver { get; init; }

@@ -77,7 +77,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         if (!review.IsSafe)
             throw new InvalidOperationException($"bug in RedisInfra: it isn't safe to delete {pod.Name()}");
 
-        if (PodDeletion.NeedsSwitchover(review.Data))
+        if (PodDeletion.NeedsSwitchover(review.Data, review.NeedsCopy))
         {
             if (await TrySwitchOverAsync(pod, cancellationToken) is { } failure)
                 return failure;

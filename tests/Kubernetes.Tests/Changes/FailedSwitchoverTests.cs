@@ -9,16 +9,17 @@ namespace Kubernetes.Tests.Changes;
 public sealed class FailedSwitchoverTests : ProjectFixture
 {
     [LabTheory]
-    [InlineData("cluster")]
-    [InlineData("sentinel")]
-    public async Task Up_MasterCantConnectToItsReplicas_KeepsTheMaster_AndContinuesLater(string topology)
+    [InlineData("topology: cluster")]
+    [InlineData("topology: cluster, storage: { ephemeral: {} }, config: { cluster-replica-no-failover: 'yes' }")]
+    [InlineData("topology: sentinel")]
+    public async Task Up_MasterCantConnectToItsReplicas_KeepsTheMaster_AndContinuesLater(string settings)
     {
-        Declare(topology, memory: "128Mi");
+        Declare(settings, memory: "128Mi");
         (await Project.UpAsync()).Succeeded();
         await using var applications = await Applications.InsideAsync(Project, "orders");
         var master = (await new LiveServers(Project, "orders").MastersAsync())[0].Name;
         var uid = await Project.UidAsync(master);
-        Declare(topology, memory: "160Mi");
+        Declare(settings, memory: "160Mi");
 
         // Replication goes on, so the replicas stay ready, as in the first seconds of a real partition.
         await using (await PodFaults.BlockPortsAsync(uid, PodLayout.PeerPort, PodLayout.ServerPort))
@@ -37,7 +38,7 @@ public sealed class FailedSwitchoverTests : ProjectFixture
         (await Project.RunAsync("events", "orders", "--json")).Says(PromotionCauses.Requested);
     }
 
-    private void Declare(string topology, string memory) => Project.WriteDeployments($$"""
-        orders: { topology: {{topology}}, networkPolicy: false, resources: { cpu: 10m, memory: {{memory}} } }
+    private void Declare(string settings, string memory) => Project.WriteDeployments($$"""
+        orders: { {{settings}}, networkPolicy: false, resources: { cpu: 10m, memory: {{memory}} } }
         """);
 }

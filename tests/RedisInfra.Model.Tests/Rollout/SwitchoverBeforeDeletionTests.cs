@@ -14,15 +14,17 @@ public sealed class SwitchoverBeforeDeletionTests
     [InlineData(WithReplica, "slave,fail", "ok", true)]
     [InlineData(WithoutReplica, "slave,fail", "ok", false)]
     [InlineData(WithReplica, "slave,nofailover", "ok", false)]
+    [InlineData(WithReplica, "slave,nofailover", "ok", true, true)]
+    [InlineData(WithoutReplica, "slave,noaddr", "ok", false)]
     [InlineData(WithReplica, "slave", "fail", false)]
-    public void NeedsSwitchover_MasterOfAShard_OnlyIfAReplicaMayBeElected(
-        string info, string replicaFlags, string clusterState, bool expected)
+    public void NeedsSwitchover_MasterOfAShard_OnlyIfAReplicaMayBePromoted(
+        string info, string replicaFlags, string clusterState, bool expected, bool needsCopy = false)
     {
         var nodes = $"{1:x40} :1@2 myself,master - 0 0 1 connected 0-99\n"
             + $"{2:x40} :1@2 {replicaFlags} {1:x40} 0 0 1 connected";
         var report = Report(info) with { ClusterNodes = nodes, ClusterInfo = $"cluster_state:{clusterState}" };
 
-        Assert.Equal(expected, PodDeletion.NeedsSwitchover(ReadyPod(report)));
+        Assert.Equal(expected, PodDeletion.NeedsSwitchover(ReadyPod(report), needsCopy));
     }
 
     [Fact]
@@ -30,14 +32,14 @@ public sealed class SwitchoverBeforeDeletionTests
     {
         var master = ReadyPod(Report(WithoutReplica) with { IsInSentinelSet = true });
 
-        Assert.True(PodDeletion.NeedsSwitchover(master));
-        Assert.False(PodDeletion.NeedsSwitchover(master with { IsReady = false }));
-        Assert.False(PodDeletion.NeedsSwitchover(master with { IsOnlyMember = true }));
+        Assert.True(PodDeletion.NeedsSwitchover(master, needsCopy: false));
+        Assert.False(PodDeletion.NeedsSwitchover(master with { IsReady = false }, needsCopy: false));
+        Assert.False(PodDeletion.NeedsSwitchover(master with { IsOnlyMember = true }, needsCopy: false));
     }
 
     [Fact]
     public void NeedsSwitchover_SingleServerThatABackupCopies_IsFalse() =>
-        Assert.False(PodDeletion.NeedsSwitchover(ReadyPod(Report(WithReplica))));
+        Assert.False(PodDeletion.NeedsSwitchover(ReadyPod(Report(WithReplica)), needsCopy: true));
 
     private static ServerReport Report(string info) => new(info, ClusterNodes: "", SavesSnapshots: true, Databases: 1);
 

@@ -48,7 +48,10 @@ public static class SwitchoverPlanner
         return Promote(input, best);
 
         bool MayBeWilling(NodeReport? replica) =>
-            replica is null || (replica.Follows(input.Self) && !replica.Declines && !replica.HasDiskError);
+            replica is null || (replica.Follows(input.Self) && !Declines(replica) && !replica.HasDiskError);
+
+        // As in Redis, cluster-replica-no-failover doesn't prevent a switchover that somebody has asked for.
+        bool Declines(NodeReport replica) => input.IsRequested ? replica.IsLeaving : replica.Declines;
 
         // A promoted replica drops its link, and answers as a master, before this server's own line shows the change.
         // An order to another replica would then replace the new master at once.

@@ -53,6 +53,21 @@ public sealed class SwitchoverPlannerTests
     }
 
     [Theory]
+    [InlineData(false, NodeStep.SwitchOver)]
+    [InlineData(true, NodeStep.Wait)]
+    public void Next_OnRequest_PromotesAReplicaThatDeclines_UnlessItsPodStops(bool isReplicaLeaving, NodeStep step)
+    {
+        var input = new SwitchoverInput(s_master.Nodes!.Self!, IsLeaving: false, [First], TimeSpan.Zero)
+        {
+            IsRequested = true,
+        };
+        var replica = s_replica with { Declines = true, IsLeaving = isReplicaLeaving };
+        var answers = new Dictionary<string, NodeReport> { [First] = replica };
+
+        Assert.Equal(step, SwitchoverPlanner.Next(input, answers).Step);
+    }
+
+    [Theory]
     [InlineData(false, 0, NodeStep.Wait)]
     [InlineData(false, 1, NodeStep.Stop)]
     [InlineData(null, 9, NodeStep.Wait)]
