@@ -30,8 +30,9 @@ public sealed class FailedSwitchoverTests : ProjectFixture
             stopped.Failed($"RI4678 {master}");
         }
 
-        (await Project.UpAsync()).Succeeded();
+        var continued = (await Project.UpAsync()).Succeeded();
 
+        Assert.DoesNotMatch("restart order: [^;]*sentinel-", continued.Output);
         Assert.NotEqual(uid, await Project.UidAsync(master));
         await applications.GoOnAsync();
         await applications.HaveLostNothingAsync();

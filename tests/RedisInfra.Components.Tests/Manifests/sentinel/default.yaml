@@ -975,7 +975,7 @@ kind: StatefulSet
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true"}
+  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/template: (digest)}
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   podManagementPolicy: Parallel
