@@ -79,7 +79,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 
         if (PodDeletion.NeedsSwitchover(review.Data, review.NeedsCopy))
         {
-            if (await TrySwitchOverAsync(pod, cancellationToken) is { } failure)
+            // An election can fail in a healthy cluster, so there is a second attempt. Each attempt may pause writes.
+            var hasFailedOnce = await TrySwitchOverAsync(pod, cancellationToken) is not null;
+            if (hasFailedOnce && await TrySwitchOverAsync(pod, cancellationToken) is { } failure)
                 return failure;
 
             // The switchover may have taken seconds, in which the pod with the copy may have gone.
@@ -124,8 +126,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         ServerData server;
         do
         {
-            // A refusal may pass, because a replica has often just restarted. A switchover that has begun isn't
-            // repeated, because it pauses writes.
+            // A refusal may pass, because a replica has often just restarted.
             if (reply.Outcome != AgentOutcome.Done)
             {
                 reply = await CallAsync(environment, pods, master, new AgentCall.SwitchOver(null), cancellationToken);

@@ -45,6 +45,11 @@ public static class SwitchoverPlanner
         if (current.MaxBy(host => answers[host].Offset) is not { } best)
             return AwaitReplicas(input, candidates);
 
+
+        // Redis would refuse the order. A replica that has just started may replicate before it has this link.
+        var lacksBusLink = answers[best].Nodes?.Find(input.Self.Id) is { IsConnected: false };
+        if (input.IsRequested && lacksBusLink)
+            return Wait($"the replica at {best} has no link to this master on the cluster bus");
         return Promote(input, best);
 
         bool MayBeWilling(NodeReport? replica) =>

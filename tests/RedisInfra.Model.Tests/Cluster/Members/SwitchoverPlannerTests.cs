@@ -52,6 +52,17 @@ public sealed class SwitchoverPlannerTests
         Assert.Equal(NodeStep.PauseWrites, SwitchoverPlanner.Next(input, answers).Step);
     }
 
+    [Fact]
+    public void Next_OnRequest_WaitsForTheBusLinkOfTheReplica()
+    {
+        var master = s_master.Nodes!.Self!;
+        var input = new SwitchoverInput(master, IsLeaving: false, [First], TimeSpan.Zero) { IsRequested = true };
+        var replica = s_replica with { Nodes = new([s_replica.Nodes!.Self!, master with { IsConnected = false }]) };
+        var answers = new Dictionary<string, NodeReport> { [First] = replica };
+
+        Assert.Contains("on the cluster bus", SwitchoverPlanner.Next(input, answers).Reason);
+    }
+
     [Theory]
     [InlineData(false, NodeStep.SwitchOver)]
     [InlineData(true, NodeStep.Wait)]
