@@ -22,7 +22,11 @@ public sealed class RollbackTests : ProjectFixture
         (await Project.RunAsync("up", "--yes")).Succeeded();
 
         await cluster.IsWholeAsync(Poll.Healing);
-        Assert.Equal("value", await keys.GetAsync("key"));
+
+        // The first client may only know the address of the pod that was replaced.
+        await using var newClient = new KeyClient(cluster);
+        Assert.Equal("value", await newClient.GetAsync("key"));
+
         // Only the first pod had been changed.
         var after = await Project.ObjectsAsync();
         Assert.Empty(before.Keys.Except(after.Keys));
