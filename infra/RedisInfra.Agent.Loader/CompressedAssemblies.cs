@@ -12,8 +12,10 @@ internal static class CompressedAssemblies
     {
         var path = PathFor(Path.GetFileNameWithoutExtension(assembly));
         var unfinished = $"{path}.tmp";
+        // The highest quality, 11, takes twice as long for 4 % fewer bytes.
+        var options = new BrotliCompressionOptions { Quality = 10 };
         using (var source = File.OpenRead(assembly))
-        using (var target = new BrotliStream(File.Create(unfinished), CompressionLevel.SmallestSize))
+        using (var target = new BrotliStream(File.Create(unfinished), options))
             source.CopyTo(target);
 
         // An interrupted build must not leave half a file that looks up to date.

@@ -1,6 +1,7 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health;
 
 namespace Tidy.Tests;
 
@@ -14,7 +15,7 @@ public class ModelTests
         "System.Collections", "System.Collections.Immutable", "System.Linq", "System.Memory", "System.Numerics",
         "System.ObjectModel", "System.Runtime", "System.Runtime.Numerics", "System.Text.Encodings.Web",
         "System.Text.Json", "System.Text.RegularExpressions", "System.Runtime.Extensions",
-        "System.Security.Cryptography", "RedisInfra.Redis",
+        "System.Security.Cryptography", "RedisInfra.Redis", "RedisInfra.Model.Core",
     ];
 
     private static readonly string[] s_impureNamespaces =
@@ -35,15 +36,19 @@ public class ModelTests
         "Environment.get_MachineName", "Environment.get_UserName",
     ];
 
-    [Fact]
-    public void Model_Always_ReferencesPureFrameworkAssembliesOnly() =>
-        Findings.None(typeof(LabErrors).Assembly.GetReferencedAssemblies()
+    public static TheoryData<Type> TypeOfEachAssembly => [typeof(LabErrors), typeof(DeploymentHealth)];
+
+    [Theory]
+    [MemberData(nameof(TypeOfEachAssembly))]
+    public void Model_Always_ReferencesPureFrameworkAssembliesOnly(Type sample) =>
+        Findings.None(sample.Assembly.GetReferencedAssemblies()
             .Select(a => a.Name).Except(s_pureAssemblies));
 
-    [Fact]
-    public void Model_Always_CallsNothingImpure()
+    [Theory]
+    [MemberData(nameof(TypeOfEachAssembly))]
+    public void Model_Always_CallsNothingImpure(Type sample)
     {
-        using var file = new PEReader(File.OpenRead(typeof(LabErrors).Assembly.Location));
+        using var file = new PEReader(File.OpenRead(sample.Assembly.Location));
         var metadata = file.GetMetadataReader();
         var types = metadata.TypeReferences.Select(metadata.GetTypeReference)
             .Select(t => $"{metadata.GetString(t.Namespace)}.{metadata.GetString(t.Name)}");
