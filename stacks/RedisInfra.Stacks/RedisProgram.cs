@@ -51,15 +51,8 @@ internal static class RedisProgram
     /// </summary>
     private static async Task<string?> NamespaceOfContextAsync()
     {
-        try
-        {
-            var target = new KubeTarget(StackCluster.Kubeconfig, StackCluster.Context);
-            return (await target.ResolveAsync(CancellationToken.None)).Namespace;
-        }
-        catch (DiagnosticException)
-        {
-            return null;
-        }
+        var target = new KubeTarget(StackCluster.Kubeconfig, StackCluster.Context);
+        return (await target.TryResolveAsync(CancellationToken.None))?.Namespace;
     }
 
     /// <summary>

@@ -40,6 +40,8 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
                 remedy: "Run it in a terminal, or add --yes."));
         }
 
+        var records = await ReadStateAsync(parsed, cancellationToken);
+        await Target.ShowAsync(console, [Choose(records.Backups, parsed.GetValue(Name)).Pods], cancellationToken);
         return await Confirmation.AskAsync(console, question, defaultAnswer: false, cancellationToken);
     }
 
@@ -54,8 +56,7 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
     public async Task<LogLine> RunAsync(
         ParseResult parsed, string[] command, CancellationToken cancellationToken, BackupDownload? download = null)
     {
-        var records = await StateReader.ReadAsync(
-            console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
+        var records = await ReadStateAsync(parsed, cancellationToken);
         var record = Choose(records.Backups, parsed.GetValue(Name));
         if (command is [BackupLayout.RunCommand])
             records.Deployments.FirstOrDefault(deployment => deployment.Backups.Contains(record))?.RequireStarted();
@@ -87,6 +88,9 @@ internal sealed class BackupJobRunner(IAnsiConsole console)
             show();
         return ExitCodes.Done;
     }
+
+    private Task<StackRecords> ReadStateAsync(ParseResult parsed, CancellationToken cancellationToken) =>
+        StateReader.ReadAsync(console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
 
     private static DeployedBackups Choose(IReadOnlyList<DeployedBackups> records, string? name)
     {

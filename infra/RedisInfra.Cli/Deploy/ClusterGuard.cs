@@ -16,6 +16,9 @@ internal sealed class ClusterGuard(IClusterProbe probe)
     /// lab.</exception>
     public async Task<KubeContext?> EnsureAsync(ClusterRequest request, CancellationToken cancellationToken)
     {
+        if (request is { IsDevStackOfClone: true, IsExplicit: false })
+            await RefuseRemoteContextAsync(cancellationToken);
+
         try
         {
             return await probe.ReachAsync(new KubeTarget(request.Kubeconfig, request.Context), cancellationToken);
@@ -45,6 +48,20 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         {
             return await FallBackAsync(request, noCluster, cancellationToken);
         }
+    }
+
+    private async Task RefuseRemoteContextAsync(CancellationToken cancellationToken)
+    {
+        if (await probe.FindCurrentContextAsync(cancellationToken) is not { } current || LocalCluster.IsLocal(current))
+            return;
+
+        var canRunLab = await probe.FindLabObstacleAsync(cancellationToken) is null;
+        var local = canRunLab ? $"set KUBECONFIG={probe.LabKubeconfig}" : "run `kind create cluster`";
+        throw new DiagnosticException(LabErrors.AnotherClusterIsConfigured.At(
+            "stack \"dev\"", $"The current context \"{current.Name}\" doesn't look like a cluster on this machine.",
+            cause: "Unless it names a context, this stack only goes to the lab, kind, minikube, k3d or Docker Desktop.",
+            remedy: $"For a local cluster, {local}, and try again. If you do mean that context, run "
+                + $"`./redisinfra config set kubernetes:context {current.Name} --stack dev` first."));
     }
 
     /// <summary>

@@ -16,6 +16,9 @@ internal sealed class ClusterProbe(IAnsiConsole console) : IClusterProbe
 
     public string LabKubeconfig => LabScripts.Kubeconfig;
 
+    public Task<KubeContext?> FindCurrentContextAsync(CancellationToken cancellationToken) =>
+        new KubeTarget().TryResolveAsync(cancellationToken);
+
     public async Task<KubeContext> ReachAsync(KubeTarget target, CancellationToken cancellationToken)
     {
         await using var client = await KubeClient.ConnectAsync(target, cancellationToken: cancellationToken);

@@ -13,6 +13,9 @@ internal sealed record ClusterRequest(
     /// <summary>Whether the user has said that objects of a cluster that doesn't answer may be forgotten.</summary>
     public bool ForgetsUnreachable { get; init; }
 
+    /// <summary>Whether this is the stack of README's first command, which people run just to try RedisInfra.</summary>
+    public bool IsDevStackOfClone { get; init; }
+
     /// <summary>Whether the stack's configuration names a cluster. In that case no other cluster is used.</summary>
     public bool IsExplicit => Kubeconfig is not null || Context is not null;
 }

@@ -19,6 +19,9 @@ internal interface IClusterProbe
     /// <summary>The path of the lab's kubeconfig.</summary>
     string LabKubeconfig { get; }
 
+    /// <summary>The current context of the user's kubeconfig, without connecting; null if there is none.</summary>
+    Task<KubeContext?> FindCurrentContextAsync(CancellationToken cancellationToken);
+
     /// <summary>Asks the target's API server for its version, with the user's credentials.</summary>
     /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">RI4002 to RI4006.</exception>
     Task<KubeContext> ReachAsync(KubeTarget target, CancellationToken cancellationToken);

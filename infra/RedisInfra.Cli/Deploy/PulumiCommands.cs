@@ -67,7 +67,7 @@ internal static class PulumiCommands
             var guard = new ClusterGuard(new ClusterProbe(console));
             var update = new Update(verb, Rest(parsed), parsed.GetValue(s_yes), guard, console)
             {
-                Review = (json, observed) => review.Review(parsed, json, observed),
+                Review = (json, target, observed) => review.Review(parsed, json, target, observed),
                 NeedsReview = verb != "refresh" && review.IsAsked(parsed),
                 Plan = new PlanHandover(parsed.GetValue(s_savePlan)?.FullName, parsed.GetValue(s_plan)?.FullName),
             };

@@ -38,7 +38,10 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     private IReadOnlyList<PreviewMessage> _previewed = [];
 
     /// <inheritdoc cref="PreviewReview.Review" path="/summary"/>
-    public required Func<JsonNode, PreviewEffect[], (string, IReadOnlyList<Diagnostic>)> Review { get; init; }
+    public delegate (string Text, IReadOnlyList<Diagnostic> Refusals) Reviewer(
+        JsonNode json, string target, PreviewEffect[] observed);
+
+    public required Reviewer Review { get; init; }
 
     /// <summary>Whether an option depends on the effects.</summary>
     public required bool NeedsReview { get; init; }
@@ -88,7 +91,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         // declaration.
         var receipt = verb == "up" && options.Length == 0
             ? UpdateReceipt.Find(stack, Path.Combine(UserCache.Folder, "receipts")) : null;
-        var file = ValueOf("--config-file") is { } other ? Path.Combine(folder, other) : null;
+        var file = ValuesOf("--config-file").LastOrDefault() is { } other ? Path.Combine(folder, other) : null;
         var settings = YamlFile.Read(file ?? stack.Project.FileOf(stack.Name));
         if (ClearPasswords.In(settings) is { } clear)
             Terminal.Report($"warning: {clear}");
@@ -96,16 +99,20 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         using var run = new StackRun(stack, state, settings, file is not null || Has("--config", "-c"));
         if (Has("--expect-no-changes"))
             run.SetVariable(FillSwitch.Variable, "true");
-        var hasCluster = await FindClusterAsync(run, cancellationToken);
-        if (!IsPreviewOnly && await run.RecoverAsync(hasCluster, cancellationToken))
+        var overrides = ValuesOf("--config", "-c");
+        var cluster = await UpdateCluster.FindAsync(guard, run, verb, yes, overrides, cancellationToken);
+        if (!IsPreviewOnly && await run.RecoverAsync(cluster.Answers, cancellationToken))
             state = await stack.ReadAsync(mayCreate: false, [], cancellationToken);
 
         for (var previews = 1; previews <= MaxPreviews; previews++)
         {
-            var objects = hasCluster ? await ReviewObjectsAsync(stack, state, cancellationToken) : ObjectReview.None;
+            var objects = cluster.Answers
+                ? await ReviewObjectsAsync(stack, state, cancellationToken)
+                : ObjectReview.None;
             var refresh = AddRefresh(objects);
             if (verb == "refresh" || SkipsPreview)
             {
+                Terminal.Report(await cluster.DescribeAsync(preview: null, cancellationToken));
                 string[] answer = yes && !IsPreviewOnly ? ["--yes"] : [];
                 var isLive = IsLive && answer.Length > 0 && verb != "refresh" && !WantsDetails;
                 return await RunPulumiAsync(run, [.. refresh, .. answer], isLive, cancellationToken);
@@ -113,7 +120,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
             // An update with a refresh must run even without changes, because a preview doesn't write the state.
             var isApplied = refresh.Length == 0 && receipt is not null && receipt.Matches(state);
-            if (await ReviewAsync(run, refresh, objects, isApplied, cancellationToken) is { } earlyExit)
+            if (await ReviewAsync(run, cluster, refresh, objects, isApplied, cancellationToken) is { } earlyExit)
                 return earlyExit;
 
             // The stack isn't locked during the preview or while the user thinks, so somebody else may have updated it.
@@ -197,12 +204,13 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>Runs the preview, shows it, and asks. Returns the exit code if the command ends here.</summary>
     /// <param name="isApplied">Whether the state is known to be the result of the same declaration.</param>
     private async Task<int?> ReviewAsync(
-        StackRun run, string[] refresh, ObjectReview objects, bool isApplied, CancellationToken cancellationToken)
+        StackRun run, UpdateCluster cluster, string[] refresh, ObjectReview objects, bool isApplied,
+        CancellationToken cancellationToken)
     {
         Plan.BeforePreview(run);
         var result = await PreviewAsync(run, refresh, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        if (Accept(result, objects) is not var (summary, effects))
+        if (await AcceptAsync(result, cluster, objects, cancellationToken) is not var (summary, effects))
             return ExitCodes.Refused;
         Plan.AfterPreview(run, summary.Document);
         _previewed = summary.Document.Messages;
@@ -243,7 +251,8 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     }
 
     /// <summary>Reviews a preview. If it has failed or is refused, shows the errors and returns null.</summary>
-    private (PreviewSummary Summary, string Effects)? Accept(PulumiResult preview, ObjectReview objects)
+    private async Task<(PreviewSummary Summary, string Effects)?> AcceptAsync(
+        PulumiResult preview, UpdateCluster cluster, ObjectReview objects, CancellationToken cancellationToken)
     {
         if (!preview.Output.StartsWith('{'))
         {
@@ -254,6 +263,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         var json = JsonNode.Parse(preview.Output)!;
         var summary = new PreviewSummary(json);
+        var target = await cluster.DescribeAsync(summary.Document, cancellationToken);
         if (!preview.Succeeded)
         {
             if (IsJson)
@@ -261,13 +271,14 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             else
                 Terminal.Report(summary.FormatFailure(isBrief: IsInteractive));
             ReportErrors(preview);
+            Terminal.Report(target);
             return null;
         }
 
-        var (effects, refusals) = Review(json, [.. objects.Effects]);
+        var (effects, refusals) = Review(json, target, [.. objects.Effects]);
         if (refusals.Count == 0)
-            return (summary, effects);
-        Terminal.Report($"{ErrorText.Format(string.Join('\n', refusals))}\n\n{effects}".TrimEnd());
+            return (summary, $"{effects}{target}\n");
+        Terminal.Report($"{ErrorText.Format(string.Join('\n', refusals))}\n\n{effects}{target}");
         return null;
     }
 
@@ -333,18 +344,6 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             isStopping: () => cancellationToken.IsCancellationRequested);
     }
 
-    private async Task<bool> FindClusterAsync(StackRun run, CancellationToken cancellationToken)
-    {
-        var kubeconfig = await run.SettingAsync("kubernetes:kubeconfig", cancellationToken);
-        var context = await run.SettingAsync("kubernetes:context", cancellationToken);
-        var hasTerminal = !Console.IsInputRedirected && !Console.IsOutputRedirected;
-        var request = new ClusterRequest(verb, kubeconfig, context, yes, MayAsk: hasTerminal, Terminal.Report)
-        {
-            ForgetsUnreachable = Environment.GetEnvironmentVariable("PULUMI_K8S_DELETE_UNREACHABLE") is "true" or "1",
-        };
-        return await guard.EnsureAsync(request, cancellationToken) is not null;
-    }
-
     /// <summary>Shows the errors and warnings of the CLI. Returns whether it succeeded.</summary>
     private static bool ReportErrors(PulumiResult result)
     {
@@ -358,13 +357,16 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     private IEnumerable<string> Without(string[] names) => options.Where(word => !Is(word, names));
 
-    /// <summary>The value of an option that is written as "--name=value" or as "--name value".</summary>
-    private string? ValueOf(string name)
+    /// <summary>The values of an option, each written as "--name=value" or as "--name value".</summary>
+    private IEnumerable<string> ValuesOf(params string[] names)
     {
-        var index = Array.FindIndex(options, word => Is(word, [name]));
-        if (index < 0)
-            return null;
-        return options[index].Split('=', 2) is [_, var value] ? value : options.ElementAtOrDefault(index + 1);
+        foreach (var (index, word) in options.Index().Where(option => Is(option.Item, names)))
+        {
+            if (word.Split('=', 2) is [_, var value])
+                yield return value;
+            else if (index + 1 < options.Length)
+                yield return options[index + 1];
+        }
     }
 
     private static bool Is(string word, string[] names) =>

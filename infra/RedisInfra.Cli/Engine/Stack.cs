@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using RedisInfra.Cli.Common;
 using RedisInfra.Model.Errors;
 using RedisInfra.Redis.Diagnostics;
 
@@ -10,6 +11,10 @@ namespace RedisInfra.Cli.Engine;
 internal sealed record Stack(PulumiCli Cli, Project Project, string Name)
 {
     public string[] Option => ["--stack", Name];
+
+    /// <summary>Whether this is the stack dev of the RedisInfra repository, by whichever path it was reached.</summary>
+    public bool IsDevStackOfClone =>
+        Name.Split('/')[^1] == "dev" && File.Exists(Path.Combine(Project.Folder, Repository.Solution));
 
     /// <summary>The beginning of the URNs of its resources.</summary>
     public string UrnPrefix => $"urn:pulumi:{Name.Split('/')[^1]}::{Project.File.Text("name")}";

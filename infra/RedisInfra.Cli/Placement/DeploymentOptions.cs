@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
@@ -35,6 +36,7 @@ internal sealed class DeploymentOptions(IAnsiConsole console)
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(Stack), cancellationToken);
         var deployed = records.Find(parsed.GetRequiredValue(Name));
+        await Target.ShowAsync(console, [deployed.Location], cancellationToken);
         try
         {
             await using var deployment = await LiveDeployment.OpenAsync(deployed, cancellationToken);

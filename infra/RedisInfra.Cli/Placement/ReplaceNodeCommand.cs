@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Kubernetes;
@@ -54,6 +55,7 @@ internal sealed class ReplaceNodeCommand(IAnsiConsole console)
     {
         var records = await StateReader.ReadAsync(
             console, ProjectFolder.Read(parsed), parsed.GetValue(_stack), cancellationToken);
+        await Target.ShowAsync(console, records.Locations.Select(entry => entry.Location), cancellationToken);
         var node = parsed.GetRequiredValue(_node);
         var approval = new Approval(console, parsed.GetValue(_yes), parsed.GetValue(_nodeIsOff) ?? []);
         List<LiveDeployment> deployments = [];

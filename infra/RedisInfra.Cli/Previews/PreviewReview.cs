@@ -57,9 +57,10 @@ internal sealed class PreviewReview(int width = int.MaxValue)
     /// only has the effects that they don't name.
     /// </summary>
     /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
+    /// <param name="target">The lines that name the contexts and the namespaces, for the Markdown.</param>
     /// <param name="observed">Effects that were found before the preview.</param>
     public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(
-        ParseResult parsed, JsonNode json, params IEnumerable<PreviewEffect> observed)
+        ParseResult parsed, JsonNode json, string target, params IEnumerable<PreviewEffect> observed)
     {
         var preview = PreviewDocument.Read(json);
         var effects = PreviewEffects.In(preview, observed);
@@ -67,7 +68,7 @@ internal sealed class PreviewReview(int width = int.MaxValue)
         if (parsed.GetValue(_markdown) is { } file)
         {
             var changes = json["changeSummary"] as JsonObject ?? [];
-            File.WriteAllText(file.FullName, ToMarkdown(effects, changes) + costs.ToMarkdown());
+            File.WriteAllText(file.FullName, $"{target}\n\n{ToMarkdown(effects, changes)}{costs.ToMarkdown()}");
         }
 
         var failOn = parsed.GetValue(_failOn) ?? [];

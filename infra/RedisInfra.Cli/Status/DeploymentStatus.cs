@@ -13,6 +13,9 @@ namespace RedisInfra.Cli.Status;
 /// </summary>
 internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IReadOnlyList<StatusTable> Tables)
 {
+    /// <summary>Null until the first update has recorded where the deployment is.</summary>
+    public Target? Target { get; init; }
+
     /// <inheritdoc cref="DeployedComponent.ReadEndpoints"/>
     public IReadOnlyList<string> Endpoints { get; init; } = [];
 
@@ -27,6 +30,15 @@ internal sealed record DeploymentStatus(string Name, DeploymentHealth Health, IR
 
     /// <exception cref="DiagnosticException">RI4010: the deployment is in another Kubernetes cluster.</exception>
     public static async Task<DeploymentStatus> ReadAsync(
+        DeployedComponent deployment, CancellationToken cancellationToken)
+    {
+        var status = await ObserveAsync(deployment, cancellationToken);
+        if (deployment.Location is not { } location)
+            return status;
+        return status with { Target = await Target.ResolveAsync(location, cancellationToken) };
+    }
+
+    private static async Task<DeploymentStatus> ObserveAsync(
         DeployedComponent deployment, CancellationToken cancellationToken)
     {
         if (deployment is not { IsCreated: true, Location: { } location, Declaration: { } declaration })

@@ -60,6 +60,8 @@ internal static class StatusView
             Deployments = stack.Deployments.Select(deployment => new
             {
                 deployment.Name,
+                deployment.Target?.Context,
+                deployment.Target?.Namespace,
                 Level = Levels.NameOf(deployment.Health.Level),
                 deployment.Endpoints,
                 deployment.Totals,

@@ -6,7 +6,7 @@ namespace RedisInfra.Cli.Status;
 /// <summary>The lines of <c>status</c> below the tables.</summary>
 internal static class SummaryText
 {
-    /// <summary>The totals and the endpoints of a deployment.</summary>
+    /// <summary>The totals, the endpoints, the context and the namespace of a deployment.</summary>
     public static IEnumerable<string> Lines(DeploymentStatus deployment)
     {
         if (deployment.Totals is { } totals)
@@ -17,6 +17,8 @@ internal static class SummaryText
 
         foreach (var endpoint in deployment.Endpoints)
             yield return $"Endpoint: {endpoint}";
+        if (deployment.Target is { } target)
+            yield return $"{target}";
     }
 
     /// <summary>One line for each thing that production would need; nothing if no gap is known.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
 using RedisInfra.Cli.Status;
 using RedisInfra.Model.Pods;
@@ -25,6 +26,7 @@ internal static class RepairCommands
         {
             var records = await StateReader.ReadAsync(
                 console, ProjectFolder.Read(parsed), parsed.GetValue(stack), cancellationToken);
+            await Target.ShowAsync(console, records.Locations.Select(entry => entry.Location), cancellationToken);
             return await RepairAsync(
                 console, records, parsed.GetValue(discard), parsed.GetValue(yes), cancellationToken);
         });

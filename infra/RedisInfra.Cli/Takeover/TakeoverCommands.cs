@@ -30,6 +30,7 @@ internal sealed class TakeoverCommands(IAnsiConsole console)
         var deployment = records.Find(parsed.GetRequiredValue(Name));
         var takeover = deployment.FindTakeover()
             ?? throw new DiagnosticException(TakeoverErrors.NoTakeover.At(deployment.Name));
+        await Target.ShowAsync(console, [deployment.Location], cancellationToken);
         return (deployment, takeover);
     }
 }

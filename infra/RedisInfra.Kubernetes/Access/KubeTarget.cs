@@ -1,3 +1,5 @@
+using RedisInfra.Redis.Diagnostics;
+
 namespace RedisInfra.Kubernetes;
 
 /// <summary>
@@ -16,9 +18,22 @@ public sealed record KubeTarget(string? Kubeconfig = null, string? Context = nul
     public string? Identity { get; init; }
 
     /// <summary>Resolves the target. Reads only the kubeconfig and doesn't connect to the cluster.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">
+    /// <exception cref="DiagnosticException">
     /// RI4002 or RI4003: no kubeconfig, or no such context.
     /// </exception>
     public async Task<KubeContext> ResolveAsync(CancellationToken cancellationToken) =>
         (await KubeconfigEntry.FindAsync(this, cancellationToken)).Context;
+
+    /// <summary>Null without a usable kubeconfig. The step that needs the cluster reports what is wrong.</summary>
+    public async Task<KubeContext?> TryResolveAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await ResolveAsync(cancellationToken);
+        }
+        catch (DiagnosticException)
+        {
+            return null;
+        }
+    }
 }

@@ -10,8 +10,9 @@ public static class LabErrors
     public static readonly DiagnosticDescriptor UnfitMachine = new(
         "RI6001",
         Text: "This machine can't run the lab.",
-        Cause: "The lab needs root on Linux, some features of the kernel, and free disk space.",
-        Remedy: "Use a machine that has them, or set kubernetes:context or KUBECONFIG to another cluster.");
+        Cause: "The lab needs root on Debian 12, some features of the kernel, and free disk space.",
+        Remedy: "To create a local cluster instead, install kind (https://kind.sigs.k8s.io) and run "
+            + "`kind create cluster`.");
 
     public static readonly DiagnosticDescriptor AnotherLab = new(
         "RI6002",
@@ -42,5 +43,6 @@ public static class LabErrors
         "RI6024",
         Text: "The kubeconfig names a Kubernetes cluster, so the command doesn't fall back to the lab.",
         Cause: "The deployment would go to the wrong cluster.",
-        Remedy: "Start that cluster, or run `./redisinfra lab up` and set KUBECONFIG to the lab's kubeconfig.");
+        Remedy: "Start that cluster, or run `./redisinfra lab up` and set KUBECONFIG to the lab's kubeconfig. The dev "
+            + "stack of the repository only goes to a remote cluster if you set kubernetes:context.");
 }

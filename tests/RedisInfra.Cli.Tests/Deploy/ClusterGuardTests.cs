@@ -213,6 +213,45 @@ public class ClusterGuardTests
         Assert.Equal(["reach current"], Calls);
     }
 
+    [Theory]
+    [InlineData("lab", "https://127.0.0.1:6443")]
+    [InlineData("kind-kind", "https://[::1]:40123")]
+    [InlineData("k3d-k3s-default", "https://0.0.0.0:40123")]
+    [InlineData("minikube", "https://192.168.49.2:8443")]
+    [InlineData("docker-desktop", "https://kubernetes.docker.internal:6443")]
+    public async Task Ensure_DevStackOnALocalCluster_GoesAhead(string context, string server)
+    {
+        CurrentContextIs(context, server);
+        Assert.NotNull(await EnsureAsync(Up() with { IsDevStackOfClone = true }));
+    }
+
+    [Theory]
+    [InlineData("prod", "https://prod.example.com")]
+    [InlineData("prod", "https://127.0.0.1:6443")]
+    [InlineData("lab", "https://10.1.2.3")]
+    [InlineData("kind-of-prod", "https://prod.example.com")]
+    public async Task Ensure_DevStackOnAnotherCluster_IsRefusedWithoutConnecting(string context, string server)
+    {
+        CurrentContextIs(context, server);
+        var refused = await Assert.ThrowsAsync<DiagnosticException>(
+            () => EnsureAsync(Up(yes: true) with { IsDevStackOfClone = true }));
+        Assert.Contains($"config set kubernetes:context {context} ", refused.Message);
+        Assert.Empty(Calls);
+    }
+
+    [Theory]
+    [InlineData(true, "prod")]
+    [InlineData(false, null)]
+    public async Task Ensure_NamedContextOrAUsersStack_MayBeRemote(bool isDevStack, string? named)
+    {
+        CurrentContextIs("prod", "https://prod.example.com");
+        Assert.NotNull(await EnsureAsync(Up(named) with { IsDevStackOfClone = isDevStack }));
+    }
+
+    private void CurrentContextIs(string name, string server) =>
+        _probe.Setup(probe => probe.FindCurrentContextAsync(default))
+            .ReturnsAsync(new KubeContext(name, "default", server));
+
     private void Answers(string context) =>
         _probe.Setup(probe => probe.ReachAsync(It.IsAny<KubeTarget>(), default))
             .ReturnsAsync(new KubeContext(context, "default", $"https://{context}"));

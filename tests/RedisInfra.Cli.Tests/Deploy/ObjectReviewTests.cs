@@ -110,7 +110,7 @@ public sealed class ObjectReviewTests
         var guard = new ClusterGuard(new ClusterProbe(Terminal.Plain(TextWriter.Null)));
         return new Update("up", options, yes: true, guard, Terminal.Plain(TextWriter.Null))
         {
-            Review = (_, _) => throw new NotSupportedException(),
+            Review = (_, _, _) => throw new NotSupportedException(),
             NeedsReview = false,
         };
     }

@@ -96,7 +96,7 @@ public sealed class PreviewReviewTests
         review.AddTo(command);
         var drift = new PreviewEffect(EffectKind.Drift, "cache", "RI4906 Service cache");
 
-        var (_, refusals) = review.Review(command.Parse("--fail-on drift"), _document, drift);
+        var (_, refusals) = review.Review(command.Parse("--fail-on drift"), _document, "the target", drift);
 
         Assert.Contains("\n    drift: cache: RI4906 Service cache", string.Join('\n', refusals));
     }
@@ -109,7 +109,7 @@ public sealed class PreviewReviewTests
     {
         var (review, command) = (new PreviewReview(), new Command("preview"));
         review.AddTo(command);
-        var (text, refusals) = review.Review(command.Parse(options), _document);
+        var (text, refusals) = review.Review(command.Parse(options), _document, "the target");
         return (text, refusals.Count == 0 ? null : string.Join('\n', refusals));
     }
 

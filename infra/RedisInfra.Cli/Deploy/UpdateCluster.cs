@@ -1,0 +1,50 @@
+using RedisInfra.Cli.Common;
+using RedisInfra.Cli.Deployed;
+using RedisInfra.Cli.Engine;
+using RedisInfra.Cli.Previews;
+using RedisInfra.Kubernetes;
+
+namespace RedisInfra.Cli.Deploy;
+
+/// <summary>The Kubernetes cluster that the configuration of a stack selects for an update.</summary>
+/// <param name="Default">Where a deployment goes that names neither a cluster nor a namespace.</param>
+/// <param name="Answers">False if a preview or a destroy continues without the cluster.</param>
+internal sealed record UpdateCluster(Project Project, PodLocation Default, bool Answers)
+{
+    /// <param name="overrides">The values of <c>--config</c>, as KEY=VALUE. The stack file lacks them so far.</param>
+    public static async Task<UpdateCluster> FindAsync(
+        ClusterGuard guard, StackRun run, string verb, bool yes, IEnumerable<string> overrides,
+        CancellationToken cancellationToken)
+    {
+        var kubeconfig = await SettingAsync("kubernetes:kubeconfig");
+        var context = await SettingAsync("kubernetes:context");
+        var hasTerminal = !Console.IsInputRedirected && !Console.IsOutputRedirected;
+        var request = new ClusterRequest(verb, kubeconfig, context, yes, MayAsk: hasTerminal, Terminal.Report)
+        {
+            ForgetsUnreachable = Environment.GetEnvironmentVariable("PULUMI_K8S_DELETE_UNREACHABLE") is "true" or "1",
+            IsDevStackOfClone = run.Stack.IsDevStackOfClone,
+        };
+        var reached = await guard.EnsureAsync(request, cancellationToken);
+        var known = reached ?? await new KubeTarget(kubeconfig, context).TryResolveAsync(cancellationToken);
+        var @namespace = await SettingAsync("kubernetes:namespace") ?? known?.Namespace ?? Target.Unknown;
+        return new(run.Stack.Project, new PodLocation(@namespace, context, kubeconfig), Answers: reached is not null);
+
+        async Task<string?> SettingAsync(string key)
+        {
+            var given = overrides.LastOrDefault(pair => pair.StartsWith($"{key}=", StringComparison.Ordinal));
+            var value = given?.Split('=', 2)[1] ?? await run.SettingAsync(key, cancellationToken);
+            return string.IsNullOrWhiteSpace(value) ? null : value;
+        }
+    }
+
+    /// <summary>Names the contexts and namespaces of a preview's deployments, or else the stack's defaults.</summary>
+    /// <param name="preview">Null if the command runs no preview.</param>
+    public async Task<string> DescribeAsync(PreviewDocument? preview, CancellationToken cancellationToken)
+    {
+        // A user's program may give a deployment another kubeconfig than the stack has.
+        var secretKubeconfig = Project.RunsOwnProgram ? Default.Kubeconfig : null;
+        if (preview is not null && PreviewLocations.In(preview, secretKubeconfig).ToList() is [_, ..] locations)
+            return await Target.DescribeAsync(locations, cancellationToken);
+        return $"{await Target.ResolveAsync(Default, cancellationToken)}, unless a deployment names its own";
+    }
+}
