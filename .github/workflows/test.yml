@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
         with:
           dotnet-version: 10.0.x
-      # The tests install rclone and some versions of Redis with it.
+      # Only conda-forge has some of the tested versions of Redis, and a skipped test is a failure here.
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
@@ -38,3 +38,23 @@ jobs:
           micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=22
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
       - run: ./redisinfra test all --no-lab
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    env:
+      PulumiSdk: stand-ins
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
+        with:
+          dotnet-version: 10.0.x
+      - run: ./redisinfra test unit
+      - name: Build the command, and preview without a cluster
+        run: ./redisinfra preview --stack dev
+      - name: Build the packages and the provider
+        run: PLATFORMS=osx-arm64 .ci/release "$RUNNER_TEMP/release" -p:RunAnalyzers=false

@@ -13,12 +13,13 @@ impossible() {
   exit $IMPOSSIBLE
 }
 
-[ "$(id -u)" = 0 ] || impossible \
-  "The user is $(id -un), but only root can create namespaces and mounts. Run it as root, or use another cluster."
+[ "$(uname -s)" = Linux ] || impossible "The system is $(uname -s), but the lab needs Linux."
 
 codename=$(. /etc/os-release 2> /dev/null && echo "${VERSION_CODENAME:-unknown}")
 [ "$codename" = bookworm ] || impossible \
-  "The system is ${codename:-unknown}, but the lab needs packages of Debian 12 (bookworm). Use another cluster."
+  "The system is ${codename:-unknown}, but the lab needs packages of Debian 12 (bookworm)."
+
+[ "$(id -u)" = 0 ] || impossible "The user is $(id -un), but only root can create namespaces and mounts."
 
 effective=$((16#$(awk '/^CapEff:/ {print $2}' /proc/self/status)))
 for capability in CAP_CHOWN:0 CAP_NET_ADMIN:12 CAP_SYS_CHROOT:18 CAP_SYS_ADMIN:21 CAP_MKNOD:27; do

@@ -19,7 +19,8 @@ internal static class CommandLine
     {
         using var deadline = new CancellationTokenSource(limit);
         var lines = new List<string>();
-        var exit = await Child.RunAsync("env", ["-C", folder, .. command], lines.Add, deadline.Token);
+        const string InFolder = """cd "$0" && exec env "$@" """;
+        var exit = await Child.RunAsync("sh", ["-c", InFolder, folder, .. command], lines.Add, deadline.Token);
         return (exit, string.Join('\n', lines));
     }
 }

@@ -5,11 +5,10 @@ using RedisInfra.Cli.Common;
 namespace RedisInfra.Cli.Tests;
 
 /// <summary>The launcher where Pulumi's packages can't be restored. Its dotnet is a script.</summary>
-[SupportedOSPlatform("linux")]
+[UnsupportedOSPlatform("windows")]
 public sealed class LauncherTests : IDisposable
 {
     private const string DotNet = """
-        #!/bin/bash
         root=${0%/*}
         case $1 in
           --version) ;;
@@ -22,13 +21,20 @@ public sealed class LauncherTests : IDisposable
             mkdir -p "$2/bin/publish"
             touch "$2"/bin/publish/{redisinfra,Runner,Bench,pulumi-stand-ins,RedisInfra.Stacks}.dll
             echo "a -> $2/bin/publish/" ;;
-          *) echo "ran ${1##*/} ${*:2}" ;;
+          *)
+            printf %s "$REDISINFRA_CHECKED" > "$root/checked"
+            echo "ran ${1##*/} ${*:2}" ;;
         esac
         """;
+
+    private const UnixFileMode Executable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
+    private static readonly string[] s_firstCommand = ["up", "--stack", "dev", "--yes"];
 
     private static readonly string[] s_folders =
     [
         "components", "infra/RedisInfra.Cli", "infra/RedisInfra.Cli.Common", "stacks", "tests/Bench", "tests/Runner",
+        "tests/Shared", "infra/lab", ".kube",
     ];
 
     private readonly string _root = Directory.CreateTempSubdirectory("redisinfra-launcher-").FullName;
@@ -43,6 +49,10 @@ public sealed class LauncherTests : IDisposable
             File.Copy(Path.Combine(Repository.Root, file), Path.Combine(_root, file));
         foreach (var program in (string[])["dotnet", "pulumi"])
             Install(program);
+        foreach (var notOnMacOs in (string[])["flock", "realpath"])
+            Install(notOnMacOs, "exit 127");
+        Install("infra/lab/check.sh", "echo 'The system is Darwin.' >&2; exit 3");
+        Install("infra/lab/status.sh", "exit 1");
     }
 
     private int Builds => File.ReadAllLines(Path.Combine(_root, "builds")).Length;
@@ -51,7 +61,7 @@ public sealed class LauncherTests : IDisposable
     [Fact]
     public async Task Launcher_WithTheBareCli_BuildsWithTheStandInsWhenSourcesChange()
     {
-        const string Building = "redisinfra: building (new or changed sources)\n";
+        const string Building = "redisinfra: building RedisInfra.Cli (new or changed sources)\n";
         Assert.Equal((0, "ran redisinfra.dll status\n", Building), await RunAsync(sdk: "", "status"));
         Assert.Equal((0, "ran redisinfra.dll status\n", ""), await RunAsync(sdk: "", "status"));
 
@@ -67,7 +77,7 @@ public sealed class LauncherTests : IDisposable
     {
         await RunAsync(sdk: "", "status");
         await File.WriteAllTextAsync(Path.Combine(_root, "stacks", "New.cs"), "");
-        _checked = $"{_root}/{project}/obj/launcher.stamp stand-ins";
+        _checked = File.ReadAllText(Path.Combine(_root, "checked")).Replace("infra/RedisInfra.Cli", project);
 
         await RunAsync(sdk: "", "status");
 
@@ -113,23 +123,74 @@ public sealed class LauncherTests : IDisposable
         Assert.Equal($"ran {program} {string.Join(' ', arguments)}\n", run.Output);
     }
 
+    [Fact]
+    public async Task Launcher_SeveralAtOnce_BuildOnce()
+    {
+        var runs = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => RunAsync(sdk: "", "status")));
+
+        Assert.All(runs, run => Assert.Equal("ran redisinfra.dll status\n", run.Output));
+        Assert.Equal(1, Builds);
+    }
+
+    [Fact]
+    public async Task Launcher_AfterAKilledBuild_TakesItsLock()
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(_root, "infra/RedisInfra.Cli/obj"));
+        File.CreateSymbolicLink(Path.Combine(folder.FullName, "launcher.pid"), $"{int.MaxValue}");
+
+        Assert.Equal(0, (await RunAsync(sdk: "", "status")).Exit);
+    }
+
+    [Theory]
+    [InlineData("README.md", "", true)]
+    [InlineData(".kube/config", "current-context: \"\"", true)]
+    [InlineData(".kube/config", "current-context: kind-kind", false)]
+    [InlineData("Pulumi.dev.yaml", "config: { kubernetes:kubeconfig: mine }", false)]
+    public async Task FirstCommand_WhereNoLabCanRun_OnlyBuildsIfAClusterIsNamed(string file, string text, bool stops)
+    {
+        await File.WriteAllTextAsync(Path.Combine(_root, file), text);
+
+        var run = await RunAsync(sdk: "", s_firstCommand);
+
+        Assert.Equal(stops ? ExitCodes.Refused : ExitCodes.Done, run.Exit);
+        Assert.Equal(stops, run.Errors.Contains("kind create cluster"));
+        Assert.Equal(stops, !File.Exists(Path.Combine(_root, "builds")));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task FirstCommand_WithoutACluster_StartsTheLabOnlyWithYes(bool yes)
+    {
+        Install("infra/lab/check.sh", "exit 0");
+
+        var run = await RunAsync(sdk: "", yes ? s_firstCommand : s_firstCommand[..^1]);
+
+        Assert.Equal(yes, run.Errors.Contains("ran Runner.dll lab up"));
+        Assert.StartsWith("ran redisinfra.dll up", run.Output);
+    }
+
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    private void Install(string program)
+    private void Install(string program, string script = DotNet)
     {
-        File.WriteAllText(Path.Combine(_root, program), DotNet);
-        File.SetUnixFileMode(Path.Combine(_root, program), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        File.WriteAllText(Path.Combine(_root, program), $"#!/bin/bash\n{script}");
+        File.SetUnixFileMode(Path.Combine(_root, program), Executable);
     }
 
     private async Task<(int Exit, string Output, string Errors)> RunAsync(string sdk, params string[] arguments)
     {
         var start = new ProcessStartInfo(Path.Combine(_root, _launcher), arguments)
         {
+            WorkingDirectory = _root,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             Environment =
             {
                 ["PATH"] = $"{_root}:{Environment.GetEnvironmentVariable("PATH")}",
+                ["HOME"] = _root,
+                ["KUBECONFIG"] = "",
+                ["KUBERNETES_SERVICE_HOST"] = "",
                 ["PULUMI_HOME"] = _root,
                 ["PulumiSdk"] = sdk,
                 ["REDISINFRA_CHECKED"] = _checked,

@@ -28,6 +28,13 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
     /// <exception cref="DiagnosticException">RI6063: there is no CLI that fits.</exception>
     public static async Task<PulumiCli> OpenAsync(Project project, CancellationToken cancellationToken)
     {
+        // NuGet can't keep the tool's package for "any" platform from being installed on Windows.
+        if (OperatingSystem.IsWindows())
+        {
+            throw new DiagnosticException(CommandLineErrors.ProgramMissing.At(
+                "sh", "The command redisinfra needs Linux or macOS.", remedy: "On Windows, run it in WSL."));
+        }
+
         // The official SDK needs the user's own Pulumi: the CLI that RedisInfra would install has no language host, and
         // only the stand-ins include a language host.
         if (PulumiEnvironment.Sdk == "official" && !SearchPath.Has("pulumi"))

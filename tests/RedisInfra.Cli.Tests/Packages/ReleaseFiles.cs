@@ -16,7 +16,7 @@ public sealed class ReleaseFiles : IAsyncLifetime
         // It compiles everything once for each platform, while other tests run. The analyzers have run in the build.
         var (exit, output) = await CommandLine.RunAsync(
             TimeSpan.FromMinutes(25), Repository.Root, "PLATFORMS=linux-x64 osx-arm64 win-x64",
-            "READY_TO_RUN=linux-x64", Path.Combine(Repository.Root, ".ci", "release"), _folder,
+            "READY_TO_RUN=linux-x64 win-arm64", Path.Combine(Repository.Root, ".ci", "release"), _folder,
             "-p:RunAnalyzers=false");
         Assert.True(exit == 0, output);
         (exit, output) = await DotNetAsync(

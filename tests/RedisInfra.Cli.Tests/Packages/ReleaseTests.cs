@@ -19,7 +19,8 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
             [
                 "README.md", "RedisInfra.Components.nuspec", "content/pulumi-plugin.json", "icon.png",
                 "lib/net10.0/RedisInfra.Components.dll", "lib/net10.0/RedisInfra.Components.xml",
-                "lib/net10.0/RedisInfra.Model.dll", "lib/net10.0/RedisInfra.Redis.dll",
+                "lib/net10.0/RedisInfra.Model.Core.dll", "lib/net10.0/RedisInfra.Model.dll",
+                "lib/net10.0/RedisInfra.Redis.dll",
             ],
             package.Entries.Select(entry => entry.FullName)
                 // Every package has these.
@@ -51,6 +52,10 @@ public sealed class ReleaseTests(ReleaseFiles release) : IClassFixture<ReleaseFi
 
         Assert.Equal(isCompiled, assembly.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0);
     }
+
+    [Fact]
+    public void Tool_Always_HasNoPackageForWindows() =>
+        Assert.Empty(Directory.EnumerateFiles(release.Packages, "RedisInfra.Cli.win*"));
 
     /// <summary>It prints its port, and ends because no engine is at that address.</summary>
     [Fact]
