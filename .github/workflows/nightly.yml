@@ -17,7 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         name:
-          - "" # the main tests
+          - main
           - cluster
           - scaling
           - sentinel
@@ -71,7 +71,7 @@ jobs:
         run: |
           micromamba create --yes --quiet --prefix "$HOME/node" --channel conda-forge nodejs=22
           echo "$HOME/node/bin" >> "$GITHUB_PATH"
-      - run: ./redisinfra test ${NAME:+"$NAME"} ${FILTER:+--filter "$FILTER"}
+      - run: ./redisinfra test "$NAME" ${FILTER:+--filter "$FILTER"}
 
   smoke:
     runs-on: ubuntu-24.04

@@ -166,9 +166,11 @@ build_zookeeper() {
   settings='"Cmd":["bash"], "User":"999:999", "Env":['$path', "CLASSPATH='$(IFS=: && echo "${jars[*]}")'"]'
 }
 
+# Without micromamba, it has the program that the tests have installed from rclone's release.
 build_rclone() {
   copy /usr/bin/true # for the loader
-  from_conda "rclone=$1" rclone
+  has_conda || cp "$HOME/.cache/redisinfra/tools/rclone-$1/bin/rclone" "$root/usr/bin" || true
+  [ -e "$root/usr/bin/rclone" ] || from_conda "rclone=$1" rclone
   settings='"Env":['$path']'
 }
 

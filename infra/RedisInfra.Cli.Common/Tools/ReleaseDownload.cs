@@ -31,6 +31,8 @@ internal static class ReleaseDownload
         await using var program = File.Create(target);
         if (file.Entry is null)
             await download.CopyToAsync(program, cancellationToken);
+        else if (Path.GetExtension(file.Name) == ".zip")
+            await UnzipAsync(download, file, program, cancellationToken);
         else
             await UnpackAsync(download, file, program, cancellationToken);
         program.Flush(flushToDisk: true);
@@ -53,6 +55,15 @@ internal static class ReleaseDownload
             // The message leaves out most of the URL, because a mirror's URL may contain a password.
             throw new IOException($"{url.Segments[^1]} can't be read: {failed.GetBaseException().Message}", failed);
         }
+    }
+
+    private static async Task UnzipAsync(
+        Stream archive, ReleaseFile file, Stream target, CancellationToken cancellationToken)
+    {
+        await using var zip = new ZipArchive(archive, ZipArchiveMode.Read, leaveOpen: true);
+        var entry = zip.GetEntry(file.Entry!) ?? throw new IOException($"{file.Name} has no file {file.Entry}");
+        await using var content = await entry.OpenAsync(cancellationToken);
+        await content.CopyToAsync(target, cancellationToken);
     }
 
     // The names in the archive are only compared, never used as paths, so the archive can't choose where anything is

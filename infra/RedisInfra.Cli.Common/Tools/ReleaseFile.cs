@@ -3,7 +3,7 @@ namespace RedisInfra.Cli.Common.Tools;
 /// <summary>One download of a release.</summary>
 /// <param name="Path">The file, below the base URL.</param>
 /// <param name="ChecksumPath">The file with its SHA-256, below the base URL.</param>
-/// <param name="Entry">The program's path if the file is a .tar.gz archive; null if the file is the program.</param>
+/// <param name="Entry">The program's path if the file is a .tar.gz or .zip; null if the file is the program.</param>
 internal sealed record ReleaseFile(string Path, string ChecksumPath, string? Entry = null)
 {
     public string Name => System.IO.Path.GetFileName(Path);

@@ -11,8 +11,14 @@ internal sealed record Tool(string Name, Version Version)
     /// <summary>The packages of conda-forge that contain them.</summary>
     public required IReadOnlyList<string> Packages { get; init; }
 
-    /// <summary>The downloads of its makers; null if only conda-forge is used.</summary>
+    /// <summary>The downloads of its makers; null if they publish no programs with checksums.</summary>
     public Release? Release { get; init; }
+
+    /// <summary>Installs the programs from the system's packages in FOLDER/bin; null if these aren't used.</summary>
+    public Func<string, CancellationToken, Task>? FromSystem { get; init; }
+
+    /// <summary>The oldest version on the PATH that fits; <see cref="Version"/> unless set.</summary>
+    public Version Oldest { get; init; } = Version;
 
     /// <summary>The argument that makes a program print its version.</summary>
     public string VersionArgument { get; init; } = "version";
@@ -27,11 +33,11 @@ internal sealed record Tool(string Name, Version Version)
     public bool AcceptsNewer { get; init; } = true;
 
     /// <summary>The versions that fit, in words.</summary>
-    public string Needed => AcceptsNewer ? $"{Version.ToString(2)} or newer" : Version.ToString(2);
+    public string Needed => AcceptsNewer ? $"{Oldest.ToString(2)} or newer" : Oldest.ToString(2);
 
     public bool Accepts(Version installed)
     {
-        var order = (installed.Major, installed.Minor).CompareTo((Version.Major, Version.Minor));
+        var order = (installed.Major, installed.Minor).CompareTo((Oldest.Major, Oldest.Minor));
         return AcceptsNewer ? order >= 0 : order == 0;
     }
 }

@@ -6,9 +6,9 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Cli.Common.Tools;
 
 /// <summary>
-/// Gets a tool from the first place that has it: the PATH, an earlier installation, conda-forge, or its release. An
-/// installation's folder only gets its final name when it is complete, so a folder with that name can be used without a
-/// check.
+/// Gets a tool from the first place that has it: the PATH, an earlier installation, conda-forge, the system's packages,
+/// or its release. An installation's folder only gets its final name when it is complete, so a folder with that name
+/// can be used without a check.
 /// </summary>
 /// <param name="cache">The folder of the installations.</param>
 /// <param name="variable">Reads an environment variable.</param>
@@ -106,6 +106,12 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
             return true;
         if (await TryAsync("micromamba", (folder, deadline) => FromCondaAsync(tool, folder, deadline)))
             return true;
+        if (tool.FromSystem is not null
+            && await TryAsync("system packages", (folder, deadline) => FromSystemAsync(tool, folder, deadline)))
+        {
+            return true;
+        }
+
         return tool.Release is { } release
             && await TryAsync("download", (folder, deadline) => FromReleaseAsync(tool, release, folder, deadline));
 
@@ -191,6 +197,14 @@ internal sealed class ToolInstaller(string cache, Func<string, string?> variable
         }
 
         throw new IOException($"it failed: {string.Join(' ', lines.TakeLast(5).Select(line => line.Trim()))}");
+    }
+
+    private async Task FromSystemAsync(Tool tool, string folder, CancellationToken cancellationToken)
+    {
+        report($"Installing {tool.Name} from the system's packages in {cache}.");
+        await tool.FromSystem!(folder, cancellationToken);
+        if (await FindWrongVersionAsync(tool, ProgramsIn(folder, tool), cancellationToken) is { } problem)
+            throw new IOException(problem);
     }
 
     private async Task FromReleaseAsync(Tool tool, Release release, string folder, CancellationToken cancellationToken)

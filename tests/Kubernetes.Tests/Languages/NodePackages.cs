@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 
@@ -6,10 +7,16 @@ namespace Kubernetes.Tests.Languages;
 /// <summary>Node.js and the packages of examples/typescript, installed once for all tests of a class.</summary>
 public sealed class NodePackages : IAsyncLifetime
 {
-    private static readonly Tool s_node = new("node", new(22, 22, 3))
+    private static readonly Version s_version = new(22, 22, 3);
+    private static readonly string s_archive =
+        $"node-v{s_version}-linux-{RuntimeInformation.OSArchitecture}".ToLowerInvariant();
+
+    private static readonly Tool s_node = new("node", s_version)
     {
         Programs = ["node"],
         Packages = ["nodejs"],
+        Release = new("https://nodejs.org/dist", "REDISINFRA_NODE_MIRROR", _ => new(
+            $"v{s_version}/{s_archive}.tar.gz", $"v{s_version}/SHASUMS256.txt", Entry: $"{s_archive}/bin/node")),
         VersionArgument = "--version",
     };
 

@@ -3,7 +3,7 @@ using RedisInfra.Redis.Resp;
 namespace Kubernetes.Tests.Overview;
 
 /// <summary>
-/// The lab test of every run: one stack with all five topologies, set up as in production. While clients write, each
+/// The lab test of .ci/run: one stack with all five topologies, set up as in production. While clients write, each
 /// topology loses a pod and is changed, and a backup is restored. No acknowledged write may be lost.
 /// </summary>
 [Trait("Category", "Default")]

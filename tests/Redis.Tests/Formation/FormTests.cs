@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace Redis.Tests.Formation;
 
-[Trait("Category", "Default")]
+[Trait("Category", "Quick")]
 public sealed class FormTests(ITestOutputHelper output)
 {
     [Theory]

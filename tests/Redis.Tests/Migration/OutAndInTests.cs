@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Redis.Tests.Migration;
 
 /// <summary>Three masters, four, and three again, while clients work.</summary>
-[Trait("Category", "Default")]
+[Trait("Category", "Quick")]
 public sealed class OutAndInTests(ITestOutputHelper output)
 {
     [Fact]

@@ -14,7 +14,7 @@ using RedisInfra.Redis.Slots;
 namespace Redis.Tests.Removal;
 
 /// <summary>Members that leave a cluster of four shards with a replica each.</summary>
-[Trait("Category", "Default")]
+[Trait("Category", "Quick")]
 public sealed class DrainTests : IAsyncLifetime
 {
     private const int Keys = 4000;
@@ -75,6 +75,7 @@ public sealed class DrainTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Default")]
     public async Task RunAsync_KilledAfterEachStep_TheNextRunFinishes()
     {
         var request = Leave("cache-3-0", "cache-3-1", "cache-0-0");

@@ -25,6 +25,7 @@ public sealed class RebalancerSimulationTests(ITestOutputHelper output)
     ];
 
     [Fact]
+    [Trait("Category", "Default")]
     public void Simulation_AFewSeeds_LosesNothingAndConverges() => Play(1, FewRuns);
 
     [Fact]

@@ -15,6 +15,7 @@ public sealed class ShardSimulationTests(ITestOutputHelper output)
     private const int Rounds = 3;
 
     [Fact]
+    [Trait("Category", "Default")]
     public void Agents_AFewSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(0, 100, seed => Run(new(seed)));
 
     [Fact]

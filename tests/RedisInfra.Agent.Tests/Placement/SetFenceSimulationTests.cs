@@ -5,6 +5,7 @@ using RedisInfra.Model.Pods;
 namespace RedisInfra.Agent.Tests.Placement;
 
 /// <summary>Single cases of the fence and the calls. <see cref="SetSimulationTests"/> has random faults.</summary>
+[Trait("Category", "Default")]
 public sealed class SetFenceSimulationTests
 {
     [Fact]

@@ -12,6 +12,7 @@ namespace RedisInfra.Agent.Tests.Placement;
 /// write, agents only spread masters under their conditions, and afterwards the cluster survives a node or a zone if
 /// any choice of masters could.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class SpreadSimulationTests(ITestOutputHelper output)
 {
     private const int Minute = 60_000;

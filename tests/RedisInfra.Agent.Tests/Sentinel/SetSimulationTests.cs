@@ -12,6 +12,7 @@ namespace RedisInfra.Agent.Tests.Sentinel;
 public sealed class SetSimulationTests(ITestOutputHelper output)
 {
     [Fact]
+    [Trait("Category", "Default")]
     public void Agents_AFewSeeds_KeepTheKeysAndRecover() => Seeds.AllPass(0, 60, seed => Run(new(seed)));
 
     [Fact]

@@ -18,6 +18,23 @@ public class TestCommandTests
     public void Choose_OnlyAFilter_SelectsFromAllButSoakTests() =>
         Assert.Equal("(Category!=Soak)&(HealTests)", TestCommand.Choose([], "HealTests").Filters[Suite.Lab]);
 
+    [Theory]
+    [InlineData(nameof(TestCommandTests))]
+    [InlineData("FullyQualifiedName~Testing.testcommand")]
+    public void InProjectsWith_AName_LeavesOutOtherProjectsAndTheirServers(string filter)
+    {
+        var plan = TestPlan.All.InProjectsWith(filter, Repository.Root);
+
+        Assert.Equal([Suite.Unit], plan.Filters.Keys);
+        Assert.EndsWith("Cli.Tests", Assert.Single(plan.ProjectsOf(Suite.Unit, Repository.Root)));
+    }
+
+    [Theory]
+    [InlineData("FullyQualifiedName!~TestCommandTests")]
+    [InlineData("TestCommandTests|Category=Slow")]
+    public void InProjectsWith_AnExpression_KeepsAllProjects(string filter) =>
+        Assert.Same(TestPlan.All, TestPlan.All.InProjectsWith(filter, Repository.Root));
+
     [Fact]
     public void Choose_TwoFeatures_HasTheFoldersOfBoth()
     {

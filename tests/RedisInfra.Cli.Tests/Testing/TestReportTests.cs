@@ -19,11 +19,12 @@ public class TestReportTests
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
-    public void HasPassed_ASkippedLabTest_IsFalseOnlyInCi(bool isCi, bool hasPassed)
+    public void HasPassed_ASkippedTest_IsFalseOnlyInCi(bool isCi, bool hasPassed)
     {
-        var skipped = s_passed with { Outcome = TestOutcome.Skipped };
-        var report = new TestReport([new(Suite.Lab, [s_passed, skipped])], isCi);
+        var skipped = TestResult.Skipped(s_passed.Name, "No server.");
+        var report = new TestReport([new(Suite.Redis, [s_passed, skipped])], isCi);
 
+        Assert.Contains("skipped: 1 test in Redis.Tests.Ring.MoveTests: No server.", report.Conclusion());
         Assert.Equal(hasPassed, report.HasPassed);
         Assert.Equal("1 passed, 0 failed, 1 skipped", report.Conclusion().Last());
     }

@@ -15,6 +15,7 @@ namespace RedisInfra.Components.Tests.Health;
 /// Every tamper of every object, against the real reader and the real evaluation. The objects come from what the
 /// components register, so a new object is covered by itself.
 /// </summary>
+[Trait("Category", "Default")]
 public sealed class TamperTests
 {
     private static readonly AgentReply s_masterWithKeys =

@@ -52,7 +52,8 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
                 [
                     .. Command(suite, filter),
                     "--logger", "console;verbosity=normal", "--logger", $"trx;LogFileName={trx}",
-                    "--results-directory", folder.FullName, .. HangOptions(), "--", "RunConfiguration.MaxCpuCount=0",
+                    "--results-directory", folder.FullName, .. HangOptions(suite),
+                    "--", "RunConfiguration.MaxCpuCount=0",
                 ],
                 line =>
                 {
@@ -75,12 +76,14 @@ internal sealed partial class DotNetTest(string root, TestPlan plan)
     }
 
     private string[] Command(Suite suite, string filter) =>
-        [.. s_variables, DotNet.Program, "test", .. suite.FindProjects(root).Select(AssemblyIn), "--filter", filter];
+    [
+        .. s_variables, DotNet.Program, "test", .. plan.ProjectsOf(suite, root).Select(AssemblyIn), "--filter", filter,
+    ];
 
-    private string[] HangOptions()
+    private string[] HangOptions(Suite suite)
     {
         // Watching for hangs takes another process for each project, with seconds of processor time.
-        if (plan.IsQuick)
+        if (plan.IsQuick && suite == Suite.Unit)
             return [];
 
         var limit = plan.HasSoakTests ? SoakHangLimit : HangLimit;

@@ -6,12 +6,13 @@ using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
 
-/// <summary><c>redisinfra test [unit | FEATURE... | all | soak]</c>.</summary>
+/// <summary><c>redisinfra test [unit | main | FEATURE... | all | soak]</c>.</summary>
 internal static class TestCommand
 {
     private static readonly Choice[] s_choices =
     [
-        new("unit", "the quick unit tests, without servers or analyzers", TestPlan.Unit),
+        new("unit", "the quick unit tests, without servers", TestPlan.Unit),
+        new("main", "what continuous integration always runs, with all five topologies", TestPlan.Main),
         .. Features.All.Select(feature => new Choice(feature.Name, feature.Description, TestPlan.ForFeature(feature))),
         new("all", "everything except soak tests", TestPlan.All),
         new("soak", "long simulations, and the same faults again and again: hours", TestPlan.Soak),
@@ -48,12 +49,19 @@ internal static class TestCommand
             var plan = Choose(chosenNames, parsed.GetValue(filter));
             if (parsed.GetValue(noLab))
                 plan = plan.Without(Suite.Lab);
+            if (parsed.GetValue(filter) is { } text)
+                plan = plan.InProjectsWith(text, Repository.Root);
+            if (plan.Filters.Count == 0)
+            {
+                throw new DiagnosticException(CommandLineErrors.InvalidOption.At(
+                    "--filter", "None of the chosen tests has this name.", remedy: "Correct the name."));
+            }
 
             var runner = new TestRunner(console, Repository.Root, TimeProvider.System);
             if (parsed.GetValue(budget) is not { } minutes)
                 return await runner.RunAsync(plan, token);
 
-            if (plan != TestPlan.Main)
+            if (plan != TestPlan.Quick)
             {
                 throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
                     "--budget", "This option chooses the tests.", remedy: "Leave out names, --filter and --no-lab."));
@@ -68,7 +76,7 @@ internal static class TestCommand
     internal static TestPlan Choose(string[] names, string? filter)
     {
         if (names.Length == 0)
-            return filter is null ? TestPlan.Main : TestPlan.All.Where(filter);
+            return filter is null ? TestPlan.Quick : TestPlan.All.Where(filter);
 
         var plan = s_choices.Where(choice => names.Contains(choice.Name))
             .Select(choice => choice.Plan)
@@ -80,7 +88,7 @@ internal static class TestCommand
     {
         var names = new Argument<string[]>("names")
         {
-            Description = $"What to run. Without a name, the main tests run.\n{ListOfChoices}",
+            Description = $"What to run. Without a name, the quick check runs.\n{ListOfChoices}",
             Arity = ArgumentArity.ZeroOrMore,
         };
         names.Validators.Add(result =>

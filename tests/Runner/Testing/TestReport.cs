@@ -1,8 +1,10 @@
+using RedisInfra.Redis.Diagnostics;
+
 namespace RedisInfra.Runner.Testing;
 
 /// <summary>The end of a run's output, and whether the run has passed.</summary>
 /// <param name="results">The results of all suites.</param>
-/// <param name="isCi">Whether this is continuous integration, where a skipped lab test is a failure.</param>
+/// <param name="isCi">Whether this is continuous integration, where a skipped test is a failure.</param>
 internal sealed class TestReport(IReadOnlyList<SuiteResult> results, bool isCi)
 {
     private const int SlowestClasses = 12;
@@ -12,16 +14,9 @@ internal sealed class TestReport(IReadOnlyList<SuiteResult> results, bool isCi)
 
     private readonly TestResult[] _tests = [.. results.SelectMany(result => result.Tests)];
 
-    public bool HasPassed => TestCounts.Count(_tests) is { Failed: 0, Passed: > 0 } && ForbiddenSkips == 0;
+    public bool HasPassed => TestCounts.Count(_tests) is { Failed: 0, Passed: > 0 } && !HasForbiddenSkips;
 
-    private int ForbiddenSkips
-    {
-        get
-        {
-            var labTests = results.Where(result => result.Suite == Suite.Lab).SelectMany(result => result.Tests);
-            return isCi ? TestCounts.Count(labTests).Skipped : 0;
-        }
-    }
+    private bool HasForbiddenSkips => isCi && TestCounts.Count(_tests).Skipped > 0;
 
     /// <summary>Minutes and seconds, as in 12:05.</summary>
     public static string Format(TimeSpan duration) => $"{(int)duration.TotalMinutes}:{duration.Seconds:00}";
@@ -35,7 +30,7 @@ internal sealed class TestReport(IReadOnlyList<SuiteResult> results, bool isCi)
         .. SumDurations(test => TestResult.ClassOf(test.Name)).Take(SlowestClasses),
     ];
 
-    /// <summary>The failures come last, where a log that was cut still has them, and then the counts.</summary>
+    /// <summary>Failures and skips come last, where a log that was cut still has them, and then the counts.</summary>
     public IEnumerable<string> Conclusion()
     {
         var failed = results.SelectMany(result => result.Failed).ToList();
@@ -46,8 +41,14 @@ internal sealed class TestReport(IReadOnlyList<SuiteResult> results, bool isCi)
             yield return $"failed: {test.Name}";
         foreach (var test in flaky)
             yield return $"flaky: {test.Name}";
-        if (ForbiddenSkips > 0)
-            yield return $"{ForbiddenSkips} lab tests were skipped, which CI=true doesn't allow.";
+        foreach (var skipped in _tests.Where(test => test.Outcome == TestOutcome.Skipped).GroupBy(test => test.Reason))
+        {
+            var classes = Amounts.List(skipped.Select(test => TestResult.ClassOf(test.Name)).Distinct());
+            yield return $"skipped: {Amounts.Count(skipped.Count(), "test")} in {classes}: {skipped.Key}";
+        }
+
+        if (HasForbiddenSkips)
+            yield return "With CI=true, a skipped test is a failure.";
         yield return TestCounts.Count(_tests).ToString();
     }
 

@@ -15,7 +15,7 @@ internal sealed record TestResult(string Name, TestOutcome Outcome, TimeSpan Too
 {
     private const int LongestReason = 25;
 
-    /// <summary>The first lines of the message and the stack trace of a failed test.</summary>
+    /// <summary>The first lines of the message and the stack trace of a failure, or the reason for a skip.</summary>
     public string Reason { get; init; } = "";
 
     /// <summary>
@@ -24,6 +24,9 @@ internal sealed record TestResult(string Name, TestOutcome Outcome, TimeSpan Too
     /// </summary>
     public bool MayRunAgain => Outcome == TestOutcome.Failed && Reason.Split(" : ")[0]
         is "RedisInfra.Tests.TimeLimitException" or "RedisInfra.Tests.SurroundingsException";
+
+    public static TestResult Skipped(string name, string reason) =>
+        new(name, TestOutcome.Skipped, TimeSpan.Zero) { Reason = reason };
 
     /// <summary>The full name of a test's class: the test's name without its method and arguments.</summary>
     public static string ClassOf(string name) => string.Join('.', name.Split('(')[0].Split('.').SkipLast(1));

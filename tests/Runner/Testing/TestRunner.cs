@@ -8,10 +8,11 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
 {
     private readonly long _startedAt = time.GetTimestamp();
     private readonly List<SuiteResult> _results = [];
+    private readonly TestSetup _setup = new(console, root, time);
 
     public async Task<int> RunAsync(TestPlan plan, CancellationToken cancellationToken)
     {
-        if (!await new TestSetup(console, root, time).PrepareAsync(plan, cancellationToken))
+        if (!await _setup.PrepareAsync(plan, cancellationToken))
             return ExitCodes.Failed;
 
         await RunPlanAsync(plan, cancellationToken);
@@ -25,7 +26,7 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     public async Task<int> RunWithFeaturesAsync(
         RecentChanges changes, TimeSpan budget, CancellationToken cancellationToken)
     {
-        if (!await new TestSetup(console, root, time).PrepareAsync(TestPlan.Main, cancellationToken))
+        if (!await _setup.PrepareAsync(TestPlan.Main, cancellationToken))
             return ExitCodes.Failed;
 
         await RunPlanAsync(TestPlan.Main, cancellationToken);
@@ -80,12 +81,18 @@ internal sealed class TestRunner(IAnsiConsole console, string root, TimeProvider
     /// </summary>
     private async Task RunPlanAsync(TestPlan plan, CancellationToken cancellationToken)
     {
-        foreach (var suite in Suite.FastestFirst.Where(plan.Filters.ContainsKey))
+        foreach (var suite in Suite.FastestFirst.Where(plan.Has))
             _results.Add(await RunSuiteAsync(plan, suite, cancellationToken));
     }
 
     private async Task<SuiteResult> RunSuiteAsync(TestPlan plan, Suite suite, CancellationToken cancellationToken)
     {
+        if (_setup.Obstacles.TryGetValue(suite, out var reason))
+        {
+            var names = await new DotNetTest(root, plan).ListAsync(suite, cancellationToken);
+            return new(suite, [.. names.Select(name => TestResult.Skipped(name, reason))]);
+        }
+
         var startedAt = time.GetTimestamp();
         var result = await RunOnceAsync(plan.Filters[suite]);
         if (result.ToRunAgain is [_, ..] again)

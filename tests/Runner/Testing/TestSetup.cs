@@ -1,6 +1,7 @@
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
-using RedisInfra.Runner.Lab;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Tests;
 using Spectre.Console;
 
 namespace RedisInfra.Runner.Testing;
@@ -8,89 +9,106 @@ namespace RedisInfra.Runner.Testing;
 /// <summary>Builds the tests, and meanwhile gets what they need: Redis servers, linters and the lab.</summary>
 internal sealed class TestSetup(IAnsiConsole console, string root, TimeProvider time)
 {
-    /// <summary>False if something failed. The reason is printed.</summary>
+    private readonly Dictionary<Suite, string> _obstacles = [];
+
+    /// <summary>The suites that this machine can't run, each with the reason.</summary>
+    public IReadOnlyDictionary<Suite, string> Obstacles => _obstacles;
+
+    /// <summary>False if the build or the start of the lab has failed. The reason is printed.</summary>
     public async Task<bool> PrepareAsync(TestPlan plan, CancellationToken cancellationToken)
     {
         var startedAt = time.GetTimestamp();
-        var succeeded = await Task.WhenAll(BuildAsync(plan, cancellationToken), InstallAsync(plan, cancellationToken));
+        if (plan.Has(Suite.Lab) && await LabScripts.FindObstacleAsync(cancellationToken) is { } obstacle)
+            _obstacles[Suite.Lab] = $"The lab can't run on this machine. {obstacle.Text}";
+
+        var usesLab = plan.Has(Suite.Lab) && !_obstacles.ContainsKey(Suite.Lab);
+        var succeeded = await Task.WhenAll(
+            BuildAsync(plan, usesLab, cancellationToken), InstallAsync(plan, usesLab, cancellationToken));
         console.WriteLine($"build and setup: {TestReport.Format(time.GetElapsedTime(startedAt))}");
         return !succeeded.Contains(false);
     }
 
-    private async Task<bool> BuildAsync(TestPlan plan, CancellationToken cancellationToken)
+    private async Task<bool> BuildAsync(TestPlan plan, bool usesLab, CancellationToken cancellationToken)
     {
-        string[] build = ["build", Path.Combine(root, "RedisInfra.sln"), "-c", "Release", "-v", "q", "-nologo"];
-        if (plan.IsQuick)
-            return await RunQuietlyAsync(DotNet.Program, [.. build, "-p:RunAnalyzers=false"], cancellationToken);
+        var target = plan.OnlyProjects is [var only] ? only : Path.Combine(root, Repository.Solution);
+        console.WriteLine($"building {Path.GetFileName(target)}");
+        string[] build = ["build", target, "-c", "Release", $"-p:RunAnalyzers={ContinuousIntegration.IsActive}"];
+        if (!await RunBuildAsync(DotNet.Program, build, cancellationToken))
+            return false;
 
         // Tests start ./redisinfra as users do. Its first run builds it and installs the Pulumi CLI.
-        return await RunQuietlyAsync(DotNet.Program, build, cancellationToken)
-            && await RunQuietlyAsync(Path.Combine(root, "redisinfra"), ["stack", "--help"], cancellationToken);
+        var startsLauncher = usesLab || plan is { IsQuick: false, OnlyProjects: null };
+        return !startsLauncher
+            || await RunBuildAsync(Path.Combine(root, "redisinfra"), ["stack", "--help"], cancellationToken);
     }
 
-    private async Task<bool> RunQuietlyAsync(string program, string[] arguments, CancellationToken cancellationToken)
+    /// <summary>Names each test project that is built, and only shows the other output after a failure.</summary>
+    private async Task<bool> RunBuildAsync(string program, string[] arguments, CancellationToken cancellationToken)
     {
         var lines = new List<string>();
-        if (await Child.RunAsync(program, arguments, lines.Add, cancellationToken) == ExitCodes.Done)
+        if (await Child.RunAsync(program, arguments, Read, cancellationToken) == ExitCodes.Done)
             return true;
 
         // MSBuild prints each error twice.
         console.WriteLine(string.Join('\n', lines.Distinct()));
         return false;
+
+        void Read(string line)
+        {
+            if (line.Split(" -> ") is not [var project, _])
+                lines.Add(line);
+            else if (project.EndsWith(".Tests", StringComparison.Ordinal))
+                console.WriteLine($"  built {project.Trim()}");
+        }
     }
 
     /// <summary>One step after the other, because two processes can't install packages at once.</summary>
-    private async Task<bool> InstallAsync(TestPlan plan, CancellationToken cancellationToken)
+    private async Task<bool> InstallAsync(TestPlan plan, bool usesLab, CancellationToken cancellationToken)
     {
-        if (plan.IsQuick)
-            return true;
-
-        // Where these can't be installed, their tests say what that means.
-        if (!SearchPath.Has("shellcheck"))
-            await LabScripts.RunAsync("packages.sh", ["shellcheck"], null, cancellationToken);
-        if (!SearchPath.Has("promtool"))
-            await LabScripts.RunAsync("packages.sh", ["prometheus"], null, cancellationToken);
-
-        if (!await InstallServersAsync(cancellationToken))
-            return false;
-
-        return !plan.Filters.ContainsKey(Suite.Lab) || await StartLabAsync(cancellationToken);
-    }
-
-    private async Task<bool> StartLabAsync(CancellationToken cancellationToken)
-    {
-        if (await LabScripts.FindObstacleAsync(cancellationToken) is { } obstacle)
+        if (!plan.IsQuick && plan.Has(Suite.Unit))
         {
-            console.WriteLine(obstacle.ToString()); // the tests skip themselves and say why
-            return true;
+            // Where these can't be installed, their tests skip themselves.
+            await TryPutOnPathAsync(TestTools.ShellCheck, cancellationToken);
+            await TryPutOnPathAsync(TestTools.Promtool, cancellationToken);
         }
+
+        if (!plan.IsQuick && (plan.Has(Suite.Redis) || usesLab))
+            await InstallMoreServersAsync(cancellationToken);
+        if (plan.Has(Suite.Redis) && await TryPutOnPathAsync(TestTools.Redis, cancellationToken) is { } reason)
+            _obstacles[Suite.Redis] = reason;
 
         // Also if the lab runs, because an interrupted test may have left a node off or cut off.
-        return await LabProgress.ShowAsync(console, LabScripts.UpAsync, cancellationToken) == ExitCodes.Done;
+        return !usesLab || await LabScripts.UpAsync(console.WriteLine, cancellationToken) == ExitCodes.Done;
     }
 
-    /// <summary>Also newer versions, where possible. Elsewhere, the tests that need those are skipped.</summary>
-    private async Task<bool> InstallServersAsync(CancellationToken cancellationToken)
+    /// <returns>Why the tool can't be installed; null if it is on the PATH now.</returns>
+    private async Task<string?> TryPutOnPathAsync(Tool tool, CancellationToken cancellationToken)
     {
-        string[] programs = ["redis-server", "redis-cli", "nutcracker", "haproxy"];
+        try
+        {
+            var programs = await ToolInstaller.Create(console.WriteLine).FindAsync(tool, cancellationToken);
+            var path = Environment.GetEnvironmentVariable("PATH");
+            if (SearchPath.Find(path, tool.Programs[0]) != programs[0])
+                Environment.SetEnvironmentVariable("PATH", $"{Path.GetDirectoryName(programs[0])}:{path}");
+            return null;
+        }
+        catch (DiagnosticException missing)
+        {
+            console.WriteLine(missing.Message);
+            return missing.Message;
+        }
+    }
+
+    /// <summary>What only the longer runs need: rclone, and Debian's proxies, module and other versions.</summary>
+    private async Task InstallMoreServersAsync(CancellationToken cancellationToken)
+    {
+        await TryPutOnPathAsync(Rclone.Tool, cancellationToken);
         string[] packages = ["redis-server", "redis-tools", "nutcracker", "haproxy", "redis-redisearch"];
-        var isInstalled = programs.All(SearchPath.Has) && File.Exists("/usr/lib/redis/modules/redisearch.so");
-        if (!isInstalled
-            && await LabScripts.RunAsync("packages.sh", packages, console.WriteLine, cancellationToken)
-                != ExitCodes.Done)
-        {
-            return false;
-        }
+        if (await LabScripts.RunAsync("packages.sh", packages, console.WriteLine, cancellationToken) != ExitCodes.Done)
+            console.WriteLine("Tests that need twemproxy, HAProxy or RediSearch fail unless you have installed these.");
 
-        if (!OperatingSystem.IsLinux() || !SearchPath.Has("apt-get"))
-            return true;
-        var lines = new List<string>();
-        if (await LabScripts.RunAsync("servers.sh", ["get"], lines.Add, cancellationToken) != ExitCodes.Done)
-        {
-            lines.ForEach(console.WriteLine);
-            console.WriteLine("redis: no newer servers, so the tests with Redis 8 and Valkey 9 are skipped");
-        }
-
-        return true;
+        // Without these versions, their tests skip themselves.
+        if (SearchPath.Has("apt-get"))
+            await LabScripts.RunAsync("servers.sh", ["get"], console.WriteLine, cancellationToken);
     }
 }
