@@ -112,7 +112,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
             var refresh = AddRefresh(objects);
             if (verb == "refresh" || SkipsPreview)
             {
-                Terminal.Report(await cluster.DescribeAsync(preview: null, cancellationToken));
+                Terminal.Report(await cluster.DescribeAsync(state, cancellationToken));
                 string[] answer = yes && !IsPreviewOnly ? ["--yes"] : [];
                 var isLive = IsLive && answer.Length > 0 && verb != "refresh" && !WantsDetails;
                 return await RunPulumiAsync(run, [.. refresh, .. answer], isLive, cancellationToken);

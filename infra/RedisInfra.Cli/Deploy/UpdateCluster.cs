@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Deployed;
 using RedisInfra.Cli.Engine;
@@ -37,14 +38,25 @@ internal sealed record UpdateCluster(Project Project, PodLocation Default, bool 
         }
     }
 
-    /// <summary>Names the contexts and namespaces of a preview's deployments, or else the stack's defaults.</summary>
-    /// <param name="preview">Null if the command runs no preview.</param>
-    public async Task<string> DescribeAsync(PreviewDocument? preview, CancellationToken cancellationToken)
+    /// <summary>Names the contexts and namespaces of a preview's deployments.</summary>
+    public Task<string> DescribeAsync(PreviewDocument preview, CancellationToken cancellationToken)
     {
         // A user's program may give a deployment another kubeconfig than the stack has.
         var secretKubeconfig = Project.RunsOwnProgram ? Default.Kubeconfig : null;
-        if (preview is not null && PreviewLocations.In(preview, secretKubeconfig).ToList() is [_, ..] locations)
-            return await Target.DescribeAsync(locations, cancellationToken);
-        return $"{await Target.ResolveAsync(Default, cancellationToken)}, unless a deployment names its own";
+        return DescribeAsync([.. PreviewLocations.In(preview, secretKubeconfig)], cancellationToken);
     }
+
+    /// <summary>Names the contexts and namespaces in the state, for a command that runs no preview.</summary>
+    public Task<string> DescribeAsync(JsonNode state, CancellationToken cancellationToken)
+    {
+        var resources = StateResource.AllIn(state);
+        var isReadable = !resources.Any(resource => resource.HasEncryptedLocation);
+        var locations = isReadable ? DeployedComponent.AllIn(resources).Select(found => found.Location) : [];
+        return DescribeAsync([.. locations.OfType<PodLocation>()], cancellationToken);
+    }
+
+    private async Task<string> DescribeAsync(PodLocation[] locations, CancellationToken cancellationToken) =>
+        locations.Length > 0
+            ? await Target.DescribeAsync(locations, cancellationToken)
+            : $"{await Target.ResolveAsync(Default, cancellationToken)}, unless a deployment names its own";
 }
