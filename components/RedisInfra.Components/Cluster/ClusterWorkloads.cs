@@ -7,10 +7,8 @@ namespace RedisInfra.Components;
 /// <param name="Sets">The descriptions of the StatefulSets.</param>
 /// <param name="Drain">The resource that removes members before their pods are deleted.</param>
 /// <param name="Headless">The Service for the members' DNS names.</param>
-/// <param name="StatefulSets">The StatefulSets.</param>
-/// <param name="Rollout">The resource that restarts the pods of the StatefulSets.</param>
-internal sealed record ClusterWorkloads(
-    IReadOnlyList<ServerSet> Sets, Drain Drain, Resource Headless, Resource[] StatefulSets, Rollout Rollout)
+/// <param name="Rollout">The resource after which the pods are ready.</param>
+internal sealed record ClusterWorkloads(IReadOnlyList<ServerSet> Sets, Drain Drain, Resource Headless, Rollout Rollout)
 {
     public static ClusterWorkloads Declare(ClusterScope scope)
     {
@@ -32,7 +30,7 @@ internal sealed record ClusterWorkloads(
         Resource[] statefulSets = [.. sets.Select(set => set.Declare(drain, dependsOn))];
         var rollout = Rollout.Create(
             scope, "rollout", dataCheck, sets, statefulSets, MovesOf(scope), scope.Args.ShardsAtOnce);
-        return new ClusterWorkloads(sets, drain, headless, statefulSets, rollout);
+        return new ClusterWorkloads(sets, drain, headless, rollout);
     }
 
     /// <summary>Only replicas move. In a single StatefulSet, the scheduler doesn't know the shards.</summary>

@@ -96,7 +96,7 @@ public sealed class RedisCluster : RedisComponent
     {
         if (restore is null)
         {
-            var service = ClusterServices.Client(scope, members.StatefulSets);
+            var service = ClusterServices.Client(scope, members.Rollout);
             var formed = ClusterActions.DeclareTopology(scope, members, service);
             return (formed, formed);
         }
@@ -114,7 +114,7 @@ public sealed class RedisCluster : RedisComponent
         var pods = scope.Layout.Members.Select(member => member.Pod).ToList();
         var route = RedisExporter.Route(scope, pods, scope.Domain);
         var pvcs = MonitoringWatch.DataPvcs(scope.Args.Storage, pods);
-        MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.StatefulSets);
+        MonitoringWatch.DeclareForServers(scope, monitored, route, pvcs, members.Rollout);
     }
 
     private void SetOutputs(

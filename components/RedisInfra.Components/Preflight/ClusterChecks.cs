@@ -47,7 +47,6 @@ internal static class ClusterChecks
         // Mocks of users' tests return no outputs.
         scope.RequirableKeys = preflight.RequirableKeys.Apply(
             keys => keys.IsDefault ? ImmutableArray<string>.Empty : keys);
-        scope.SetsWithAbsentPods = preflight.SetsWithAbsentPods;
         if (nfs.Declare(preflight) is { } nfsCheck)
             scope.LaterChildrenWaitFor(nfsCheck);
 

@@ -7,8 +7,7 @@ namespace RedisInfra.Components;
 /// <summary>
 /// Checks in a preview whether the Kubernetes cluster has what a component needs, and refuses the component otherwise.
 /// All objects of the component depend on it. It checks only what has changed since the last <c>up</c>. During
-/// <c>up</c> it creates the namespace if that is declared, and replaces pods that can't start. Every component declares
-/// one.
+/// <c>up</c> it creates the namespace if that is declared. Every component declares one.
 /// </summary>
 internal sealed class Preflight(string name, Preflight.Args args, CustomResourceOptions options)
     : RedisInfraResource<Preflight, Preflight.Args>(name, args, options)
@@ -16,10 +15,6 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
     /// <summary>The node labels over which an even spread of Sentinels can be required. A preview knows them.</summary>
     [Output("requirableKeys")]
     public Output<ImmutableArray<string>> RequirableKeys { get; private set; } = null!;
-
-    /// <summary>The StatefulSets with pods that are absent because of their nodes. A preview knows them.</summary>
-    [Output("setsWithAbsentPods")]
-    public Output<ImmutableArray<string>> SetsWithAbsentPods { get; private set; } = null!;
 
     internal sealed class Args : ResourceArgs
     {
@@ -45,21 +40,11 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input("requirableKeys")]
         public InputList<string>? RequirableKeys { get; }
 
-        /// <summary>Set by the provider, so that absent pods cause an update. The output repeats it.</summary>
-        [Input("setsWithAbsentPods")]
-        public InputList<string>? SetsWithAbsentPods { get; }
-
         /// <summary>Set by the provider's check: the StatefulSets that the deployment had earlier.</summary>
         [Input("formerSets")]
         public InputList<string>? FormerSets { get; }
 
-        /// <summary>Set by the provider: the pods that aren't ready.</summary>
-        [Input("unready")]
-        public InputList<string>? Unready { get; }
-
-        /// <summary>
-        /// Set by the provider: a counter that increases while pods aren't ready, to force an update.
-        /// </summary>
+        /// <summary>Set by the provider: a counter that forces an update after a check without an answer.</summary>
         [Input("forcedUpdate")]
         public Input<int>? ForcedUpdate { get; }
     }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Rollout;
@@ -15,6 +16,13 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
     /// <summary>Whether the user has accepted that the restarts of this change lose keys.</summary>
     [Output("allowsLoss")]
     public Output<bool> AllowsLoss { get; private set; } = null!;
+
+    /// <summary>
+    /// The UIDs of the pods whose restart was checked. A consent only applies to these pods, because a transformation
+    /// or kubectl can change a template without the check seeing it. "always" stands for all pods.
+    /// </summary>
+    [Output("checkedPods")]
+    public Output<ImmutableArray<string>> CheckedPods { get; private set; } = null!;
 
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="sets">The workloads of servers that share the keys. They have the same settings.</param>
@@ -66,6 +74,10 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
         /// <summary>Set by the provider: the id of the last change of the workloads.</summary>
         [Input("change")]
         public Input<string>? Change { get; }
+
+        /// <summary>Set by the provider: the UIDs of the pods that this change restarts.</summary>
+        [Input("restarts")]
+        public InputList<string>? Restarts { get; }
 
         /// <summary>
         /// Set by the provider: a counter that forces an update while pods may have to restart, or data folders need

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Pulumi;
 using RedisInfra.Model.Rollout;
 
@@ -5,12 +6,16 @@ namespace RedisInfra.Components;
 
 /// <summary>
 /// Restarts the pods of StatefulSets when their template has changed: replicas before their master, in rounds that
-/// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete. It also moves pods that
-/// share a node or zone needlessly.
+/// begin only while all pods are ready. The StatefulSets have the update strategy OnDelete. It also waits for the
+/// pods of new or changed StatefulSets, and moves pods that share a node or zone needlessly.
 /// </summary>
 internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOptions options)
     : RedisInfraResource<Rollout, Rollout.Args>(name, args, options)
 {
+    /// <summary>The StatefulSets whose pods were last waited for, each as "uid/generation".</summary>
+    [Output("awaited")]
+    public Output<ImmutableArray<string>> Awaited { get; private set; } = null!;
+
     /// <param name="scope">The component's scope.</param>
     /// <param name="role">The role of the resource among the component's children.</param>
     /// <param name="check">The data check of these servers, which knows what the user has consented to.</param>
@@ -29,6 +34,7 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             Kubernetes = scope.Kubernetes,
             Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
+            CheckedPods = check.CheckedPods,
         };
         return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
     }
@@ -62,5 +68,9 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
         /// </summary>
         [Input("allowsLoss")]
         public required Input<bool> AllowsLoss { get; init; }
+
+        /// <inheritdoc cref="DataCheck.CheckedPods"/>
+        [Input("checkedPods")]
+        public InputList<string>? CheckedPods { get; init; }
     }
 }

@@ -11,8 +11,6 @@ namespace RedisInfra.Components;
 /// <param name="Credentials">The users of the pool's servers.</param>
 /// <param name="Proxies">The selector of the pool's proxies.</param>
 /// <param name="RequirableKeys">The node labels over which Sentinels must be spread.</param>
-/// <param name="SetsWithAbsentPods">The StatefulSets for which Pulumi must not wait.</param>
 internal sealed record EnclosingPool(
     Resource Component, string Ring, Resource Drain, RedisAuth Auth, PodCredentials Credentials,
-    Dictionary<string, string> Proxies, Output<ImmutableArray<string>>? RequirableKeys,
-    Output<ImmutableArray<string>>? SetsWithAbsentPods);
+    Dictionary<string, string> Proxies, Output<ImmutableArray<string>>? RequirableKeys);

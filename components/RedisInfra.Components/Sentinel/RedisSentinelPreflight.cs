@@ -14,7 +14,6 @@ internal static class RedisSentinelPreflight
         {
             scope.LaterChildrenWaitFor(pool.Drain);
             scope.RequirableKeys = pool.RequirableKeys;
-            scope.SetsWithAbsentPods = pool.SetsWithAbsentPods;
             return;
         }
 

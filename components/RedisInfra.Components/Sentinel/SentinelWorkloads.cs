@@ -32,7 +32,7 @@ internal static class SentinelWorkloads
         var dataCheck = DataCheck.Create("data-check", [memberSet], settings, [drain, .. neededByMembers]);
         var memberNames = SentinelServices.MemberNames(scope);
         var members = memberSet.Declare(drain, [dataCheck, memberNames, .. neededByMembers]);
-        // The Sentinels depend on the members, because a Sentinel is only ready when it monitors a master.
+        // The Sentinels depend on the members, so that a refusal of the data check leaves both unchanged.
         var sentinels = sentinelSet.Declare(drain, [sentinelConfig.Files, members, .. neededByAll]);
         DeclareBudgets(scope);
 

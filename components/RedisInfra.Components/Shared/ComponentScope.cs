@@ -69,9 +69,6 @@ internal abstract class ComponentScope(ComponentResource parent, string name, Co
     /// <summary>The node labels over which Sentinels must be spread; null if the component has no preflight.</summary>
     public Output<ImmutableArray<string>>? RequirableKeys { get; set; }
 
-    /// <summary>The StatefulSets with absent pods; null if the component has no preflight.</summary>
-    public Output<ImmutableArray<string>>? SetsWithAbsentPods { get; set; }
-
     /// <summary>The backups that are taken before the component or one of its pools is deleted.</summary>
     public IReadOnlyList<FinalBackup> FinalBackups { get; set; } = [];
 

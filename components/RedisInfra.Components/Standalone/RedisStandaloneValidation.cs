@@ -1,4 +1,5 @@
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
 
 namespace RedisInfra.Components;
 
@@ -23,6 +24,16 @@ internal static class RedisStandaloneValidation
                 "Storage.ExportPerMember", "`Workload` is `Deployment`",
                 "The names of a Deployment's pods change, so exports can't be named after them.",
                 "Set `Workload` to `StatefulSet`, or `Storage.ExportPerMember` to false.");
+        }
+
+        var keepsData = args.Storage is not RedisStorage.Ephemeral && !args.Persistence.IsNone;
+        var mayLoseData = Consent.Words(args.AllowDataLoss ?? "").Contains(Consent.Always);
+        if (args.Workload == RedisStandaloneWorkload.Deployment && !keepsData && !mayLoseData)
+        {
+            violations.Add(
+                ArgumentErrors.Conflict, "Workload", "A Deployment needs persistence on PVCs or NFS.",
+                "Kubernetes restarts its pod at any change of the template, and that would lose all keys.",
+                "Set `Workload` to `StatefulSet`, or `AllowDataLoss` to \"always\" for a cache.");
         }
 
         return violations;

@@ -14,6 +14,7 @@ namespace RedisInfra.Components;
 internal static class RedisStandaloneWorkloads
 {
     /// <summary>Declares the workload, what its pod needs, and the data check before it.</summary>
+    /// <returns>The resource after which the server is ready.</returns>
     public static Resource Declare(RedisStandaloneScope scope)
     {
         var spec = scope.Spec;
@@ -35,9 +36,12 @@ internal static class RedisStandaloneWorkloads
         scope.Inventory.Costs.AddShards(count: 1, scope.Args);
         var dataCheck = DataCheck.Create("data-check", [set], ServerConfig.CheckOf(scope, scope.Args), neededByPod);
         var options = scope.ProtectedChild([dataCheck, .. neededByPod]);
-        return spec.Workload == RedisStandaloneWorkload.Deployment
-            ? DeclareDeployment(scope, set, options)
-            : DeclareStatefulSet(scope, set, options);
+        if (spec.Workload == RedisStandaloneWorkload.Deployment)
+            return DeclareDeployment(scope, set, options);
+
+        options.DependsOn.Add(HeadlessService(scope));
+        var statefulSet = set.Declare(set.Spec(replicas: 1), options);
+        return Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], moves: null);
     }
 
     private static KubernetesDeployment DeclareDeployment(
@@ -52,33 +56,11 @@ internal static class RedisStandaloneWorkloads
                 RevisionHistoryLimit = 3,
                 // Two servers that use the same files would overwrite each other's data.
                 Strategy = new DeploymentStrategyArgs { Type = "Recreate" },
-                Selector = Selector(scope),
+                Selector = new LabelSelectorArgs { MatchLabels = Inputs.Map(set.Selector) },
                 Template = set.Template,
             },
         },
         options);
-
-    private static StatefulSet DeclareStatefulSet(
-        RedisStandaloneScope scope, ServerSet set, CustomResourceOptions options)
-    {
-        options.DependsOn.Add(HeadlessService(scope));
-        return new StatefulSet(
-            scope.ChildName("server"),
-            new StatefulSetArgs
-            {
-                Metadata = set.NotAwaitedWhileAbsent(set.Metadata()),
-                Spec = new StatefulSetSpecArgs
-                {
-                    ServiceName = scope.Spec.NodesName,
-                    Replicas = 1,
-                    UpdateStrategy = PodBuilder.Rolling(),
-                    RevisionHistoryLimit = 3,
-                    Selector = Selector(scope),
-                    Template = set.Template,
-                },
-            },
-            options);
-    }
 
     /// <summary>The headless Service for the pod's DNS name.</summary>
     private static KubernetesService HeadlessService(RedisStandaloneScope scope) => new(
@@ -87,9 +69,6 @@ internal static class RedisStandaloneWorkloads
             scope.Meta(scope.Spec.NodesName, Labels.Create(scope.Name, "nodes")), scope.Spec.Selector,
             scope.Args.Service.IpFamilyPolicy, scope.Credentials.Ports.ServicePorts()),
         scope.Child());
-
-    private static LabelSelectorArgs Selector(RedisStandaloneScope scope) =>
-        new() { MatchLabels = Inputs.Map(scope.Spec.Selector) };
 
     private static PodTemplateSpecArgs Template(RedisStandaloneScope scope, VersionedConfig config)
     {

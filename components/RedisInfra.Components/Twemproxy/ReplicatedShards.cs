@@ -57,7 +57,7 @@ internal static class ReplicatedShards
         var args = Shape(ring);
         args.Pool = new EnclosingPool(
             scope.Parent, ring.WorkloadName, drain, auth, TwemproxyUsers.ForRing(scope, ring),
-            Labels.ProxySelector(scope.Name), scope.RequirableKeys, scope.SetsWithAbsentPods);
+            Labels.ProxySelector(scope.Name), scope.RequirableKeys);
         // This output is only known when all inputs of the pool are accepted.
         args.Namespace = scope.Namespace;
         args.Kubernetes = scope.Access;

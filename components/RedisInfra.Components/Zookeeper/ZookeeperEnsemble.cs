@@ -30,7 +30,7 @@ public sealed class ZookeeperEnsemble : ComponentResource
         ZookeeperServices.DeclarePolicy(scope);
 
         var servers = ZookeeperWorkload.Declare(scope, auth, tls, drain);
-        var founded = ZookeeperConfig.DeclareFoundedSecret(scope, servers.StatefulSet);
+        var founded = ZookeeperConfig.DeclareFoundedSecret(scope, servers.Rollout);
         var topology = ZookeeperActions.DeclareTopology(scope, auth, servers.Set, servers.Rollout, founded);
         var service = ZookeeperServices.Client(scope, topology);
         ZookeeperServices.DeclarePerServer(scope, topology);

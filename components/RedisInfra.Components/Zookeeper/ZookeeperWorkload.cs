@@ -9,9 +9,8 @@ namespace RedisInfra.Components;
 
 /// <summary>The StatefulSet of the servers.</summary>
 /// <param name="Set">The description of the StatefulSet.</param>
-/// <param name="StatefulSet">The StatefulSet.</param>
-/// <param name="Rollout">The resource that restarts its pods.</param>
-internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Rollout Rollout)
+/// <param name="Rollout">The resource after which its pods are ready.</param>
+internal sealed record ZookeeperWorkload(ServerSet Set, Rollout Rollout)
 {
     /// <summary>Declares the StatefulSet, what its pods need, and its data check and rollout.</summary>
     public static ZookeeperWorkload Declare(ZookeeperScope scope, RedisAuth auth, ServerTls? tls, Drain drain)
@@ -33,7 +32,7 @@ internal sealed record ZookeeperWorkload(ServerSet Set, Resource StatefulSet, Ro
         // Three servers lose their majority if two are unavailable.
         Workloads.Budget(scope, "budget", scope.Name, scope.LabelsOf("budget"), scope.Selector);
         var rollout = Rollout.Create(scope, "rollout", dataCheck, [set], [statefulSet], MovedPods.Servers);
-        return new ZookeeperWorkload(set, statefulSet, rollout);
+        return new ZookeeperWorkload(set, rollout);
     }
 
     private static ServerSet Describe(

@@ -10,6 +10,9 @@ public static class PodDiagnosis
     // A new pod gets the condition "not ready" within this time. A later change means that it was ready in between.
     private static readonly TimeSpan s_firstConditionDelay = TimeSpan.FromSeconds(2);
 
+    // The kubelet resets its back-off after a container has run for this long.
+    private static readonly TimeSpan s_backOffMemory = TimeSpan.FromMinutes(10);
+
     /// <summary>Whether Services send clients to the pod.</summary>
     public static bool IsServing(V1Pod pod) => !pod.IsTerminating() && pod.IsTrue("Ready");
 
@@ -41,6 +44,10 @@ public static class PodDiagnosis
     internal static IEnumerable<NotReadyReason> DiagnoseNodes(params IEnumerable<V1Pod> pods) =>
         pods.Where(HasLostNode).Select(pod => new NotReadyReason(
             ReasonKind.NodeDown, pod.Name(), $"its node {pod.Spec?.NodeName} isn't ready"));
+
+    /// <summary>Whether a container has ended so recently that the kubelet would still delay its next start.</summary>
+    public static bool HasJustCrashed(V1Pod pod, DateTimeOffset now) => Statuses(pod).Any(
+        status => now.UtcDateTime - status.LastState?.Terminated?.FinishedAt?.ToUniversalTime() < s_backOffMemory);
 
     public static bool IsRunning(V1Pod pod, string container) =>
         Statuses(pod).Any(status => status.Name == container && status.State?.Running is not null);

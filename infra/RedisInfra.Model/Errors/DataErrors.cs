@@ -98,10 +98,10 @@ public static class DataErrors
 
     public static readonly DiagnosticDescriptor OtherFileOwner = new(
         "RI4816",
-        Text: "Servers on NFS would run as another user than the owner of their files.",
+        Text: "Servers would run as another user than the owner of their files.",
         Cause: "They don't start unless they can write these files.",
-        Remedy: "Keep the user, or give both users access on the NFS server first, and then see "
-            + "docs/reference/changes.md#allow-a-change.");
+        Remedy: "On PVCs, change pod.groupId too, so that Kubernetes gives the new group access. On NFS, give both "
+            + "users access on the NFS server first.");
 
     public static readonly DiagnosticDescriptor OldSnapshot = new(
         "RI4817",

@@ -7,8 +7,8 @@ public static class RolloutErrors
 {
     public static readonly DiagnosticDescriptor PodNotReady = new(
         "RI4670",
-        Text: "A pod doesn't become ready, so no more pods were restarted.",
-        Cause: "A warning before this error says why.",
+        Text: "A pod doesn't become ready, so the update has stopped.",
+        Cause: "",
         Remedy: "Correct the cause, or roll back the change. Running up again continues.");
 
     public static readonly DiagnosticDescriptor LastCopy = new(

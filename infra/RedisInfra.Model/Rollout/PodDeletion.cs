@@ -62,11 +62,12 @@ public static class PodDeletion
     }
 
     /// <summary>
-    /// The refusal to delete a pod whose server was empty when the change was checked, and may have keys now.
+    /// The refusal to delete a pod whose server was empty when the change was checked, or whose template was changed
+    /// by a transformation, which the check doesn't see.
     /// </summary>
     public static Diagnostic ConsentRefusal(PodData pod) => RolloutErrors.LastCopy.At(
         pod.Name, NotDeleted,
-        cause: "It may have received keys since the data check, and neither a volume nor a replica would keep them.",
+        cause: "Neither a volume nor a replica would keep its keys, and the data check hasn't foreseen that loss.",
         remedy: "Run up again: it says which keys would be lost, and asks for your consent.");
 
     /// <summary>The refusal for a pod whose PodDisruptionBudget doesn't allow its eviction.</summary>

@@ -15,18 +15,13 @@ namespace RedisInfra.Provider.Preflight;
 /// <summary>
 /// redisinfra:index:Preflight: comes before all other objects of a component. Its check makes sure that the cluster has
 /// what those objects need, and its state records what was already checked. It creates the namespace on request, but
-/// never deletes the namespace, because that would delete the PVCs and everything else in it. It also watches unready
-/// pods, which could block an update: see <see cref="UnreadyPods"/>. The Preflight is deleted last, together with all
-/// <see cref="Leftovers"/>.
+/// never deletes the namespace, because that would delete the PVCs and everything else in it. The Preflight is deleted
+/// last, together with all <see cref="Leftovers"/>.
 /// </summary>
 internal sealed class PreflightResource(
     ProviderEnvironment environment, EngineLog log, ReadFacts readFacts, RoomCheck room)
     : Resource<Components.Preflight, PreflightSpec>
 {
-    /// <summary>The input in which the check lists the pods that weren't ready before the update.</summary>
-    private const string UnreadyName = "unready";
-
-    private readonly UnreadyPods _unready = new(environment, log);
     private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly SupplyCheck _supply = new(environment, log);
     private readonly PreflightCheck _check = new(environment, log, readFacts);
@@ -55,10 +50,9 @@ internal sealed class PreflightResource(
         CheckRequest request, Inputs<PreflightSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
-        var bag = request.NewInputs.Remove(UnreadyName).Remove(ForcedUpdate.Name);
+        var bag = request.NewInputs.Remove(ForcedUpdate.Name);
         if (failures.Count == 0)
         {
-            bag = await SetsWithAbsentPods.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = FormerSets.Add(request.OldInputs, bag);
             await room.WarnAsync(request.Urn, bag, cancellationToken);
@@ -78,25 +72,13 @@ internal sealed class PreflightResource(
         await _supply.WarnAsync(request.Urn, request.OldInputs, bag, cancellationToken);
         var refusals = await _outsideChanges.ReviewAsync(request.Urn, request.OldInputs, bag, cancellationToken);
         failures.AddRange((refusals ?? []).Select(refusal => new CheckFailure("", refusal.ToString())));
-        if (refusals is null)
-            bag = ForcedUpdate.Request(bag, request.OldInputs);
-        if (DeploymentNeeds.From(bag) is not { Kubernetes: { Namespace.Length: > 0 } settings, OwnPods: { } selector })
-            return bag;
-
-        var unready = await _unready.FindAsync(request.Urn, settings, selector, cancellationToken);
-        if (unready.Count == 0)
-            return bag;
-        bag = bag.SetItem(UnreadyName, PropertyValues.Texts(unready));
-        return ForcedUpdate.Request(bag, request.OldInputs);
+        return refusals is null ? ForcedUpdate.Request(bag, request.OldInputs) : bag;
     }
 
-    /// <summary>
-    /// A change of the namespace is an update, never a replacement. Pods that aren't ready force an update.
-    /// </summary>
+    /// <summary>A change of the namespace is an update, never a replacement.</summary>
     public override DiffResponse Diff(DiffRequest request)
     {
         var changed = PropertyValues.Changes(BaselineOf(request), request.NewInputs);
-        changed.Remove(UnreadyName);
         return new DiffResponse { Changes = changed.Count > 0, Diffs = changed };
     }
 
@@ -123,8 +105,6 @@ internal sealed class PreflightResource(
             await RefuseLossesAsync(change.Urn, change.Inputs.Bag, change.Inputs.Bag, cancellationToken);
         if (change.OldInputs is { } oldInputs && change.Inputs.Bag.ContainsKey(ForcedUpdate.Name))
             await RefuseLossesAsync(change.Urn, oldInputs.Bag, change.Inputs.Bag, cancellationToken);
-        if (needs.OwnPods is { } selector && change.Inputs.Find<string[]>(UnreadyName) is [_, ..] unready)
-            _ = _unready.WatchAsync(change.Urn, settings, selector, [.. unready]);
     }
 
     protected override async Task RemoveAsync(

@@ -1,4 +1,5 @@
 using RedisInfra.Kubernetes.Placement;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Placement;
@@ -27,7 +28,7 @@ internal static class RequirableKeys
 
         // Another rule would restart the Sentinels, so every update would be refused while a pod is absent.
         var required = In(oldInputs);
-        if (SetsWithAbsentPods.AreIn(newInputs))
+        if (await HasAbsentPodsAsync(environment, settings, oldInputs, cancellationToken))
             return newInputs.SetItem(Name, PropertyValues.Texts(required));
 
         // Without an answer, the rule stays as it is. The other checks report that the cluster is unreachable.
@@ -40,6 +41,17 @@ internal static class RequirableKeys
             },
             _ => Task.CompletedTask, cancellationToken);
         return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));
+    }
+
+    private static async Task<bool> HasAbsentPodsAsync(
+        ProviderEnvironment environment, KubernetesSettings settings, PropertyBag oldInputs,
+        CancellationToken cancellationToken)
+    {
+        if (oldInputs.Read<Declaration>(Declaration.InputName) is not { } last)
+            return false;
+        var nodes = new NodeCheck(environment, settings, settings.Deployment ?? "");
+        var absent = (await nodes.FindAsync(cancellationToken)).Confirmed();
+        return last.OfKind(Kinds.StatefulSet).Any(set => absent.Any(pod => pod.StatefulSet == set.Name));
     }
 
     /// <param name="nodes">Null if the user may not list them.</param>

@@ -1,3 +1,4 @@
+using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -18,13 +19,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// <summary>The name of the input in which the check stores the id of the change.</summary>
     private const string ChangeName = "change";
 
+    /// <summary>The name of the input in which the check stores the pods that this change restarts.</summary>
+    private const string RestartsName = "restarts";
+
     protected override async Task<PropertyBag> CheckAsync(
         CheckRequest request, Inputs<DataCheckSpec>? inputs, List<CheckFailure> failures,
         CancellationToken cancellationToken)
     {
         if (failures.Count > 0)
             return request.NewInputs;
-        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request));
+        var lastRestarts = request.OldInputs.Read<string[]>(RestartsName) ?? [];
+        var bag = request.NewInputs.Remove(ForcedUpdate.Name).SetItem(ChangeName, ChangeOf(request))
+            .SetItem(RestartsName, PropertyValues.Texts(lastRestarts));
         var urn = request.Urn;
         var old = DeclaredChange.From(request.OldInputs);
         if (DeclaredChange.From(bag) is not { } declared)
@@ -57,12 +63,18 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
-        if (restart is { Reverted.Count: > 0, Inputs.Consent: { } consent })
+        var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
+        if (restarts.Except(lastRestarts).Any())
         {
-            // A revert is a change of its own, so a code that is left over from the last change must not allow it.
-            var change = Consent.Next(consent.Change, ["revert"]);
-            bag = bag.SetItem(ChangeName, new PropertyValue(change));
-            restart = restart with { Inputs = declared with { Consent = consent with { Change = change } } };
+            bag = bag.SetItem(RestartsName, PropertyValues.Texts(restarts));
+            if (declared.Consent is { } consent && consent.Change == old?.Consent?.Change)
+            {
+                // Other pods restart although the same template is declared, so a transformation or kubectl has changed
+                // it. A code that is left over from the last change must not allow that.
+                var change = Consent.Next(consent.Change, ["undeclared"]);
+                bag = bag.SetItem(ChangeName, new PropertyValue(change));
+                restart = restart! with { Inputs = declared with { Consent = consent with { Change = change } } };
+            }
         }
 
         if (restart is not null)
@@ -79,8 +91,13 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     /// would keep the preview from showing the order of restarts.
     /// </summary>
     protected override IEnumerable<(string Name, PropertyValue Value)> Expect(
-        PropertyBag bag, Inputs<DataCheckSpec>? inputs) =>
-        [("allowsLoss", new(DeclaredChange.From(bag)?.Consent?.AllowsEmptyRestart ?? false))];
+        PropertyBag bag, Inputs<DataCheckSpec>? inputs)
+    {
+        var consent = DeclaredChange.From(bag)?.Consent;
+        var isAlwaysAllowed = Consent.Words(consent?.Allowed ?? "").Contains(Consent.Always);
+        var pods = isAlwaysAllowed ? [Consent.Always] : bag.Read<string[]>(RestartsName) ?? [];
+        return [("allowsLoss", new(consent?.AllowsEmptyRestart ?? false)), ("checkedPods", PropertyValues.Texts(pods))];
+    }
 
     /// <summary>
     /// Repeats the review, because Check passes when the servers are unreachable, and isn't allowed to start a test
@@ -106,7 +123,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             await AssignFoldersAsync(change.Urn, folders, restart, either.Token);
         await review.PrepareAsync(restart, either.Token);
 
-        // Check the data again, because the test pod and the AOF rewrites can take minutes. For a standalone server
+        // Check the data again, because the test pod and the AOF rewrites can take minutes. For a Deployment
         // this is the last check, because Kubernetes deletes its pod, not the Rollout.
         if (restart.Pods.Count > 0)
             Refuse((await review.ObserveDataAsync(old, either.Token)).Risks);

@@ -60,21 +60,22 @@ internal static class PodCapacityRules
     }
 
     /// <summary>
-    /// The risk that the new pods run as a user who doesn't own the files on NFS; null if the user stays the same.
-    /// Kubernetes gives the pod's group access to the files on other volumes, but not on NFS.
+    /// The risk that the new pods run as a user who can't write the existing files; null if there is none. When the
+    /// group changes, Kubernetes gives the new group access to the files on PVCs, but never on NFS.
     /// </summary>
-    public static Risk? OtherUser(string subject, DeclaredPod declared, IEnumerable<V1Pod> pods)
+    public static Risk? OtherUser(DataCheckSpec servers, DeclaredPod declared, IEnumerable<V1Pod> pods)
     {
-        var user = UserOf(declared.TypedSpec);
+        var next = declared.TypedSpec;
         // The user of a pod that isn't ready may be the mistake that this change reverts.
-        var owner = pods.Where(PodDiagnosis.IsReady).Select(pod => UserOf(pod.Spec))
-            .FirstOrDefault(current => current != user);
-        if (owner is null)
+        var owner = pods.Where(PodDiagnosis.IsReady).FirstOrDefault(pod => UserOf(pod.Spec) != UserOf(next))?.Spec;
+        var getsAccess = !servers.IsOnNfs && owner?.SecurityContext?.FsGroup != next.SecurityContext?.FsGroup;
+        if (owner is null || getsAccess)
             return null;
 
-        var newUser = user == "" ? "another user" : $"user {user}";
-        return new(RiskKind.Doubt, DataErrors.OtherFileOwner.At(
-            subject, $"The files on NFS belong to user {owner}, and the new pods would run as {newUser}."));
+        var newUser = UserOf(next) == "" ? "another user" : $"user {UserOf(next)}";
+        var finding = DataErrors.OtherFileOwner.At(
+            servers.Subject, $"The files belong to user {UserOf(owner)}, and the new pods would run as {newUser}.");
+        return new(servers.IsOnNfs ? RiskKind.Doubt : RiskKind.Outage, finding);
 
         static string UserOf(V1PodSpec? spec) => $"{spec?.SecurityContext?.RunAsUser}";
     }

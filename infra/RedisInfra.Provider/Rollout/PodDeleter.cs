@@ -27,6 +27,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     /// <inheritdoc cref="PodData.IsLossAllowed"/>
     public bool IsLossAllowed { get; init; }
 
+    /// <summary>Whether the data check has judged the restart of the pod with this UID.</summary>
+    public Func<string, bool> IsChecked { get; init; } = _ => false;
+
     /// <summary>Deletes a pod, unless data would be lost with it.</summary>
     /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, V1StatefulSet set, CancellationToken cancellationToken)
@@ -53,13 +56,15 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         var declared = DurabilityOf(set);
         var data = await ReadAsync(environment, pods, pod, cancellationToken) with
         {
-            IsLossAllowed = IsLossAllowed,
+            IsLossAllowed = IsLossAllowed && IsChecked(pod.Uid()),
             IsOnlyMember = set is null || set.Spec?.Replicas == 1,
         };
-        // Files that the next pod doesn't read can't replace a copy. Without replicas, the data check has judged that.
+        // Files that the next pod doesn't read can't replace a copy. Without replicas, the data check judges that.
         var movesFiles = set?.Spec?.Template?.Spec is { } next && DataLocation.Differs(next, pod);
         if (movesFiles && data is { IsOnlyMember: false, Server: ServerData.RedisServer })
             data = data with { IsEphemeral = true };
+        else if (movesFiles && data.IsOnlyMember && !IsChecked(pod.Uid()))
+            data = data.WithFilesLeftBehind();
 
         var needsCopy = !PodDeletion.IsAllowed(declared, data, []);
         var isSafe = !needsCopy || await HasCopyAsync(declared, data, pod, cancellationToken);

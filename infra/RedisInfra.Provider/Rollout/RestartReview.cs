@@ -52,12 +52,12 @@ internal sealed class RestartReview(
         List<Risk?> risks = [.. restart.Risks, await DryRunAsync(gaps, cancellationToken)];
         // If no runAsUser is declared before or after the change, the cluster chooses the same user again.
         var declaresUser = (inputs.Pod.User ?? old?.Pod.User) is not null;
-        if (inputs.Spec.IsOnNfs && declaresUser)
-            risks.Add(PodCapacityRules.OtherUser(inputs.Subject, inputs.Pod, restarting));
-        if (await TryListAsync<V1ResourceQuota>(gaps, cancellationToken) is { } quotas)
+        if (declaresUser && inputs.Spec.Volumes.Any(volume => !volume.IsEphemeral))
+            risks.Add(PodCapacityRules.OtherUser(inputs.Spec, inputs.Pod, restarting));
+        if (await TryListAsync<V1ResourceQuota>(cancellationToken) is { } quotas)
             risks.Add(PodCapacityRules.Quota(inputs.Subject, inputs.Pod, restarting, quotas));
         var needsOtherNodes = restarting.Any(pod => PodCapacityRules.NeedsOtherNode(inputs.Pod, pod));
-        if (needsOtherNodes && await TryListAsync<V1Node>(gaps, cancellationToken) is { } nodes)
+        if (needsOtherNodes && await TryListAsync<V1Node>(cancellationToken) is { } nodes)
             risks.Add(PodCapacityRules.Nodes(inputs.Subject, inputs.Pod, nodes));
         return restart with { Risks = [.. risks.OfType<Risk>()], Gaps = gaps };
     }
@@ -156,10 +156,8 @@ internal sealed class RestartReview(
         }
     }
 
-    /// <summary>
-    /// Lists the objects of a kind. Without the RBAC permission, returns null and records that in the gaps.
-    /// </summary>
-    private async Task<IReadOnlyList<T>?> TryListAsync<T>(List<Unchecked> gaps, CancellationToken cancellationToken)
+    /// <summary>Null without the RBAC permission, which is optional because no key depends on it.</summary>
+    private async Task<IReadOnlyList<T>?> TryListAsync<T>(CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
         try
@@ -168,8 +166,6 @@ internal sealed class RestartReview(
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
-            var kind = KubeModels.TypeOf<T>().Kind;
-            gaps.Add(new Unchecked($"the room for the new pods in each {kind}", exception.Message));
             return null;
         }
     }

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
@@ -35,7 +36,11 @@ internal sealed class RolloutPods : IAsyncDisposable
         _objects = objects;
         _pods = pods;
         _environment = environment;
-        _deleter = new PodDeleter(environment, objects, pods) { IsLossAllowed = inputs.AllowsLoss };
+        _deleter = new PodDeleter(environment, objects, pods)
+        {
+            IsLossAllowed = inputs.AllowsLoss,
+            IsChecked = uid => inputs.IsChecked(uid),
+        };
     }
 
     /// <summary>The pods that couldn't be asked for their roles.</summary>
@@ -117,9 +122,33 @@ internal sealed class RolloutPods : IAsyncDisposable
         return [.. _inputs.Workloads.Except(existing.Select(set => set.Name()))];
     }
 
-    /// <summary>The names of the pods that aren't ready.</summary>
-    public async Task<IReadOnlyList<string>> UnreadyAsync(CancellationToken cancellationToken) =>
-        [.. (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).Select(pod => pod.Name())];
+    /// <summary>The names of the pods that aren't ready, or may only be ready between two crashes.</summary>
+    public async Task<IReadOnlyList<string>> BrokenAsync(CancellationToken cancellationToken)
+    {
+        var pods = await AllAsync(cancellationToken);
+        var now = _environment.Time.GetUtcNow() + _objects.ClockOffset;
+        var broken = pods.Where(pod => !PodDiagnosis.IsReady(pod) || PodDiagnosis.HasJustCrashed(pod, now));
+        return [.. broken.Select(pod => pod.Name())];
+    }
+
+    /// <summary>
+    /// Replaces the pods of these StatefulSets whose servers have crashed on their volumes. A change such as a larger
+    /// volume may have removed the cause, but the kubelet could still wait five minutes before it tries again.
+    /// </summary>
+    public async Task RetryCrashedAsync(IReadOnlyCollection<string> sets, CancellationToken cancellationToken)
+    {
+        var crashed = await FindAsync((pod, set) => sets.Contains(set.Name()) && HasCrashed(pod), cancellationToken);
+        if (crashed.Length > 0)
+            await TryDeleteAsync(crashed, cancellationToken);
+
+        static bool HasCrashed(V1Pod pod) => !PodDiagnosis.IsEphemeral(pod)
+            && !PodDiagnosis.IsRunning(pod, PodAgent.From(pod).Container)
+            && PodDiagnosis.Diagnose(pod, events: []).Any(reason => reason.Kind == ReasonKind.CrashLoop);
+    }
+
+    /// <summary>For the name of each StatefulSet, a string that changes with its spec.</summary>
+    public async Task<Dictionary<string, string>> GenerationsAsync(CancellationToken cancellationToken) =>
+        (await SetsAsync(cancellationToken)).ToDictionary(set => set.Name(), set => $"{set.Uid()}/{set.Generation()}");
 
     /// <summary>Deletes pods concurrently, but keeps each pod whose deletion would lose data.</summary>
     /// <returns>
@@ -163,14 +192,23 @@ internal sealed class RolloutPods : IAsyncDisposable
             var pod = await _objects.GetAsync(AddressOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
             {
-                await _objects.WaitAsync(pod, new() { Timeout = timeout }, report, cancellationToken);
-                return;
+                // The pod may be replaced during the wait, because it is broken.
+                var isReplaced = false;
+                var options = new ReadinessOptions
+                {
+                    Timeout = timeout,
+                    IsDone = live => isReplaced = live.Metadata().DeletionTimestamp is not null,
+                };
+                await _objects.WaitAsync(pod, options, report, cancellationToken);
+                if (!isReplaced)
+                    return;
+                old = pod.Uid();
             }
 
             if (pod is not null)
                 lastSeen = _environment.Time.GetTimestamp();
             else if (_environment.Time.GetElapsedTime(lastSeen) > s_creationTimeout)
-                await AwaitSetsAsync(timeout, report, cancellationToken); // It reports why, for example a quota.
+                await AwaitSetsAsync(_inputs.Workloads, timeout, report, cancellationToken); // It reports the cause.
         }
         while (await wait.TryPauseAsync(cancellationToken));
 
@@ -185,12 +223,26 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<bool> AwaitAllAsync(
         TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
     {
-        var wereReady = await AwaitSetsAsync(timeout, report, cancellationToken);
+        var wereReady = await AwaitSetsAsync(_inputs.Workloads, timeout, report, cancellationToken);
         // A StatefulSet still counts a pod as ready while it stops, for example during the drain of a node.
         var unready = (await AllAsync(cancellationToken)).Where(pod => !PodDiagnosis.IsReady(pod)).ToList();
         await Concurrently.ForEachAsync(unready, pod => AwaitReplacementAsync(
             pod.Name(), pod.IsTerminating() ? pod.Uid() : null, timeout, report, cancellationToken));
         return wereReady && unready.Count == 0;
+    }
+
+    /// <summary>Waits until these StatefulSets have all their pods ready, and no others.</summary>
+    /// <returns>True if no wait was needed.</returns>
+    /// <exception cref="ReadinessException">A pod doesn't become ready.</exception>
+    public async Task<bool> AwaitSetsAsync(
+        IEnumerable<string> names, TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
+    {
+        var waiting = (await SetsAsync(cancellationToken)).IntersectBy(names, set => set.Name())
+            .Where(set => (set.Status?.ReadyReplicas ?? 0) < set.Size() || set.Status?.Replicas > set.Size()).ToList();
+        await Concurrently.ForEachAsync(
+            waiting,
+            set => _objects.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
+        return waiting.Count == 0;
     }
 
     public async ValueTask DisposeAsync()
@@ -226,17 +278,6 @@ internal sealed class RolloutPods : IAsyncDisposable
         var names = (await SetsAsync(cancellationToken)).SelectMany(set => set.PodNames()).ToHashSet();
         var pods = await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
         return pods.Where(pod => names.Contains(pod.Name()));
-    }
-
-    private async Task<bool> AwaitSetsAsync(
-        TimeSpan timeout, Action<string> report, CancellationToken cancellationToken)
-    {
-        var waiting = (await SetsAsync(cancellationToken))
-            .Where(set => (set.Status?.ReadyReplicas ?? 0) < set.Size()).ToList();
-        await Concurrently.ForEachAsync(
-            waiting,
-            set => _objects.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
-        return waiting.Count == 0;
     }
 
     /// <summary>

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Rollout;
@@ -10,22 +12,28 @@ namespace RedisInfra.Provider.Rollout;
 
 /// <summary>
 /// redisinfra:index:Rollout: restarts the pods whose StatefulSet has a new template, in a safe order. Kubernetes can't
-/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time. Then it moves
-/// the pods that share a node or zone needlessly.
+/// do that: it doesn't know which pod is a master, and would update all StatefulSets at the same time. Then it waits
+/// for the pods of changed StatefulSets, and moves the pods that share a node or zone needlessly.
 /// </summary>
 internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Rollout, RolloutSpec>
 {
+    private const string AwaitedOutput = "awaited";
     private const string Postponed = "The rest of the restart is postponed until an up finds all pods again.";
 
-    protected override async IAsyncEnumerable<Drift> WatchAsync(
-        Inputs<RolloutSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public override async IAsyncEnumerable<Drift> WatchAsync(
+        DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        if (Read(request.NewInputs) is not { } inputs)
+            yield break;
+
         await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var outdated = await pods.DriftedAsync(cancellationToken);
-        var missing = await pods.MissingSetsAsync(cancellationToken);
+        var generations = await pods.GenerationsAsync(cancellationToken);
         var moves = await new MoveFinder(environment, inputs, pods).FindAsync(limit: 1, pinned: [], cancellationToken);
-        yield return outdated.Length > 0 || missing.Count > 0 || moves.Count > 0 ? Drift.Work : Drift.None;
+        var setsDiffer = generations.Count < inputs.Workloads.Length
+            || ChangedSets(generations, request.OldOutputs).Any();
+        yield return outdated.Length > 0 || setsDiffer || moves.Count > 0 ? Drift.Work : Drift.None;
     }
 
     protected override Task PreviewAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
@@ -86,16 +94,44 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         {
             if (await pods.OutdatedAsync(either.Token) is [_, ..])
                 await log.WarnAsync(change.Urn, absent.Warning(Where(inputs), Postponed).ToString());
+            await AwaitChangedSetsAsync(change, pods, absent, either.Token);
             return;
         }
 
         var work = new RolloutWork(environment, log, pods, change);
         await NodesOf(inputs).GuardAsync(pod => IsOwn(inputs, pod), work.RunAsync, work.DescribeState, either.Token);
+        await AwaitChangedSetsAsync(change, pods, absent: [], either.Token);
 
         var mover = new MoveWork(environment, log, pods, change);
         await NodesOf(inputs).GuardAsync(
             pod => IsOwn(inputs, pod), mover.RunAsync, () => "The remaining pods weren't moved.", either.Token);
     }
+
+    /// <summary>Other StatefulSets aren't waited for, because a later step may repair their pods.</summary>
+    private async Task AwaitChangedSetsAsync(
+        Change<Inputs<RolloutSpec>> change, RolloutPods pods, IReadOnlyList<AbsentPod> absent,
+        CancellationToken cancellationToken)
+    {
+        var generations = await pods.GenerationsAsync(cancellationToken);
+        var names = ChangedSets(generations, change.OldOutputs)
+            .Except(absent.Select(pod => pod.StatefulSet ?? "")).ToList();
+        await pods.RetryCrashedAsync(names, cancellationToken);
+        var timeout = change.TimeoutOr(RolloutWork.PodTimeout);
+        try
+        {
+            await pods.AwaitSetsAsync(names, timeout, text => log.Progress(change.Urn, text), cancellationToken);
+        }
+        catch (ReadinessException failure)
+        {
+            throw new DiagnosticException(
+                RolloutErrors.PodNotReady.At(change.Inputs.Spec.Deployment, $"{failure.Message}\n"));
+        }
+
+        change.Outputs[AwaitedOutput] = PropertyValues.Texts(generations.Values);
+    }
+
+    private static IEnumerable<string> ChangedSets(Dictionary<string, string> generations, PropertyBag oldOutputs) =>
+        generations.ExceptBy(oldOutputs.Read<string[]>(AwaitedOutput) ?? [], set => set.Value).Select(set => set.Key);
 
     /// <param name="restarting">The pods that restart anyway, so that the scheduler places them again.</param>
     private async Task PreviewMovesAsync(

@@ -43,6 +43,12 @@ internal sealed class RolloutWork(
     /// <summary>The pods that were outdated when this round began.</summary>
     private ImmutableArray<RolloutPod> _left = [];
 
+    /// <summary>
+    /// The pods that were broken at the beginning, so that the change may repair them. A pod that fails later stops the
+    /// restart, because the change may be the cause.
+    /// </summary>
+    private IReadOnlyList<string> _broken = [];
+
     /// <summary>Sentences that say what was done and what is left.</summary>
     public string DescribeState() => State(_left);
 
@@ -53,9 +59,7 @@ internal sealed class RolloutWork(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var start = environment.Time.GetTimestamp();
-        // The change may repair the pods that are broken now. A pod that fails later stops the restart, because
-        // the change may be the cause.
-        var broken = await pods.UnreadyAsync(cancellationToken);
+        _broken = await pods.BrokenAsync(cancellationToken);
         var nextDeletion = new Wait(
             "a pod that can be deleted safely", s_copyTimeout, s_pollInterval, environment.Time);
         var maxAtOnce = 0;
@@ -72,8 +76,7 @@ internal sealed class RolloutWork(
             log.Progress(change.Urn, $"{count}: {Names(round.Select(pod => $"{pod}"))}");
             try
             {
-                var replacesBrokenPod = !round[0].IsReady && broken.Contains(round[0].Name);
-                if (!replacesBrokenPod && !await pods.AwaitAllAsync(_timeout, report, cancellationToken))
+                if (!IsBroken(round[0]) && !await AwaitAllAsync(report, cancellationToken))
                 {
                     // After a wait, another pod may be the master, so the round is planned again.
                     nextDeletion.Renew();
@@ -81,11 +84,12 @@ internal sealed class RolloutWork(
                 }
 
                 refusal = await DeleteAsync(round, cancellationToken);
-                await Concurrently.ForEachAsync(_deleted, async pod =>
+                var replacements = Concurrently.ForEachAsync(_deleted, async pod =>
                 {
                     await pods.AwaitReplacementAsync(pod.Key, pod.Value, _timeout, report, cancellationToken);
                     _done.Enqueue(pod.Key);
                 });
+                await ReplaceBrokenPodsDuringAsync(replacements, cancellationToken);
             }
             catch (Exception exception) when (exception is ReadinessException or TimeoutException)
             {
@@ -107,6 +111,37 @@ internal sealed class RolloutWork(
             await log.InfoAsync(change.Urn, $"{Amounts.Count(_done.Count, "pod")} restarted, {Pace(maxAtOnce)}, in "
                 + $"{elapsed.TotalSeconds:0} s");
         }
+    }
+
+    private bool IsBroken(RolloutPod pod) => !pod.IsReady && _broken.Contains(pod.Name);
+
+    /// <returns>True if all pods were ready without waiting, and none was replaced meanwhile.</returns>
+    private async Task<bool> AwaitAllAsync(Action<string> report, CancellationToken cancellationToken)
+    {
+        var doneBefore = _done.Count;
+        var wereReady = pods.AwaitAllAsync(_timeout, report, cancellationToken);
+        await ReplaceBrokenPodsDuringAsync(wereReady, cancellationToken);
+        return await wereReady && _done.Count == doneBefore;
+    }
+
+    /// <summary>
+    /// A pod may only become ready together with a broken pod, such as its master. So no broken pod waits for its turn.
+    /// </summary>
+    private async Task ReplaceBrokenPodsDuringAsync(Task waiting, CancellationToken cancellationToken)
+    {
+        var wait = new Wait("pods to be ready", TimeSpan.MaxValue, s_pollInterval, environment.Time);
+        while (_broken.Count > 0 && await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var outdated = await pods.OutdatedAsync(cancellationToken);
+            foreach (var pod in outdated.Where(IsBroken))
+            {
+                if (await pods.TryDeleteAsync([pod], cancellationToken) is [{ Refusal: null }])
+                    _done.Enqueue(pod.Name);
+            }
+        }
+
+        await waiting;
     }
 
     /// <summary>
@@ -136,10 +171,14 @@ internal sealed class RolloutWork(
     private DiagnosticException Stopped(string broken, IEnumerable<RolloutPod> left) => new(
         RolloutErrors.PodNotReady.At(
             $"restart of \"{change.Inputs.Spec.Deployment}\"",
-            $"The restart has stopped, because {broken} doesn't become ready. {State(left)}"));
+            $"The restart has stopped, because {broken} doesn't become ready. {State(left)}",
+            cause: "A warning before this error says why."));
 
-    private string State(IEnumerable<RolloutPod> left) =>
-        $"Restarted: {Names(_done)}. Not restarted: {Names(left.Select(pod => pod.Name).Except(_deleted.Keys))}.";
+    private string State(IEnumerable<RolloutPod> left)
+    {
+        var untouched = left.Select(pod => pod.Name).Except(_deleted.Keys).Except(_done);
+        return $"Restarted: {Names(_done)}. Not restarted: {Names(untouched)}.";
+    }
 
     private static string Names(IEnumerable<string> names) =>
         names.Any() ? Amounts.List(names, MaxPodsInPlan) : "none";

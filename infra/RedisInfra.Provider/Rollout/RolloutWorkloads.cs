@@ -19,5 +19,9 @@ internal static class RolloutWorkloads
 
         /// <summary>Whether the user has accepted that the restarts lose keys.</summary>
         public bool AllowsLoss => inputs.Find<bool>(nameof(Args.AllowsLoss));
+
+        /// <summary>Whether the data check has judged the restart of the pod with this UID.</summary>
+        public bool IsChecked(string uid) =>
+            (inputs.Find<string[]>(nameof(Args.CheckedPods)) ?? []).Intersect([uid, Consent.Always]).Any();
     }
 }

@@ -17,8 +17,6 @@ internal sealed class RecordingMocks : IMocks
 
     public ConcurrentBag<MockResourceArgs> Requests { get; } = [];
 
-    public ImmutableArray<object> SetsWithAbsentPods { get; init; } = [];
-
     public Task<(string? id, object state)> NewResourceAsync(MockResourceArgs args)
     {
         // Providers belong to the program, not to a component.
@@ -30,8 +28,7 @@ internal sealed class RecordingMocks : IMocks
             "random:index/randomPassword:RandomPassword" or "redisinfra:index:GeneratedPassword" =>
                 state.SetItem("result", GeneratedPassword),
             "redisinfra:index:Preflight" => state
-                .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname"))
-                .SetItem("setsWithAbsentPods", SetsWithAbsentPods),
+                .SetItem("requirableKeys", ImmutableArray.Create<object>("kubernetes.io/hostname")),
             "redisinfra:index:BackupCheck" when DeclaredFingerprint(state) is { } fingerprint =>
                 state.SetItem("requiredFingerprint", fingerprint),
             "redisinfra:index:Drain" => state.SetItem("safePods", SafePods(state)).SetItem("lastChangeId", "0123abcd"),

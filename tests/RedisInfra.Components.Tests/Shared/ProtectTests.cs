@@ -12,7 +12,7 @@ public sealed class ProtectTests
     [InlineData("cluster", "drain last-check rollout")]
     [InlineData("sentinel", "drain last-check rollout")]
     [InlineData("zookeeper", "drain last-check rollout")]
-    [InlineData("standalone", "last-check server volumes")]
+    [InlineData("standalone", "last-check rollout server volumes")]
     [InlineData("twemproxy", "a-drain a-rollout a-topology b-drain b-topology last-check")]
     public async Task Children_AnyTopology_OnlyThoseInheritThatGuardData(string topology, string roles)
     {

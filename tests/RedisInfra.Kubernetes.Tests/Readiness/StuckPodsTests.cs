@@ -4,40 +4,18 @@ using RedisInfra.Kubernetes.Readiness;
 
 namespace RedisInfra.Kubernetes.Tests.Readiness;
 
-/// <summary>Which pods an update replaces because it would wait for them for ever.</summary>
 public sealed class StuckPodsTests
 {
     private const string Loop = """{"waiting":{"reason":"CrashLoopBackOff"}}""";
-    private const string Running = """{"running":{"startedAt":"2026-01-01T00:00:05Z"}}""";
     private const string Began = "2026-01-01T00:00:00Z";
     private const string Later = "2026-01-01T09:00:00Z";
 
-    private static readonly TimeSpan s_long = TimeSpan.FromMinutes(1);
-
-    [Fact]
-    public void WhyReplaced_CantStartAndHasAnEarlierRevision_SaysWhy()
-    {
-        var why = StuckPods.WhyReplaced(Pod(Loop), Set(), [], TimeSpan.Zero);
-
-        Assert.Equal(ReasonKind.CrashLoop, why?.Kind);
-        Assert.Equal("s-0", why?.About);
-        Assert.Equal("s", StuckPods.SetOf(Pod(Loop)));
-    }
-
-    [Fact]
-    public void WhyReplaced_RunsButIsNotReady_GetsSomeTimeToLoadItsData()
-    {
-        Assert.Null(StuckPods.WhyReplaced(Pod(Running), Set(), [], TimeSpan.Zero));
-        Assert.Equal("s-0: it runs, but isn't ready", $"{StuckPods.WhyReplaced(Pod(Running), Set(), [], s_long)}");
-    }
-
-    [Fact]
-    public void WhyReplaced_StatefulSetAsItWas_IsLeft()
-    {
-        Assert.Null(StuckPods.WhyReplaced(Pod(Loop, "new"), Set(), [], TimeSpan.Zero));
-        // Changed, and the controller hasn't seen it.
-        Assert.Null(StuckPods.WhyReplaced(Pod(Loop), Set(observed: 1), [], TimeSpan.Zero));
-    }
+    [Theory]
+    [InlineData("old", 2, true)]
+    [InlineData("new", 2, false)]
+    [InlineData("old", 1, false)]
+    public void IsOutdated_OnceTheControllerHasSeenAnotherRevision(string revision, int observed, bool expected) =>
+        Assert.Equal(expected, StuckPods.IsOutdated(Pod(Loop, revision), Set(observed)));
 
     [Theory]
     [InlineData("persistentVolumeClaim", Later, false, true)]

@@ -44,7 +44,7 @@ public sealed class DeadNodeTests
     }
 
     [Fact]
-    public async Task Preflight_AbsentPods_NamesOnlyItsOwnSets_AndKeepsTheSpreadOfSentinels()
+    public async Task Preflight_AbsentPods_KeepsTheSpreadOfSentinels()
     {
         _pods.Absent = [FakePods.OnDeadNode("cache-1"), FakePods.OnDeadNode("other-1")];
         var declaration = new Declaration([new(Kinds.StatefulSet, "cache"), new(Kinds.StatefulSet, "cache-sentinel")]);
@@ -52,10 +52,8 @@ public sealed class DeadNodeTests
             .SetItem(Declaration.InputName, InputValues.Write(declaration));
         var old = declared.SetItem("requirableKeys", PropertyValues.Texts([Place.NodeLabel]));
 
-        var inputs = await SetsWithAbsentPods.AddAsync(_environment, old, declared, default);
-        inputs = await RequirableKeys.AddAsync(_environment, old, inputs, default);
+        var inputs = await RequirableKeys.AddAsync(_environment, old, declared, default);
 
-        Assert.Equal("cache", Assert.Single(inputs.Read<string[]>("setsWithAbsentPods")!));
         Assert.Equal(Place.NodeLabel, Assert.Single(inputs.Read<string[]>("requirableKeys")!));
     }
 

@@ -106,18 +106,6 @@ public sealed class ForeignObjectsTests
     }
 
     [Fact]
-    public async Task Check_AForeignPodOfTheSameInstanceIsNotReady_IsNotWatchedForReplacement()
-    {
-        var pod = AddForeign("Pod", "name=postgres instance=cache");
-        pod["metadata"]!["ownerReferences"] =
-            JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "postgres", "controller": true }]""");
-
-        var response = await _cluster.Provider(new()).Check(new(s_urn, s_declared, s_declared, []), default);
-
-        Assert.DoesNotContain("unready", response.Inputs!.Keys);
-    }
-
-    [Fact]
     public async Task Create_PodsCantBeListed_Fails()
     {
         _cluster.Forbidden = ["Pod"];

@@ -264,16 +264,21 @@ public sealed class DataCheckTests
         Assert.Empty(_engine.Lines);
     }
 
-    [Fact]
-    public async Task Check_RevertWithTheCodeOfTheLastChange_IsRefused()
+    [Theory]
+    [InlineData(true, "edited")]
+    [InlineData(false, "before-the-transformation")]
+    public async Task Check_UndeclaredRestartWithTheCodeOfTheLastChange_IsRefused(bool isByHand, string revision)
     {
         _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
         var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
-        ChangeImage("RollingUpdate", isByHand: true);
+        var state = await CheckAsync(Inputs(), code);
+        ChangeImage("OnDelete", isByHand);
+        _cluster.Standing["Pod prod/cache-0"]["metadata"]!["labels"]!["controller-revision-hash"] = revision;
 
-        var refusals = await RefusalsAsync(Inputs().WithSpec("allowDataLoss", new(code)));
+        var answer = await _provider.Check(
+            new CheckRequest(s_urn, state, Inputs().WithSpec("allowDataLoss", new(code)), []), default);
 
-        Assert.StartsWith("RI4801 ", Assert.Single(refusals));
+        Assert.StartsWith("RI4801 ", Assert.Single(answer.Failures!).Reason);
     }
 
     /// <summary>Only a change by hand takes the field away from our manager. The pod has the new revision.</summary>

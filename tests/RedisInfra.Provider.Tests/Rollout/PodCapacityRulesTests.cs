@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Rollout;
 
 namespace RedisInfra.Provider.Tests.Rollout;
@@ -125,6 +126,23 @@ public sealed class PodCapacityRulesTests
 
         Assert.Equal(3 << 20, PodResources.Total(declared.TypedSpec, declared.TypedSpec, "limits", "memory"));
         Assert.Equal(1 << 20, PodResources.Total(declared.TypedSpec, Declared("1Mi").TypedSpec, "limits", "memory"));
+    }
+
+    [Theory]
+    [InlineData(999, 999, null)]
+    [InlineData(1000, 1000, null)]
+    [InlineData(1000, 999, RiskKind.Outage)]
+    public void OtherUser_OnPvcs_NeedsAnotherGroup(int user, int group, RiskKind? expected)
+    {
+        var pod = Pod("1Gi", Context(999, 999));
+        pod["status"] = Json("""{ "conditions": [{ "type": "Ready", "status": "True" }] }""");
+
+        var risk = PodCapacityRules.OtherUser(new("", 0), Declared("1Gi", Context(user, group)), [pod.As<V1Pod>()]);
+
+        Assert.Equal(expected, risk?.Kind);
+
+        static string Context(int user, int group) =>
+            $$""" "securityContext": { "runAsUser": {{user}}, "fsGroup": {{group}} }, """;
     }
 
     private static DeclaredPod Declared(string memory, string more = "") =>

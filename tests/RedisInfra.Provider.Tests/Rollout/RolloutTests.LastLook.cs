@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
+using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Rollout;
+using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
 
@@ -48,10 +50,13 @@ public sealed partial class RolloutTests
         Assert.Contains("asks for your consent", stopped.Message);
         Assert.Empty(_restarted);
 
-        var allowed = Inputs("2").SetItem("allowsLoss", new(true));
-        await _provider.Update(
-            new UpdateRequest(s_urn, "prod/cache", Inputs("1"), allowed, TimeSpan.Zero, [], false, Inputs("1")),
-            CancellationToken.None);
+        // This consent is left over from an earlier change, which has restarted an earlier pod.
+        var allowed = Inputs("2").Add("allowsLoss", new(true)).Add("checkedPods", Bags.List(new PropertyValue("old")));
+        await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs: allowed));
+        Assert.Empty(_restarted);
+
+        var uids = _cluster.Standing.Values.Select(found => $"{found["metadata"]!["uid"]}");
+        await UpdateAsync(inputs: allowed.SetItem("checkedPods", PropertyValues.Texts(uids)));
 
         Assert.Equal(4, _restarted.Count);
     }

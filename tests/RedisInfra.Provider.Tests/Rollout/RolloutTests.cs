@@ -25,6 +25,8 @@ public sealed partial class RolloutTests
     /// <summary>Pods whose master has other data than they.</summary>
     private readonly HashSet<string> _lastCopies = [];
 
+    private ImmutableDictionary<string, PropertyValue> _outputs = Inputs("1");
+
     public RolloutTests()
     {
         _pods.Agent = (pod, _) => FakePods.Reporting(Answer(pod));
@@ -237,12 +239,16 @@ public sealed partial class RolloutTests
     }
 
     private Task<DiffResponse> DiffAsync() => _provider.Diff(
-        new DiffRequest(s_urn, "prod/cache", Inputs("2"), Inputs("2"), [], Inputs("2")), CancellationToken.None);
+        new DiffRequest(s_urn, "prod/cache", _outputs, Inputs("2"), [], Inputs("2")), CancellationToken.None);
 
-    private Task UpdateAsync(bool preview = false) => _provider.Update(
-        new UpdateRequest(
-            s_urn, "prod/cache", Inputs("1"), Inputs("2"), TimeSpan.Zero, [], preview, Inputs("1")),
-        CancellationToken.None);
+    private async Task UpdateAsync(bool preview = false, ImmutableDictionary<string, PropertyValue>? inputs = null)
+    {
+        var response = await _provider.Update(
+            new(s_urn, "prod/cache", _outputs, inputs ?? Inputs("2"), TimeSpan.Zero, [], preview, Inputs("1")),
+            CancellationToken.None);
+        if (!preview)
+            _outputs = response.Outputs!.ToImmutableDictionary();
+    }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(string digest) => Bags
         .Declare(new RolloutSpec("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], 1))
@@ -251,7 +257,7 @@ public sealed partial class RolloutTests
     private void PutSet(string name, string revision) => _cluster.Standing[$"StatefulSet prod/{name}"] =
         JsonNode.Parse($$$"""
         {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"{{{name}}}","namespace":"prod","generation":1,
-        "labels":{"app.kubernetes.io/instance":"cache"} },"spec":{"replicas":2},
+        "labels":{"app.kubernetes.io/instance":"cache"},"uid":"{{{name}}}"},"spec":{"replicas":2},
         "status":{"observedGeneration":1,"updateRevision":"{{{revision}}}","readyReplicas":2} }
         """)!.AsObject();
 

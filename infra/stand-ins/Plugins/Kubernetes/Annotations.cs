@@ -10,6 +10,14 @@ internal static class Annotations
 {
     public static bool SkipsAwait(Bag inputs) => ObjectName.Annotation(inputs, "pulumi.com/skipAwait") == "true";
 
+    /// <summary>Whether a condition that every object meets replaces the wait. No other one is supported.</summary>
+    public static bool OnlyAwaitsExistence(Bag inputs) => ObjectName.Annotation(inputs, "pulumi.com/waitFor") switch
+    {
+        null => false,
+        "jsonpath={.metadata.uid}" => true,
+        var other => throw new NotSupportedException($"the stand-in can't wait for {other}"),
+    };
+
     public static bool ForcesPatch(Bag inputs) => ObjectName.Annotation(inputs, "pulumi.com/patchForce") == "true";
 
     /// <summary>The timeout of customTimeouts, else the annotation's timeout; null: the kind's default.</summary>

@@ -183,7 +183,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         WaitResult result;
         try
         {
-            result = Annotations.SkipsAwait(inputs) ? new(applied, [])
+            result = Annotations.SkipsAwait(inputs) || Annotations.OnlyAwaitsExistence(inputs) ? new(applied, [])
                 : isNew && await IsPastPendingAsync(applied, cancellationToken) ? new(applied, [PastPending])
                 : await cluster.WaitUntilLiveAsync(
                     applied, Annotations.Timeout(inputs, timeout), progress.Report, cancellationToken);

@@ -1,0 +1,83 @@
+using System.Text.Json.Nodes;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Pods;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+
+namespace RedisInfra.Provider.Tests.Rollout;
+
+public sealed partial class RolloutTests
+{
+    [Fact]
+    public async Task Update_MasterIsOnlyReadyBetweenCrashes_ReplacesItWhileItsReplicaWaitsForIt()
+    {
+        var master = _cluster.Standing["Pod prod/cache-0-1"]["status"]!;
+        var exit = new JsonObject { ["exitCode"] = 137, ["finishedAt"] = $"{TimeProvider.System.GetUtcNow():O}" };
+        master["containerStatuses"]![0]!["lastState"] = new JsonObject { ["terminated"] = exit };
+        _cluster.Deleted = pod =>
+        {
+            _restarted.Add(pod.Name);
+            if (pod.Name == "cache-0-0")
+                Crash("cache-0-1");
+            else
+                _restarted.ForEach(name => PutPod(name, "new"));
+        };
+
+        await UpdateAsync();
+
+        Assert.Equal(["cache-0-0", "cache-0-1", "cache-1-1", "cache-1-0"], _restarted);
+    }
+
+    [Theory]
+    [InlineData("True")]
+    [InlineData("False")]
+    public async Task Update_ServerWithoutPersistenceIsUnreachable_KeepsItsPod(string isReady)
+    {
+        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
+            new JsonObject { [DurabilityAnnotation.Key] = "none" };
+        _cluster.Standing["Pod prod/cache-0-1"]["status"]!["conditions"]![0]!["status"] = isReady;
+        _pods.Agent = (_, _) => new(AgentOutcome.Unavailable, "BUSY");
+
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+
+        Assert.StartsWith("RI4671 cache-0-1: ", stopped.Message);
+        Assert.Empty(_restarted);
+    }
+
+    [Fact]
+    public async Task Update_PodIsNotReady_OnlyWaitsIfItsStatefulSetHasChanged()
+    {
+        await UpdateAsync();
+        var set = _cluster.Standing["StatefulSet prod/cache-1"];
+        set["status"]!["readyReplicas"] = 1;
+        _cluster.WhyNotReady = value => new ReadinessException("no node takes the pod", [], isTimeout: false, value);
+        Assert.False((await DiffAsync()).Changes);
+        await UpdateAsync();
+
+        set["metadata"]!["generation"] = 2L;
+        set["status"]!["observedGeneration"] = 2L;
+
+        Assert.True((await DiffAsync()).Changes);
+        var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
+        Assert.StartsWith("RI4670 cache: no node takes the pod", stopped.Message);
+    }
+
+    [Fact]
+    public async Task Update_VolumesHaveGrown_ReplacesAPodThatWaitsForItsBackOff()
+    {
+        PutSet("cache-0", "old");
+        PutSet("cache-1", "old");
+        Crash("cache-1-0");
+
+        await UpdateAsync();
+
+        Assert.Equal(["cache-1-0"], _restarted);
+    }
+
+    private void Crash(string pod)
+    {
+        var status = _cluster.Standing[$"Pod prod/{pod}"]["status"]!;
+        status["conditions"]![0]!["status"] = "False";
+        status["containerStatuses"]![0]!["state"] = JsonNode.Parse("""{"waiting":{"reason":"CrashLoopBackOff"}}""");
+    }
+}
