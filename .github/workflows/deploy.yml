@@ -3,18 +3,26 @@ name: Deploy
 on:
   push:
     branches: [main]
+  # For a repair that must not wait for the other stacks.
+  workflow_dispatch:
+    inputs:
+      stack:
+        description: The stack to deploy
+        required: true
 permissions: {}
-concurrency: deploy
+concurrency: deploy-${{ inputs.stack }}
 jobs:
   deploy:
-    if: vars.STACKS != ''
+    if: >-
+      vars.STACKS != '' && github.ref == 'refs/heads/main'
+      && (!inputs.stack || contains(fromJSON(vars.STACKS), inputs.stack))
     runs-on: ubuntu-24.04
     permissions:
       contents: read
     strategy:
       max-parallel: 1
       matrix:
-        stack: ${{ fromJSON(vars.STACKS) }}
+        stack: ${{ fromJSON(inputs.stack && format('["{0}"]', inputs.stack) || vars.STACKS) }}
     environment: ${{ matrix.stack }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
@@ -23,7 +31,7 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
-      - run: dotnet redisinfra up --yes --stack "$STACK" --fail-on data-loss
+      - run: dotnet redisinfra up --yes --stack "$STACK"
         env:
           STACK: ${{ matrix.stack }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}

@@ -24,7 +24,7 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
-      - run: dotnet redisinfra preview --stack "$STACK" --refresh --expect-no-changes --fail-on drift
+      - run: dotnet redisinfra preview --stack "$STACK" --refresh --expect-no-changes --fail-on drift,unknown
         env:
           STACK: ${{ matrix.stack }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}

@@ -26,8 +26,8 @@ jobs:
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
       - run: |
+          trap 'cat "$STACK.md" >> "$GITHUB_STEP_SUMMARY"' EXIT
           dotnet redisinfra preview --stack "$STACK" --markdown "$STACK.md"
-          cat "$STACK.md" >> "$GITHUB_STEP_SUMMARY"
         env:
           STACK: ${{ matrix.stack }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
@@ -35,6 +35,7 @@ jobs:
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: (!cancelled()) # a refused change needs its comment most
         with:
           name: ${{ matrix.stack }}
           path: ${{ matrix.stack }}.md
@@ -53,8 +54,8 @@ jobs:
           merge-multiple: true
       - run: |
           for stack in $STACKS; do
-            echo "### $stack at $COMMIT"
-            cat "effects/$stack.md" || echo "Not checked: the preview failed or was rejected."
+            printf '\n### %s at %s\n' "$stack" "$COMMIT"
+            cat "effects/$stack.md" || echo "Not checked: the preview didn't start, or wasn't approved."
           done | gh pr comment "$NUMBER" --edit-last --create-if-none --body-file -
         env:
           STACKS: ${{ join(fromJSON(vars.STACKS), ' ') }}

@@ -57,21 +57,27 @@ internal static class PulumiCommands
     private static Command CreateUpdate(string verb, string help, IAnsiConsole console)
     {
         var command = new Command(verb, help) { s_stack, s_yes, s_rest };
-        var review = new PreviewReview(console.Profile.Width);
         if (verb != "refresh")
-            review.AddTo(command);
+            PreviewReview.AddOptionsTo(command);
         if (verb is "preview" or "up")
             command.Add(verb == "up" ? s_plan : s_savePlan);
-        command.SetAction((parsed, cancellationToken) =>
+        command.SetAction(async (parsed, cancellationToken) =>
         {
             var guard = new ClusterGuard(new ClusterProbe(console));
             var update = new Update(verb, Rest(parsed), parsed.GetValue(s_yes), guard, console)
             {
-                Review = (json, target, observed) => review.Review(parsed, json, target, observed),
-                NeedsReview = verb != "refresh" && review.IsAsked(parsed),
+                Review = PreviewReview.From(parsed),
                 Plan = new PlanHandover(parsed.GetValue(s_savePlan)?.FullName, parsed.GetValue(s_plan)?.FullName),
             };
-            return update.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), cancellationToken);
+            try
+            {
+                return await update.RunAsync(ProjectFolder.Read(parsed), parsed.GetValue(s_stack), cancellationToken);
+            }
+            catch (Exception failure)
+            {
+                update.Review.AddFailure(failure.Message);
+                throw;
+            }
         });
         return command;
     }

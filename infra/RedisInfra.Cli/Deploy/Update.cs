@@ -37,14 +37,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
     /// <summary>The messages of the last preview.</summary>
     private IReadOnlyList<PreviewMessage> _previewed = [];
 
-    /// <inheritdoc cref="PreviewReview.Review" path="/summary"/>
-    public delegate (string Text, IReadOnlyList<Diagnostic> Refusals) Reviewer(
-        JsonNode json, string target, PreviewEffect[] observed);
-
-    public required Reviewer Review { get; init; }
-
-    /// <summary>Whether an option depends on the effects.</summary>
-    public required bool NeedsReview { get; init; }
+    public PreviewReview Review { get; init; } = new(failOn: [], markdown: null);
 
     /// <summary>The files in which the plan is saved, or from which it comes.</summary>
     public PlanHandover Plan { get; init; } = new();
@@ -79,7 +72,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
     public async Task<int> RunAsync(string folder, string? name, CancellationToken cancellationToken)
     {
-        if ((NeedsReview || Plan.Followed is not null) && SkipsPreview)
+        if ((Review.IsAsked || Plan.Followed is not null) && SkipsPreview)
         {
             throw new DiagnosticException(CommandLineErrors.OptionsDontFit.At(
                 "--skip-preview", "--fail-on, --markdown and a saved plan need the preview.",
@@ -258,27 +251,24 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
         {
             if (ReportErrors(preview))
                 throw new IOException("pulumi printed no preview");
+            Review.AddFailure(preview.Errors);
             return null;
         }
 
-        var json = JsonNode.Parse(preview.Output)!;
-        var summary = new PreviewSummary(json);
+        var summary = new PreviewSummary(JsonNode.Parse(preview.Output)!);
         var target = await cluster.DescribeAsync(summary.Document, cancellationToken);
-        if (!preview.Succeeded)
-        {
-            if (IsJson)
-                Console.Write(preview.Output);
-            else
-                Terminal.Report(summary.FormatFailure(isBrief: IsInteractive));
-            ReportErrors(preview);
-            Terminal.Report(target);
-            return null;
-        }
+        var known = new PreviewReport { Effects = objects.Effects, Target = target };
+        if (!preview.Succeeded && !summary.Document.Messages.Any(message => message.IsError))
+            known = known with { Refusals = ["error: the preview has failed"] };
+        var report = Review.Review(summary.Document, known);
+        var text = report.ToText(console.Profile.Width);
+        if (!report.IsRefused)
+            return (summary, text);
 
-        var (effects, refusals) = Review(json, target, [.. objects.Effects]);
-        if (refusals.Count == 0)
-            return (summary, $"{effects}{target}\n");
-        Terminal.Report($"{ErrorText.Format(string.Join('\n', refusals))}\n\n{effects}{target}");
+        if (IsJson && !preview.Succeeded)
+            Console.Write(preview.Output);
+        Terminal.Report(summary.FormatFailure(text, isBrief: IsInteractive || preview.Succeeded));
+        ReportErrors(preview);
         return null;
     }
 

@@ -8,14 +8,18 @@ namespace RedisInfra.Cli.Previews;
 internal static partial class EngineErrors
 {
     /// <summary>The errors among the messages, each with a line break; "" if there are none.</summary>
-    public static string Format(IEnumerable<PreviewMessage> messages)
+    public static string Format(IEnumerable<PreviewMessage> messages) =>
+        string.Concat(In(messages).Select(error => $"{error}\n"));
+
+    /// <summary>The errors among the messages, each beginning with "error: ".</summary>
+    public static IEnumerable<string> In(IEnumerable<PreviewMessage> messages)
     {
         var errors = messages.Where(message => message.IsError).ToList();
         var causes = errors.Where(error => error.Details.Count > 0 || !Echo().IsMatch(error.Text)).ToList();
         var texts = (causes.Count > 0 ? causes : errors).Select(TextOf).SelectMany(ErrorText.Split).Distinct();
-        return string.Concat(Excerpt.MergeTexts(texts.Select(text => $"{text}\n"), Others));
+        return Excerpt.MergeTexts(texts, Others);
 
-        static string Others(int count) => $"  and {Amounts.Count(count, "more error")} like this\n";
+        static string Others(int count) => $"\n  and {Amounts.Count(count, "more error")} like this";
     }
 
     /// <summary>An error with a code names its place. Any other error needs the name of its resource.</summary>

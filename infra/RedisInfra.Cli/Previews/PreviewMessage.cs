@@ -18,6 +18,9 @@ internal sealed record PreviewMessage(string Urn, string Text)
 
     public bool IsWarning => Severity == "warning";
 
+    /// <summary>Whether the message is a warning that reports no effect.</summary>
+    public bool IsPlainWarning => IsWarning && Effect.In(Text) is null;
+
     /// <summary>All lines, without the marker of an effect.</summary>
     public IEnumerable<string> Lines => Details.Prepend(Effect.In(Text)?.Text ?? Text);
 

@@ -1,27 +1,25 @@
 using System.CommandLine;
-using System.Text;
-using System.Text.Json.Nodes;
+using RedisInfra.Cli.Common;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Previews;
 
-/// <summary>
-/// Reviews previews: what happens to data and pods, and what they cost, as text and as Markdown for a pull request.
-/// Refuses the effects that <c>--fail-on</c> names, and renames.
-/// </summary>
-/// <param name="width">The width of the terminal.</param>
-internal sealed class PreviewReview(int width = int.MaxValue)
+/// <summary>Makes the report of a preview. Refuses renames, and the effects that <c>--fail-on</c> names.</summary>
+/// <param name="markdown">The file that always has the latest report; null for none.</param>
+internal sealed class PreviewReview(EffectKind[] failOn, FileInfo? markdown)
 {
-    private const int MaxLines = 15;
     private static readonly EffectKind[] s_refusable =
-        [EffectKind.DataLoss, EffectKind.Replace, EffectKind.Restart, EffectKind.Drift, EffectKind.Stop];
+    [
+        EffectKind.DataLoss, EffectKind.Replace, EffectKind.Restart, EffectKind.Drift, EffectKind.Stop,
+        EffectKind.Unknown,
+    ];
 
-    private readonly Option<EffectKind[]> _failOn = new("--fail-on")
+    private static readonly Option<EffectKind[]> s_failOn = new("--fail-on")
     {
         Description = "Exit with code 2, before anything is changed, if the preview shows one of these effects: "
-            + $"{FormatRefusable()}. Separate several with commas. Each also fails if servers can't be checked.",
+            + $"{FormatRefusable()}. Separate several with commas.",
         CustomParser = result =>
         {
             string[] words = [.. result.Tokens.SelectMany(token => token.Value.Split(','))];
@@ -36,93 +34,59 @@ internal sealed class PreviewReview(int width = int.MaxValue)
         },
     };
 
-    private readonly Option<FileInfo?> _markdown = new("--markdown")
+    private static readonly Option<FileInfo?> s_markdown = new("--markdown")
     {
-        Description = "Also write the effects and the costs to this file, as Markdown for a pull request.",
+        Description = "Also write the refusals, effects, warnings and cost to this file, for a pull request.",
     };
 
-    /// <summary>Adds the options to a command that has a preview.</summary>
-    public void AddTo(Command command)
-    {
-        command.Add(_failOn);
-        command.Add(_markdown);
-    }
+    private PreviewReport _latest = new();
 
     /// <summary>Whether the command line has one of the options.</summary>
-    public bool IsAsked(ParseResult parsed) =>
-        parsed.GetValue(_failOn) is { Length: > 0 } || parsed.GetValue(_markdown) is not null;
+    public bool IsAsked => failOn.Length > 0 || markdown is not null;
 
-    /// <summary>
-    /// The costs and the effects as text, and the reasons to refuse the command. If there are such reasons, the text
-    /// only has the effects that they don't name.
-    /// </summary>
-    /// <param name="json">The document that <c>pulumi preview --json</c> prints.</param>
-    /// <param name="target">The lines that name the contexts and the namespaces, for the Markdown.</param>
-    /// <param name="observed">Effects that were found before the preview.</param>
-    public (string Text, IReadOnlyList<Diagnostic> Refusals) Review(
-        ParseResult parsed, JsonNode json, string target, params IEnumerable<PreviewEffect> observed)
+    /// <summary>Adds the options to a command that has a preview.</summary>
+    public static void AddOptionsTo(Command command)
     {
-        var preview = PreviewDocument.Read(json);
-        var effects = PreviewEffects.In(preview, observed);
-        var costs = PreviewCosts.In(preview);
-        if (parsed.GetValue(_markdown) is { } file)
-        {
-            var changes = json["changeSummary"] as JsonObject ?? [];
-            File.WriteAllText(file.FullName, $"{target}\n\n{ToMarkdown(effects, changes)}{costs.ToMarkdown()}");
-        }
+        command.Add(s_failOn);
+        command.Add(s_markdown);
+    }
 
-        var failOn = parsed.GetValue(_failOn) ?? [];
-        // What couldn't be checked may have any effect.
-        bool IsRefused(EffectKind kind) => failOn.Contains(kind) || (kind == EffectKind.Unknown && failOn.Length > 0);
-        var reasons = effects.Where(effect => IsRefused(effect.Kind)).Select(Line).ToArray();
+    public static PreviewReview From(ParseResult parsed) =>
+        new(parsed.GetValue(s_failOn) ?? [], parsed.GetValue(s_markdown));
+
+    /// <param name="known">The target, and the refusals and effects that don't come from the preview.</param>
+    public PreviewReport Review(PreviewDocument preview, PreviewReport known)
+    {
+        var effects = PreviewEffects.In(preview, known.Effects).ToLookup(effect => failOn.Contains(effect.Kind));
         var refusals = Removals.RenamesIn(preview).ToList();
-        if (reasons.Length > 0)
+        if (effects[true].Any())
         {
-            var text = $"The preview shows these effects:{Lines(reasons)}\n";
+            var text = $"The preview shows these effects:\n    {string.Join("\n    ", effects[true])}\n";
             refusals.Add(CommandLineErrors.UnwantedEffect.At("--fail-on", text));
         }
 
-        if (refusals.Count == 0)
-            return ($"{costs.ToText(width)}\n{ToText(effects)}".TrimStart('\n'), []);
-        var others = effects.Where(effect => !IsRefused(effect.Kind)).ToList();
-        return (others.Count == 0 ? "" : ToText(others, "Other effects"), refusals);
-    }
-
-    internal static string ToText(IReadOnlyList<PreviewEffect> effects, string heading = "Effects")
-    {
-        if (effects.Count == 0)
-            return "Effects: no data moves, and no pod restarts.\n";
-        var more = effects.Count > MaxLines ? $"\n    and {effects.Count - MaxLines} more" : "";
-        return $"{heading}:{Lines(effects.Take(MaxLines).Select(Line))}{more}\n";
-    }
-
-    internal static string ToMarkdown(IReadOnlyList<PreviewEffect> effects, JsonObject changes)
-    {
-        var text = new StringBuilder();
-        if (effects.Count == 0)
+        var errors = EngineErrors.In(preview.Messages).ToList();
+        var warnings = preview.Messages.Where(message => message.IsPlainWarning).Select(message => message.Labelled);
+        return Save(known with
         {
-            text.Append("No data moves, and no pod restarts.\n");
-        }
-        else
-        {
-            text.Append("| effect | deployment | what happens |\n|---|---|---|\n");
-            foreach (var effect in effects)
-            {
-                var word = Effect.WordOf(effect.Kind);
-                var kind = effect.Kind == EffectKind.DataLoss ? $"**{word}**" : word;
-                var description = effect.Text.Replace("|", "\\|");
-                text.Append($"| {kind} | {effect.Deployment} | {description} |\n");
-            }
-        }
-
-        var counts = changes.Select(change => $"{change.Value} {change.Key}");
-        return text.Append($"\nResources: {string.Join(", ", counts)}.\n").ToString();
+            Refusals = [.. errors, .. known.Refusals, .. refusals.Select(refusal => $"error: {refusal}")],
+            Effects = [.. effects[false]],
+            Warnings = [.. Excerpt.MergeTexts(warnings.Distinct(), count => $"\n  and {count} more like this")],
+            // A failed preview hasn't reached all deployments, so its total would be wrong.
+            Costs = errors.Count > 0 ? new([]) : PreviewCosts.In(preview),
+        });
     }
 
-    private static string Lines(IEnumerable<string> lines) => string.Concat(lines.Select(line => $"\n    {line}"));
+    /// <summary>Adds a failure before or after the preview to the report.</summary>
+    public void AddFailure(string message) =>
+        Save(_latest with { Refusals = [.. _latest.Refusals, .. ErrorText.Split(message)] });
 
-    private static string Line(PreviewEffect effect) =>
-        $"{Effect.WordOf(effect.Kind)}: {effect.Deployment}: {effect.Text}";
+    private PreviewReport Save(PreviewReport report)
+    {
+        if (markdown is not null)
+            File.WriteAllText(markdown.FullName, report.ToMarkdown());
+        return _latest = report;
+    }
 
     private static string FormatRefusable() => string.Join(", ", s_refusable.Select(Effect.WordOf));
 }

@@ -46,16 +46,16 @@ internal sealed class PreviewSummary(JsonNode json)
     }
 
     /// <summary>The steps that change something, their numbers, the messages, and last what matters most.</summary>
-    /// <param name="review">The costs and the effects. What they quote of a message isn't shown twice.</param>
+    /// <param name="review">The report. What it quotes of a message isn't shown twice.</param>
     public string Format(string review) =>
         Steps + Counts + Diagnostics(News.SelectMany(message => Unquoted(message, review))) + review;
 
-    /// <summary>The errors of a failed preview, and then its other messages, such as a compiler's output.</summary>
+    /// <summary>The report of a failed preview, and then its other messages, such as a compiler's output.</summary>
     /// <param name="isBrief">Whether to leave out what our resources would have done.</param>
-    public string FormatFailure(bool isBrief)
+    public string FormatFailure(string report, bool isBrief)
     {
-        var others = Diagnostics(News.Where(message => !message.IsError && !(isBrief && IsOwnPlan(message))));
-        return $"{EngineErrors.Format(Document.Messages)}\n{others}".Trim('\n');
+        var others = News.Where(message => !message.IsError && !(isBrief && IsOwnPlan(message)));
+        return $"{report}\n{Diagnostics(others.SelectMany(message => Unquoted(message, report)))}".Trim('\n');
 
         static bool IsOwnPlan(PreviewMessage message) =>
             !message.IsWarning && PlannedStep.IsOwn(PlannedStep.TypeIn(message.Urn));
@@ -68,7 +68,7 @@ internal sealed class PreviewSummary(JsonNode json)
             return [message];
         if (message.Details.All(IsQuoted))
             return [];
-        return [message.IsWarning ? message : message with { Text = "details of the effect below:" }];
+        return [message.IsWarning ? message : message with { Text = "details of its effect:" }];
 
         bool IsQuoted(string line) => review.Contains(line, StringComparison.Ordinal);
     }
@@ -89,7 +89,7 @@ internal sealed class PreviewSummary(JsonNode json)
         // The inputs of a new deployment are never known, and it has no data that they could affect.
         var isUnknownBecauseNew = Effect.In(message.Text)?.Text == EngineLog.Unknown
             && Document.StepOf(message.Urn) is { Op: "create" };
-        return !isInCostTable && !isUnknownBecauseNew;
+        return !isInCostTable && !message.IsPlainWarning && !isUnknownBecauseNew;
     }
 
     /// <summary>A replacement has several steps, but only one line.</summary>

@@ -201,8 +201,7 @@ public static class HealthErrors
         Text: "A server has 90 % or more of the connections that maxclients allows.",
         Cause: "",
         Remedy: "Find the application that keeps its connections open, or raise maxclients in config and run "
-            + "`redisinfra up`. A server at its limit can't be checked completely, so `redisinfra up --refresh` and "
-            + "`redisinfra up --fail-on` may fail until then.");
+            + "`redisinfra up`.");
 
     public static readonly DiagnosticDescriptor RefusesClients = new(
         "RI4945",

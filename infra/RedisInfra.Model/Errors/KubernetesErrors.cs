@@ -139,7 +139,7 @@ public static class KubernetesErrors
     public static readonly DiagnosticDescriptor Unchecked = new(
         "RI4690",
         Text: "A part of an existing deployment couldn't be checked. A preview shows an update, and a refresh may "
-            + "fail. `redisinfra up` without options can still repair the deployment.",
+            + "fail. `redisinfra up` can still repair the deployment.",
         Cause: "",
         Remedy: "Correct the cause that the message names, and run the command again.",
         Severity.Warning);

@@ -108,11 +108,7 @@ public sealed class ObjectReviewTests
     private static Update Up(string[] options)
     {
         var guard = new ClusterGuard(new ClusterProbe(Terminal.Plain(TextWriter.Null)));
-        return new Update("up", options, yes: true, guard, Terminal.Plain(TextWriter.Null))
-        {
-            Review = (_, _, _) => throw new NotSupportedException(),
-            NeedsReview = false,
-        };
+        return new Update("up", options, yes: true, guard, Terminal.Plain(TextWriter.Null));
     }
 
     private static ObjectReview Review(DeclaredObject declared, string? live)

@@ -30,7 +30,8 @@ public sealed class EngineErrorsTests
             Message("info", "6 pods restart"), Message("info", "Program.cs(1,1): CS1002", urn: ""),
             Message("warning", "RI4644 a: Changed."), Message("error", "RI4803 a: No."));
 
-        var text = new PreviewSummary(new JsonObject { ["diagnostics"] = messages }).FormatFailure(isBrief);
+        var summary = new PreviewSummary(new JsonObject { ["diagnostics"] = messages });
+        var text = summary.FormatFailure(new PreviewReview([], null).Review(summary.Document, new()).ToText(), isBrief);
 
         Assert.StartsWith("error: RI4803 a: No.\n", text);
         Assert.Contains("warning: RI4644", text);

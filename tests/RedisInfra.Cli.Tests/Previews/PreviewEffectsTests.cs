@@ -20,7 +20,7 @@ public sealed class PreviewEffectsTests
         Say(Add("create", "redisinfra:index:Topology", "orders-topology", null, "{}"), "forms a cluster");
 
         Assert.Empty(PreviewEffects.In(Preview));
-        Assert.Equal("Effects: no data moves, and no pod restarts.\n", PreviewReview.ToText([]));
+        Assert.Equal("Effects: no data moves, and no pod restarts.\n", new PreviewReport().ToText());
     }
 
     [Fact]
@@ -206,10 +206,8 @@ public sealed class PreviewEffectsTests
         |---|---|---|
         | **data-loss** | orders | a \| b |
 
-        Resources: 3 same.
-
         """,
-        PreviewReview.ToMarkdown([new(EffectKind.DataLoss, "orders", "a | b")], new JsonObject { ["same"] = 3 }));
+        new PreviewReport { Effects = [new(EffectKind.DataLoss, "orders", "a | b")] }.ToMarkdown());
 
     [Theory]
     [InlineData("create", null, 6, "orders      6")]
@@ -230,8 +228,7 @@ public sealed class PreviewEffectsTests
     private PreviewDocument Preview => PreviewDocument.Read(
         new JsonObject { ["steps"] = _steps.DeepClone(), ["diagnostics"] = _messages.DeepClone() });
 
-    private string[] Lines() => [.. PreviewReview.ToText(PreviewEffects.In(Preview)).Split('\n')[1..^1]
-        .Select(line => line.Trim())];
+    private string[] Lines() => [.. PreviewEffects.In(Preview).Select(effect => $"{effect}")];
 
     private static string Set(int replicas, string image, string durability = "volume") =>
         $$"""

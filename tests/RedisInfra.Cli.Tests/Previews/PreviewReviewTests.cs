@@ -43,7 +43,7 @@ public sealed class PreviewReviewTests
         var text = new PreviewSummary(_document).Format(Review().Text);
 
         Assert.Matches(@"\nResources: .*35 to delete, .*22 unchanged\n", text);
-        Assert.Matches(@"\nEffects:\n(    .*\n)+\z", text);
+        Assert.Matches(@"\nEffects:\n(    .*\n)+(\nwarning: .*)*\n?\z", text);
         Assert.Single(text.Split('\n'), line => line.Contains("RI4644"));
         Assert.DoesNotContain("[effect:", text);
     }
@@ -69,13 +69,15 @@ public sealed class PreviewReviewTests
         var alpha = Steps.Single(step => $"{step!["urn"]}".EndsWith("::pages-alpha-drain"))!;
         alpha["op"] = "create";
 
-        Assert.StartsWith("RI6052 pages/beta: pages/beta is removed while pages/alpha is created", Review().Refusal);
+        Assert.StartsWith(
+            "error: RI6052 pages/beta: pages/beta is removed while pages/alpha is created", Review().Refusal);
     }
 
     [Theory]
-    [InlineData(true, "--fail-on", "replace")]
+    [InlineData(true, "--fail-on", "unknown")]
+    [InlineData(false, "--fail-on", "replace")]
     [InlineData(false)]
-    public void Of_ServersThatCouldntBeChecked_FailEveryFailOn(bool isRefused, params string[] options)
+    public void Of_ServersThatCouldntBeChecked_OnlyFailWhereUnknownIsNamed(bool isRefused, params string[] options)
     {
         Drop("::queue");
         var warning = _document["diagnostics"]![0]!;
@@ -91,14 +93,30 @@ public sealed class PreviewReviewTests
     [Fact]
     public void Review_DriftThatWasFoundBeforeThePreview_IsRefusedLikeOtherDrift()
     {
-        var review = new PreviewReview();
-        var command = new Command("preview");
-        review.AddTo(command);
-        var drift = new PreviewEffect(EffectKind.Drift, "cache", "RI4906 Service cache");
+        var known = new PreviewReport { Effects = [new(EffectKind.Drift, "cache", "RI4906 Service cache")] };
 
-        var (_, refusals) = review.Review(command.Parse("--fail-on drift"), _document, "the target", drift);
+        var report = new PreviewReview([EffectKind.Drift], null).Review(PreviewDocument.Read(_document), known);
 
-        Assert.Contains("\n    drift: cache: RI4906 Service cache", string.Join('\n', refusals));
+        Assert.Contains("\n    drift: cache: RI4906 Service cache", string.Join('\n', report.Refusals));
+    }
+
+    [Fact]
+    public void Review_FailedPreview_WritesRefusalsEffectsAndWarnings_ButNoMessageOfOtherPrograms()
+    {
+        var file = new FileInfo(Path.GetTempFileName());
+        Say("warning", "RI2253 cache: The volume is small.");
+        Say("error", "RI4801 cache: Add change-3f9a12c0 to allowDataLoss.");
+        Say("error", "the value hunter2 is invalid");
+
+        var report = new PreviewReview([], file).Review(PreviewDocument.Read(_document), new());
+
+        var markdown = File.ReadAllText(file.FullName);
+        file.Delete();
+        Assert.All([markdown, report.ToText()], text => Assert.Matches("(?s)change-3f9a12c0.*restart.*RI2253", text));
+        Assert.DoesNotContain("hunter2", markdown);
+
+        void Say(string severity, string message) =>
+            _document["diagnostics"]!.AsArray().Add(new JsonObject { ["severity"] = severity, ["message"] = message });
     }
 
     private JsonArray Steps => _document["steps"]!.AsArray();
@@ -107,10 +125,10 @@ public sealed class PreviewReviewTests
 
     private (string Text, string? Refusal) Review(params string[] options)
     {
-        var (review, command) = (new PreviewReview(), new Command("preview"));
-        review.AddTo(command);
-        var (text, refusals) = review.Review(command.Parse(options), _document, "the target");
-        return (text, refusals.Count == 0 ? null : string.Join('\n', refusals));
+        var command = new Command("preview");
+        PreviewReview.AddOptionsTo(command);
+        var report = PreviewReview.From(command.Parse(options)).Review(PreviewDocument.Read(_document), new());
+        return ((report with { Refusals = [] }).ToText(), report.IsRefused ? string.Join('\n', report.Refusals) : null);
     }
 
     private static JsonNode Recorded()
