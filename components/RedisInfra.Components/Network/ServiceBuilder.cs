@@ -1,6 +1,7 @@
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using Pulumi.Kubernetes.Types.Inputs.Meta.V1;
+using RedisInfra.Model.Health.Rules;
 
 namespace RedisInfra.Components;
 
@@ -107,6 +108,15 @@ internal static class ServiceBuilder
             };
         }
 
-        return new ServiceArgs { Metadata = metadata, Spec = spec };
+        return new ServiceArgs { Metadata = metadata, Spec = Output.Create(AddSourceRangesAsync(spec, args)) };
+    }
+
+    /// <summary>Clouds read the annotation with the source ranges, but kube-proxy only reads the field.</summary>
+    private static async Task<ServiceSpecArgs> AddSourceRangesAsync(ServiceSpecArgs spec, RedisServiceArgs args)
+    {
+        var annotations = await Inputs.KnownAsync(args.DeclaredAnnotations).ConfigureAwait(false);
+        if (annotations?.GetValueOrDefault(LoadBalancerPrivacy.SourceRanges) is { } ranges)
+            spec.LoadBalancerSourceRanges = ranges.Split(',', StringSplitOptions.TrimEntries);
+        return spec;
     }
 }

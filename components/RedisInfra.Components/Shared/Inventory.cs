@@ -207,7 +207,21 @@ internal sealed class Inventory
         {
             Selector = selector?.ToImmutableSortedDictionary(StringComparer.Ordinal),
             Replicas = isScaledByOthers ? null : await ReplicasOfAsync(child.Args).ConfigureAwait(false),
+            LoadBalancer = await LoadBalancerOfAsync(child.Args).ConfigureAwait(false),
         };
+    }
+
+    private static async Task<DeclaredLoadBalancer?> LoadBalancerOfAsync(ResourceArgs args)
+    {
+        if (args is not ServiceArgs { Spec: { } spec, Metadata: { } metadata })
+            return null;
+        var type = spec.Apply(known => known.Type?.Apply(union => $"{union.Value}") ?? Output.Create(""));
+        if (await Inputs.KnownAsync<string>(type).ConfigureAwait(false) != nameof(RedisServiceType.LoadBalancer))
+            return null;
+
+        var declared = Output.Tuple(PodDigest.Compute("", args), metadata.Apply(known => known.Annotations.ToOutput()))
+            .Apply(values => new DeclaredLoadBalancer(values.Item1, [.. values.Item2.Keys.Order()]));
+        return await Inputs.KnownAsync<DeclaredLoadBalancer>(declared).ConfigureAwait(false);
     }
 
     private async Task<int?> ReplicasOfAsync(ResourceArgs args)

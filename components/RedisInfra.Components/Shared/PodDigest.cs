@@ -3,7 +3,6 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using Pulumi;
-using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 
 namespace RedisInfra.Components;
 
@@ -21,8 +20,8 @@ internal static class PodDigest
         new Func<Input<int>, Output<string>>(TextOf).Method.GetGenericMethodDefinition();
 
     /// <param name="workload">The name of the workload.</param>
-    /// <param name="template">The template of its pods.</param>
-    public static Output<string> Compute(string workload, PodTemplateSpecArgs template) =>
+    /// <param name="template">The template of its pods, or any other arguments.</param>
+    public static Output<string> Compute(string workload, InputArgs template) =>
         Text(template).Apply(text => Naming.Digest($"{workload}\n{text}", Length));
 
     private static Output<string> Text(object? value) => value switch

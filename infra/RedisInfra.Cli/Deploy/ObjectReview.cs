@@ -30,6 +30,34 @@ internal sealed record ObjectReview(
     /// </summary>
     public IReadOnlyList<string> NeedPreflight { get; init; } = [];
 
+    /// <summary>The declared objects of which kubectl owns fields.</summary>
+    private IReadOnlyList<(string Deployment, ObservedObject Found)> Edited { get; init; } = [];
+
+    /// <summary>The effects, with the fields that the steps of a preview remove, and the refusals to do so.</summary>
+    public PreviewReport ReportFor(PreviewDocument preview)
+    {
+        var effects = Effects.ToList();
+        var refusals = new List<string>();
+        foreach (var (deployment, found) in Edited)
+        {
+            var step = preview.Steps.FirstOrDefault(step => step.Deployment == deployment && Rewrites(step, found));
+            if (step is null || AddedFields.RemovedBy(step.NewInputs, found).ToList() is not [_, ..] removed)
+                continue;
+
+            var text = $"the update of {found} removes what kubectl has added: {string.Join(", ", removed)}";
+            effects.Add(new(EffectKind.Drift, deployment, text));
+            var staysLoadBalancer = PlannedStep.Text(step.NewInputs, "spec", "type") == "LoadBalancer";
+            if (staysLoadBalancer && LoadBalancerPrivacy.Check(found, removed) is { } refusal)
+                refusals.Add($"error: {refusal}");
+        }
+
+        return new() { Effects = effects, Refusals = refusals };
+
+        static bool Rewrites(PlannedStep step, ObservedObject found) => step.Op is "update" or "replace"
+            && step.Type.Split(':')[^1] == found.Kind
+            && PlannedStep.Text(step.NewInputs, "metadata", "name") == found.Name;
+    }
+
     /// <summary>Observes all deployments at the same time.</summary>
     public static async Task<ObjectReview> ObserveAsync(
         IEnumerable<DeployedComponent> deployments, CancellationToken cancellationToken)
@@ -41,6 +69,7 @@ internal sealed record ObjectReview(
             [.. reviews.SelectMany(review => review.Effects)])
         {
             NeedPreflight = [.. reviews.SelectMany(review => review.NeedPreflight)],
+            Edited = [.. reviews.SelectMany(review => review.Edited)],
         };
     }
 
@@ -56,12 +85,15 @@ internal sealed record ObjectReview(
         var changes = findings.Where(
             finding => finding.Message.Is(HealthErrors.ObjectChanged) || finding.Message.Is(HealthErrors.FieldsAdded));
         var mayLoseWrites = findings.Any(finding => finding.Action == UpAction.RevertWithConsent);
+        var edited = declaration.Objects.Select(declared => observation.Find(declared.Kind, declared.Name))
+            .OfType<ObservedObject>().Where(found => !found.KubectlFields.IsEmpty);
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return new(
             [.. refusals.Select(finding => finding.ToDiagnostic())], [.. refreshable.Intersect(toRevert)],
             [.. changes.Select(change => new PreviewEffect(EffectKind.Drift, deployment, change.ToString()))])
         {
             NeedPreflight = mayLoseWrites || !isComplete ? [deployment] : [],
+            Edited = [.. edited.Select(found => (deployment, found))],
         };
     }
 

@@ -257,7 +257,7 @@ internal sealed class Update(string verb, string[] options, bool yes, ClusterGua
 
         var summary = new PreviewSummary(JsonNode.Parse(preview.Output)!);
         var target = await cluster.DescribeAsync(summary.Document, cancellationToken);
-        var known = new PreviewReport { Effects = objects.Effects, Target = target };
+        var known = objects.ReportFor(summary.Document) with { Target = target };
         if (!preview.Succeeded && !summary.Document.Messages.Any(message => message.IsError))
             known = known with { Refusals = ["error: the preview has failed"] };
         var report = Review.Review(summary.Document, known);

@@ -85,10 +85,9 @@ public static class HealthErrors
     public static readonly DiagnosticDescriptor FieldsAdded = new(
         "RI4913",
         Text: "Somebody has added fields to an object that aren't declared.",
-        Cause: "`up` doesn't remove such fields.",
-        Remedy: "Declare them, or remove them with kubectl edit. Before you edit a workload, take a backup or copy the "
-            + "keys: its pods can restart without a check of their data, and after a change of a mount, a volume or "
-            + "a subPath they don't find their files. See docs/explanation/health.md.");
+        Cause: "If kubectl has added them, the next `up` that updates the object removes them.",
+        Remedy: "Declare them, or remove them with kubectl edit. Before you remove a mount, a volume or a subPath, "
+            + "take a backup, because the next pods won't find their files. See docs/explanation/health.md.");
 
     public static readonly DiagnosticDescriptor FilesMisplaced = new(
         "RI4914",

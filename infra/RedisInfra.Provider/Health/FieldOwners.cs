@@ -44,6 +44,11 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
     /// <summary>The managers other than Pulumi and our provider that own fields in the spec.</summary>
     public IEnumerable<ObservedEditor> SpecEditors => Editors.Select(ReadSpecEditor).OfType<ObservedEditor>();
 
+    /// <inheritdoc cref="ObservedObject.KubectlFields"/>
+    public IEnumerable<JsonObject> KubectlFields => entries.Where(IsKubectl)
+        .Select(entry => entry.FieldsV1).OfType<JsonElement>()
+        .Select(fields => JsonNode.Parse(fields.GetRawText())!.AsObject());
+
     private IEnumerable<V1ManagedFieldsEntry> Editors =>
         entries.Where(entry => !IsPulumi(entry) && !IsProvider(entry) && ContentOf(entry).Any());
 
@@ -62,6 +67,11 @@ internal sealed class FieldOwners(IList<V1ManagedFieldsEntry> entries)
             WroteWholeObject = s_labelsOfWholeObjects.Any(label => labels?[label] is not null),
         };
     }
+
+    /// <summary>The managers that the function fixCSAFieldManagers of pulumi-kubernetes replaces.</summary>
+    private static bool IsKubectl(V1ManagedFieldsEntry entry) =>
+        entry is { Subresource: null or "", Manager: { } name }
+        && (name.StartsWith("kubectl", StringComparison.Ordinal) || name == "before-first-apply");
 
     private static bool IsProvider(V1ManagedFieldsEntry entry) => entry.Manager == s_providerManager;
 

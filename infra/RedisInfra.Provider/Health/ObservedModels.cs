@@ -33,6 +33,7 @@ internal static class ObservedModels
             ChangedBy = owners.LastEditor,
             IsLastWrittenByProvider = owners.IsProviderLast,
             Editors = [.. owners.SpecEditors],
+            KubectlFields = [.. owners.KubectlFields],
         };
         return kind switch
         {

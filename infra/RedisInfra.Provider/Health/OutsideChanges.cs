@@ -2,6 +2,7 @@ using Pulumi;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health;
 using RedisInfra.Model.Health.Declared;
+using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Stopping;
@@ -58,9 +59,25 @@ internal sealed class OutsideChanges(ProviderEnvironment environment, EngineLog 
         foreach (var (finding, message) in merged)
             await log.WarnAsync(urn, Describe(finding, message, isLoss: losses.Contains(finding)));
 
-        List<Diagnostic> refusals = [.. health.Refusals(target, allowed)];
+        List<Diagnostic> refusals = [.. health.Refusals(target, allowed), .. Exposures(last, target, observation)];
         var isComplete = Kinds.Decisive.All(kind => observation.Knows(kind));
         return isComplete || refusals.Count > 0 ? refusals : null;
+    }
+
+    /// <summary>A Service that is declared as before isn't updated, so it never holds up a repair.</summary>
+    private static IEnumerable<Diagnostic> Exposures(Declaration last, Declaration target, Observation observation)
+    {
+        var unchanged = last.Objects.Select(declared => declared.LoadBalancer?.Digest).ToHashSet();
+        foreach (var service in target.OfKind(Kinds.Service))
+        {
+            if (service.LoadBalancer is not { } declared || unchanged.Contains(declared.Digest))
+                continue;
+            if (observation.Find(Kinds.Service, service.Name) is { } found
+                && LoadBalancerPrivacy.CheckAnnotations(found, declared.Annotations) is { } refusal)
+            {
+                yield return refusal;
+            }
+        }
     }
 
     /// <summary>The warning about a finding, marked with the effect for which <c>--fail-on</c> looks.</summary>

@@ -66,6 +66,27 @@ public sealed class AddedFieldsTests
         Assert.Contains("kubectl-patch: spec.internalTrafficPolicy.", $"{cache.Evaluate().Findings[0]}");
     }
 
+    [Theory]
+    [InlineData("service.beta.kubernetes.io/azure-load-balancer-internal", "true", true)]
+    [InlineData("service.beta.kubernetes.io/aws-load-balancer-scheme", "internal", true)]
+    [InlineData("networking.gke.io/load-balancer-type", "Internal", true)]
+    [InlineData("metallb.io/address-pool", "office", true)]
+    [InlineData("service.beta.kubernetes.io/aws-load-balancer-scheme", "internet-facing", false)]
+    [InlineData("owner", "internal-tools", false)]
+    public void RemovedBy_AnnotationOfKubectl_IsRefusedIfItRestrictsAccess(string name, string value, bool restricts)
+    {
+        var live = Parse($$"""{'metadata':{'annotations':{'{{name}}':'{{value}}'} } }""");
+        var owned = Parse($$"""{'f:metadata':{'f:annotations':{'f:{{name}}':{} } } }""");
+        var service = new ObservedObject(Kinds.Service, "cache", "uid", live) { KubectlFields = [owned] };
+
+        var refusal = LoadBalancerPrivacy.CheckAnnotations(service, declared: []);
+
+        Assert.Equal([$"metadata.annotations.{name}"], AddedFields.RemovedBy(WithSpec("{}"), service));
+        Assert.Equal(restricts, $"{refusal}".Contains($"annotations: {{ {name}: \"{value}\" }}"));
+        Assert.Empty(AddedFields.RemovedBy(live, service));
+        Assert.Null(LoadBalancerPrivacy.CheckAnnotations(service, declared: [name]));
+    }
+
     private static string Find(string declared, string live, ObservedEditor editor)
     {
         var applied = new AppliedObject(WithSpec(declared), WithSpec(declared));

@@ -31,6 +31,9 @@ public sealed record DeclaredObject(string Kind, string Name)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAlias { get; init; }
 
+    /// <summary>Null unless the object is a Service of the type LoadBalancer, with known arguments.</summary>
+    public DeclaredLoadBalancer? LoadBalancer { get; init; }
+
     /// <summary>What Pulumi's state says about the object. Null in the provider, which can't read the state.</summary>
     [JsonIgnore]
     public AppliedObject? Applied { get; init; }

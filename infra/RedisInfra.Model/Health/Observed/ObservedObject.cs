@@ -20,6 +20,12 @@ public sealed record ObservedObject(string Kind, string Name, string Uid, JsonOb
 
     public ImmutableArray<string> Finalizers { get; init; } = [];
 
+    /// <summary>
+    /// What kubectl owns of the object, in the format FieldsV1. Whenever Pulumi's Kubernetes provider updates the
+    /// object, it removes the undeclared fields among these. No dry run shows that.
+    /// </summary>
+    public ImmutableArray<JsonObject> KubectlFields { get; init; } = [];
+
     /// <summary>The number of pods that a workload asks for.</summary>
     public int? Replicas { get; init; }
 

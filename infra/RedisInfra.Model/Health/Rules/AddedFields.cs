@@ -5,10 +5,10 @@ using RedisInfra.Model.Health.Observed;
 namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>
-/// Finds the fields in the spec of an object that another manager owns, and that the manifest doesn't have. An apply
-/// doesn't remove them. Defaults and the changes of webhooks have no owner, so they don't count.
+/// Finds the fields in the spec of an object that another manager owns, and that the manifest doesn't have.
+/// Defaults and the changes of webhooks have no owner, so they don't count.
 /// </summary>
-internal static class AddedFields
+public static class AddedFields
 {
     /// <summary>The fields that never count, including the fields inside them.</summary>
     private static readonly string[] s_ignored =
@@ -53,6 +53,13 @@ internal static class AddedFields
             .Select(field => field.Path);
     }
 
+    /// <summary>The paths of the fields that kubectl has added, and that an update to this manifest removes.</summary>
+    public static IEnumerable<string> RemovedBy(JsonNode? manifest, ObservedObject found) => found.KubectlFields
+        .SelectMany(owned => Undeclared("", owned, manifest, found.Content))
+        .Select(field => field.Path.TrimStart('.'))
+        .Where(path => !path.EndsWith("/last-applied-configuration", StringComparison.Ordinal))
+        .Distinct();
+
     private static bool Counts(Field field, ObservedEditor editor)
     {
         var isEmpty = field.Value is JsonObject { Count: 0 } or JsonArray { Count: 0 };
@@ -73,7 +80,8 @@ internal static class AddedFields
     /// <param name="live">The value in the cluster; null if it has none.</param>
     private static IEnumerable<Field> Undeclared(string path, JsonObject owned, JsonNode? declared, JsonNode? live)
     {
-        if (live is null || FieldChanges.IsEncrypted(declared))
+        // A preview has a string in place of a secret or unknown map.
+        if (live is null || declared is JsonValue || FieldChanges.IsEncrypted(declared))
             return [];
 
         // The entry "." stands for the field itself.

@@ -6,7 +6,7 @@ namespace RedisInfra.Model.Health.Rules;
 
 /// <summary>
 /// The declared fields of an object that have changed since Pulumi applied it. Fields that somebody has added are left
-/// to <see cref="AddedFields"/>, because an apply doesn't remove them, except in selectors.
+/// to <see cref="AddedFields"/>, except in selectors.
 /// </summary>
 internal sealed class FieldChanges
 {

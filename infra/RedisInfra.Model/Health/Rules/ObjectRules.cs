@@ -98,7 +98,7 @@ internal static class ObjectRules
             yield return addition;
     }
 
-    /// <summary>Only a person can remove these fields, but they may be intended, so the update doesn't fail.</summary>
+    /// <summary>These fields may be intended, so the update doesn't fail.</summary>
     private static IEnumerable<Finding> Additions(AppliedObject applied, ObservedObject found)
     {
         foreach (var editor in found.Editors)

@@ -23,21 +23,21 @@ internal static class FieldManagers
         string.Join(", ", Entries(live).Select(e => (string?)e["manager"]).Distinct().Order(StringComparer.Ordinal));
 
     /// <summary>
-    /// The merge patch that gives the fields of the official provider's creation to <paramref name="manager"/>; null
-    /// when there are none. Without it, an apply could neither change nor remove them.
+    /// The merge patch that gives the fields of kubectl and of the official provider's creation to
+    /// <paramref name="manager"/>; null when there are none. The next apply removes the undeclared fields among them.
     /// </summary>
     public static JsonObject? TakeOver(JsonObject live, string manager)
     {
         var entries = Entries(live).Select(e => e.DeepClone()).ToList();
-        if (entries.Find(e => Is(e, Creator, "Update")) is not { } created)
+        if (entries.Find(IsTakenOver) is not { } first)
             return null;
-        if (entries.Find(e => Is(e, manager, "Apply")) is { } own)
+        foreach (var other in entries.FindAll(e => e != first && (IsTakenOver(e) || Is(e, manager, "Apply"))))
         {
-            Merge(created["fieldsV1"]!.AsObject(), own["fieldsV1"]!.AsObject());
-            entries.Remove(own);
+            Merge(first["fieldsV1"]!.AsObject(), other["fieldsV1"]!.AsObject());
+            entries.Remove(other);
         }
 
-        (created["manager"], created["operation"]) = (manager, "Apply");
+        (first["manager"], first["operation"]) = (manager, "Apply");
         return new()
         {
             ["metadata"] = new JsonObject
@@ -47,6 +47,10 @@ internal static class FieldManagers
             },
         };
     }
+
+    private static bool IsTakenOver(JsonNode entry) =>
+        Is(entry, Creator, "Update") || Is(entry, "before-first-apply", "Update")
+        || ($"{entry["manager"]}".StartsWith("kubectl", StringComparison.Ordinal) && entry["subresource"] is null);
 
     private static bool Is(JsonNode entry, string manager, string operation) =>
         (string?)entry["manager"] == manager && (string?)entry["operation"] == operation

@@ -118,7 +118,7 @@ internal sealed class ObjectWriter(ICluster cluster, KubernetesSettings settings
         return Checkpoint.PreviewOutputs(dryRun, inputs, isNew: oldOutputs.IsEmpty);
     }
 
-    /// <summary>Takes over what the official provider has created, as its own first update does.</summary>
+    /// <summary>Takes over the fields of other managers, as each update of the official provider does.</summary>
     /// <returns>The live object; null when there is none.</returns>
     private async Task<JsonObject?> TakeOverAsync(ObjectRef target, string manager, CancellationToken cancellationToken)
     {
