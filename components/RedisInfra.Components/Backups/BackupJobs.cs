@@ -135,6 +135,7 @@ internal sealed class BackupJobs
                 TestMemory = values.Item5,
                 TestMillicores = values.Item6,
                 BeforeChanges = _args.BeforeChanges,
+                AllowDataLoss = source.Server.AllowDataLoss,
             });
         var args = new BackupCheck.Args(spec)
         {

@@ -45,9 +45,12 @@ public static class PodDiagnosis
         pods.Where(HasLostNode).Select(pod => new NotReadyReason(
             ReasonKind.NodeDown, pod.Name(), $"its node {pod.Spec?.NodeName} isn't ready"));
 
-    /// <summary>Whether a container has ended so recently that the kubelet would still delay its next start.</summary>
-    public static bool HasJustCrashed(V1Pod pod, DateTimeOffset now) => Statuses(pod).Any(
-        status => now.UtcDateTime - status.LastState?.Terminated?.FinishedAt?.ToUniversalTime() < s_backOffMemory);
+    /// <summary>Whether the pod isn't ready, or may only be ready between two crashes.</summary>
+    public static bool IsBroken(V1Pod pod, DateTimeOffset now)
+    {
+        var lastCrash = Statuses(pod).Max(status => status.LastState?.Terminated?.FinishedAt?.ToUniversalTime());
+        return !IsReady(pod) || now.UtcDateTime - lastCrash < s_backOffMemory;
+    }
 
     public static bool IsRunning(V1Pod pod, string container) =>
         Statuses(pod).Any(status => status.Name == container && status.State?.Running is not null);

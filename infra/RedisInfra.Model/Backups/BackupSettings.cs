@@ -118,10 +118,14 @@ public sealed record BackupSettings(
             risks.Add("the ring changes");
         if (Consent != "" && Consent != running.Consent)
             risks.Add("data may be lost");
-        if (running.RequiredFingerprint is not null && RequiredFingerprint != running.RequiredFingerprint)
+        if (ChangesKeyAfter(running))
             risks.Add("the key changes");
         return risks;
     }
+
+    /// <summary>Whether a change to these settings replaces, adds or removes the encryption key.</summary>
+    public bool ChangesKeyAfter(BackupSettings running) =>
+        running.RequiredFingerprint is not null && RequiredFingerprint != running.RequiredFingerprint;
 
     /// <summary>Whether a change to these settings removes shards or changes the ring.</summary>
     public bool MovesKeysAfter(BackupSettings running) => CountShards() < running.CountShards() || Ring != running.Ring;

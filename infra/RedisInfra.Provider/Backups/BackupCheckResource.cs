@@ -4,6 +4,7 @@ using Pulumi;
 using Pulumi.Experimental;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
+using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
@@ -32,6 +33,9 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     private const string Untouched = "No pod was restarted, and no key was moved";
 
     private const string FingerprintOutput = "requiredFingerprint";
+
+    /// <summary>How long a backup waits for broken servers, whose repair waits for the backup.</summary>
+    private static readonly TimeSpan s_repairDelay = TimeSpan.FromSeconds(15);
 
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -65,6 +69,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 {
                     await log.InfoAsync(
                         change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
+                    if (needed is { MayBeRepair: true, RefusalWithout: { } refusal })
+                        await log.WarnAsync(change.Urn, $"{refusal with { Severity = Severity.Warning }}");
                 }
 
                 return true;
@@ -120,6 +126,13 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 if (finding.Severity == Severity.Error)
                     throw new DiagnosticException(finding);
                 await log.WarnAsync(change.Urn, finding.ToString());
+            }
+            catch (DiagnosticException failure)
+                when (backup.MayBeRepair && failure.Has(BackupErrors.NoConsistentSnapshot))
+            {
+                if (backup.RefusalWithout is { } needsConsent)
+                    throw new DiagnosticException(needsConsent);
+                await log.WarnAsync(change.Urn, "broken servers couldn't be backed up, so their repair goes ahead");
             }
         }
 
@@ -188,7 +201,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// <param name="change">The update.</param>
     /// <param name="settings">The declared settings, with the required key and the cluster's identity.</param>
     /// <param name="cancellationToken">Cancels the reads.</param>
-    private static async Task<(BackupJob Job, string Why, bool MovesKeys)?> PlanAsync(
+    private async Task<NeededBackup?> PlanAsync(
         IKubernetesObjects objects, Change<DeclaredBackups> change, BackupSettings settings,
         CancellationToken cancellationToken)
     {
@@ -196,6 +209,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var declared = inputs.Job.With(settings);
         if (!inputs.Spec.BeforeChanges)
             return null;
+        var pods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var deployed = await objects.FindJobOfCronJobAsync(declared.Namespace, declared.Name, cancellationToken);
         if (deployed?.ReadSettings() is { } running)
         {
@@ -207,13 +221,21 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             if (await StoppedBackups.AreStoppedAsync(objects, declared, inputs.Spec.Pods, cancellationToken))
                 return null;
             var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
-            var job = declared.With(before) with { Owner = deployed.Owner };
-            return (job, string.Join(" and ", risks), settings.MovesKeysAfter(running));
+            var now = environment.Time.GetUtcNow() + objects.ClockOffset;
+            var movesKeys = settings.MovesKeysAfter(running);
+            var mayBeRepair = !movesKeys && !settings.ChangesKeyAfter(running)
+                && pods.Any(pod => PodDiagnosis.IsBroken(pod, now));
+            if (mayBeRepair)
+                before = before with { Timeout = s_repairDelay };
+            return new(declared.With(before) with { Owner = deployed.Owner }, string.Join(" and ", risks))
+            {
+                MovesKeys = movesKeys,
+                MayBeRepair = mayBeRepair,
+                RefusalWithout = inputs.Spec.RefusalWithoutBackup(running.Image),
+            };
         }
 
-        var hasServersWithoutBackup = change.IsNew
-            && await objects.ListAsync("v1", "Pod", inputs.Spec.Pods, cancellationToken) is [_, ..];
-        return hasServersWithoutBackup ? (declared, "the servers already run, and have none yet", false) : null;
+        return change.IsNew && pods.Count > 0 ? new(declared, "the servers already run, and have none yet") : null;
     }
 
     /// <summary>
@@ -228,5 +250,16 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             if (pod.HasEnded())
                 await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
         }
+    }
+
+    private sealed record NeededBackup(BackupJob Job, string Why)
+    {
+        public bool MovesKeys { get; init; }
+
+        /// <summary>Whether servers are broken, and the change only restarts them.</summary>
+        public bool MayBeRepair { get; init; }
+
+        /// <summary>Why even a repair can't go ahead without the backup; null if it can.</summary>
+        public Diagnostic? RefusalWithout { get; init; }
     }
 }

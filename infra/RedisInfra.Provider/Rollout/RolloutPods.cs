@@ -127,8 +127,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     {
         var pods = await AllAsync(cancellationToken);
         var now = _environment.Time.GetUtcNow() + _objects.ClockOffset;
-        var broken = pods.Where(pod => !PodDiagnosis.IsReady(pod) || PodDiagnosis.HasJustCrashed(pod, now));
-        return [.. broken.Select(pod => pod.Name())];
+        return [.. pods.Where(pod => PodDiagnosis.IsBroken(pod, now)).Select(pod => pod.Name())];
     }
 
     /// <summary>

@@ -25,6 +25,7 @@ public sealed class BackupCheckTests
     private static readonly Dictionary<string, BackupSettings> s_changes = new()
     {
         ["image"] = s_running with { Image = "valkey:9" },
+        ["patch release"] = s_running with { Image = "redis:8.2.1" },
         ["fewer shards"] = s_running with { Servers = [new("0", "a", 6379)] },
         ["more shards"] = s_running with { Servers = [.. s_running.Servers, new("2", "c", 6379)] },
         ["ring"] = s_running with { Ring = "md5" },
@@ -58,6 +59,26 @@ public sealed class BackupCheckTests
         Assert.Equal(commands, Commands);
         Assert.All(_cluster.Jobs, job => Assert.Equal(
             ("redis:8.2", 2), (job.Job.ReadSettings()!.Image, job.Job.ReadSettings()!.Servers.Count)));
+    }
+
+    [Theory]
+    [InlineData("patch release", "")]
+    [InlineData("consent", "")]
+    [InlineData("image", "change-")]
+    [InlineData("fewer shards", "A backup is needed")]
+    public async Task Update_BrokenServerCannotBeBackedUp_GoesAheadIfItCanBeRolledBack(string change, string refusal)
+    {
+        AddCronJob();
+        _cluster.Add("Pod", "cache-0");
+        _cluster.JobFailure = new DiagnosticException(BackupErrors.NoConsistentSnapshot.At("prod/cache"));
+        var inputs = Inputs(s_changes[change]);
+
+        var message = (await Record.ExceptionAsync(() => UpdateAsync(Inputs(s_running), inputs)))?.Message ?? "";
+
+        Assert.Equal(refusal == "", message == "");
+        Assert.Contains(refusal, message);
+        foreach (var code in message.Split(' ').Where(word => word.StartsWith("change-")))
+            await UpdateAsync(Inputs(s_running), inputs.WithSpec("allowDataLoss", new(code)));
     }
 
     [Fact]

@@ -1,4 +1,8 @@
 using RedisInfra.Model.Backups.Format;
+using RedisInfra.Model.Errors;
+using RedisInfra.Model.Rollout;
+using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Info;
 
 namespace RedisInfra.Model.Backups.Jobs;
 
@@ -30,6 +34,30 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
 
     /// <summary>Whether a backup is taken before a risky change.</summary>
     public bool BeforeChanges { get; init; } = true;
+
+    /// <summary>The consent codes of the servers; null if there are none.</summary>
+    public string? AllowDataLoss { get; init; }
+
+    /// <summary>
+    /// Decides about a change that may repair broken servers, of which no backup could be taken. The change goes ahead
+    /// if it can be rolled back, because the old version can still read the files.
+    /// </summary>
+    /// <returns>Null if the change may go ahead; otherwise the refusal, with its consent code.</returns>
+    public Diagnostic? RefusalWithoutBackup(string runningImage)
+    {
+        var old = ServerVersion.OfImage(runningImage);
+        var next = ServerVersion.OfImage(Settings.Image);
+        var isReadable = old is not null && next is not null && old.CanRead(next);
+        if (runningImage == Settings.Image || isReadable)
+            return null;
+
+        var finding = BackupErrors.NoConsistentSnapshot.At(
+            Settings.Deployment, "The image changes while broken servers can't be backed up.",
+            cause: "The old version may be unable to read the new files, so the change couldn't be rolled back.",
+            remedy: "Repair the servers with their old version first.");
+        var consent = new Consent(AllowDataLoss ?? "", Consent.Next(runningImage, [Settings.Image]));
+        return consent.Refusal(new Risk(RiskKind.Doubt, finding));
+    }
 
     /// <summary>The size of the backup before a change. The old servers may have more data than the new.</summary>
     public JobSize? SizeBefore(BackupSettings running)
