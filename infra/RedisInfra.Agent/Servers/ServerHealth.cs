@@ -8,8 +8,6 @@ namespace RedisInfra.Agent;
 /// <summary>Answers <see cref="AgentCall.CheckHealth"/> for a Redis server or a Sentinel.</summary>
 internal sealed class ServerHealth(ServerFiles files, LocalServer server)
 {
-    public const string WritesPaused = "writes are paused, as by CLIENT PAUSE";
-
     /// <summary>Each refused partial sync becomes a full sync. Unlike sync_full, this doesn't count backups.</summary>
     private const string FullSyncs = "sync_partial_err";
 
@@ -17,8 +15,6 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
     private const string BufferDisconnections = "client_output_buffer_limit_disconnections";
 
     private const string ClientEvictions = "evicted_clients";
-
-    private const string NoAnswer = "it doesn't answer in time";
 
     private static readonly TimeSpan s_sampleInterval = TimeSpan.FromSeconds(10);
 
@@ -148,8 +144,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         }
         catch (OperationCanceledException)
         {
-            // The server has just answered PING, so only writes wait. Switchovers and backups rarely pause this long.
-            return WritesPaused;
+            return HealthReport.NoAnswerToWrite;
         }
     }
 
@@ -158,7 +153,7 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
         RedisErrorException refusal => refusal.Error,
         RedisConnectionException failure when LocalServer.IsClosed(failure) => null,
         RedisConnectionException { ServerError: { } error } => error,
-        OperationCanceledException => NoAnswer,
+        OperationCanceledException => HealthReport.NoAnswer,
         _ => exception.Message,
     };
 }

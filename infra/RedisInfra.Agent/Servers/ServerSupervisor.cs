@@ -87,7 +87,7 @@ internal class ServerSupervisor : RedisSupervisor
     {
         var report = await base.CheckHealthAsync() with { MemoryGuard = _guard?.Report };
         // A server whose writers are only slowed doesn't refuse writes.
-        var waitsForItsTurn = report is { WriteError: ServerHealth.WritesPaused, MemoryGuard.IsSlowing: true };
+        var waitsForItsTurn = report is { WriteError: HealthReport.NoAnswerToWrite, MemoryGuard.IsSlowing: true };
         return waitsForItsTurn ? report with { WriteError = null } : report;
     }
 

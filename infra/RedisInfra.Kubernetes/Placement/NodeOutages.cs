@@ -208,7 +208,7 @@ public sealed class NodeOutages
     {
         var reason = pod.IsConfirmed
             ? $"node {pod.Node}, on which the pod is, isn't ready"
-            : $"the API server can't reach node {pod.Node}, on which the pod runs";
+            : $"the tunnel to node {pod.Node}, on which the pod runs, has failed or timed out";
         return new KubeException(HttpStatusCode.ServiceUnavailable, "NodeUnreachable", reason);
     }
 

@@ -146,8 +146,8 @@ public static class HealthErrors
 
     public static readonly DiagnosticDescriptor NodeUnreachable = new(
         "RI4931",
-        Text: "The API server can't reach the node.",
-        Cause: "Its pods may be down, or may still serve their clients.",
+        Text: "The tunnels to the pods of this node have failed or timed out.",
+        Cause: "The node may be down or cut off, or a machine on the way may only be busy.",
         Remedy: "Check the node with kubectl describe node. Don't delete the Node or its pods unless you know that "
             + "the machine is off.");
 

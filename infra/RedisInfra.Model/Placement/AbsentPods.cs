@@ -62,7 +62,7 @@ public static class AbsentPods
         return first.Reason switch
         {
             Absence.NodeNotReady => $"Node {first.Node} {state}, and has {pods}.",
-            Absence.NodeUnreachable => $"The API server can't reach node {first.Node}, which has {pods}.",
+            Absence.NodeUnreachable => $"Tunnels to {pods} on node {first.Node} have failed or timed out.",
             Absence.VolumeOnNode => $"Node {first.Node} {state}, and has the volumes of {pods}.",
             _ => $"Node {first.Node} {state}, and the required spread leaves no other node for {pods}.",
         };

@@ -16,6 +16,9 @@ namespace RedisInfra.Provider.Health;
 internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation observation, TimeProvider time)
     : IMemberConnector
 {
+    /// <summary>How often a tunnel is tried, because a busy machine can make one attempt time out.</summary>
+    public const int Attempts = 2;
+
     private readonly Dictionary<string, ObservedPod> _pods = observation.Pods.ToDictionary(pod => pod.Name);
 
     /// <summary>For each node that has been tried: whether a tunnel to it has opened.</summary>
@@ -32,25 +35,30 @@ internal sealed class NodeAwareConnector(IMemberConnector tunnels, Observation o
         if (_pods.GetValueOrDefault(member.Name)?.Node is not { } node)
             throw new IOException("its pod doesn't exist, or has no node yet");
         if (IsUnreachable(node))
-            throw new IOException($"its node {node} is unreachable");
+            throw new IOException($"no tunnel to its node {node} has opened");
 
-        using var limit = new TimeLimit(ServerReader.Timeout, time, cancellationToken);
-        try
+        for (var attempt = 1; attempt <= Attempts; attempt++)
         {
-            var stream = await tunnels.ConnectAsync(member, limit.Token);
-            _isReachable[node] = true;
-            return stream;
+            using var limit = new TimeLimit(ServerReader.Timeout, time, cancellationToken);
+            try
+            {
+                var stream = await tunnels.ConnectAsync(member, limit.Token);
+                _isReachable[node] = true;
+                return stream;
+            }
+            catch (OperationCanceledException) when (limit.HasExpired)
+            {
+                // The next attempt follows.
+            }
+            catch (IOException exception) when (HasFailedBehindApiServer(exception) && _pods[member.Name].IsRunning)
+            {
+                _isReachable.TryAdd(node, false);
+                throw;
+            }
         }
-        catch (OperationCanceledException exception) when (limit.HasExpired)
-        {
-            _isReachable.TryAdd(node, false);
-            throw new IOException($"no tunnel has opened within {Amounts.Time(ServerReader.Timeout)}", exception);
-        }
-        catch (IOException exception) when (HasFailedBehindApiServer(exception) && _pods[member.Name].IsRunning)
-        {
-            _isReachable.TryAdd(node, false);
-            throw;
-        }
+
+        _isReachable.TryAdd(node, false);
+        throw new IOException($"no tunnel has opened within {Amounts.Time(Attempts * ServerReader.Timeout)}");
     }
 
     public ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken) =>

@@ -26,9 +26,22 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     /// <summary>The limit for opening a tunnel, and for an answer. A server that works answers at once.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The connector's own attempts must end first, so that it skips the other pods of the node.</summary>
+    private static readonly TimeSpan s_connectTimeout = (NodeAwareConnector.Attempts + 1) * Timeout;
+
     /// <summary>Returns the pod with the answer of its agent, or with the reason why there is none.</summary>
     /// <param name="findsDrift">Whether to ask for users and settings that were changed by hand, too.</param>
     public async Task<ObservedPod> AskAgentAsync(
+        ObservedPod pod, V1Pod model, bool findsDrift, CancellationToken cancellationToken)
+    {
+        // A busy machine or a short pause can make one attempt time out.
+        var first = await AskOnceAsync(pod, model, findsDrift, cancellationToken);
+        var isUnanswered = first.AgentFailure is { IsNodeUnreachable: false }
+            || first.Agent?.Health?.HasTimedOut() is true;
+        return isUnanswered ? await AskOnceAsync(pod, model, findsDrift, cancellationToken) : first;
+    }
+
+    private async Task<ObservedPod> AskOnceAsync(
         ObservedPod pod, V1Pod model, bool findsDrift, CancellationToken cancellationToken)
     {
         var agent = PodAgent.From(model);
@@ -66,8 +79,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
             secure = new SecureConnector(connector, TlsSettings.FromSecret(files));
         }
 
-        // The connector's own time limit must expire first, so that the connector marks the node as unreachable.
-        var access = topology.Access with { ConnectTimeout = 2 * Timeout, CommandTimeout = Timeout };
+        var access = topology.Access with { ConnectTimeout = s_connectTimeout, CommandTimeout = Timeout };
         return topology.Spec switch
         {
             ClusterSpec cluster => ReadClusterAsync(cluster, topology.GrownCluster, secure, access, cancellationToken),
@@ -149,7 +161,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     private async Task<ObservedTopology> ReadEnsembleAsync(EnsembleSpec ensemble, CancellationToken cancellationToken)
     {
         // Reading needs no password.
-        var access = new EnsembleAccess(connector, "", 2 * Timeout, time);
+        var access = new EnsembleAccess(connector, "", s_connectTimeout, time);
         var view = await new EnsembleResizer(access, ensemble.Where).LookAsync(ensemble.Servers, cancellationToken);
         var servers = ensemble.Servers.Concat(view.Configuration?.Servers ?? []).DistinctBy(server => server.Id);
         var answers = await Concurrently.SelectAsync(servers, async server =>

@@ -35,6 +35,10 @@ public sealed class CauseTests
         new HealthReport { Info = "role:master", RecentFullSyncs = 3 }, "RI4948 AtRisk", "3 full syncs");
 
     [Fact]
+    public void Evaluate_ProbeOfTheAgentTimesOut_IsUnknown() => AssertReport(
+        new HealthReport { WriteError = HealthReport.NoAnswerToWrite }, "RI4970 Unknown", "in time");
+
+    [Fact]
     public void Evaluate_ReplicaIsFarBehind_IsAtRisk() => AssertReport(
         new HealthReport { Info = "role:master\nmaster_repl_offset:90000000\nslave0:port=6379,state=online,offset=1" },
         "RI4949 AtRisk", "behind this master");

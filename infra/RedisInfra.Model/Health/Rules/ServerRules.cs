@@ -50,6 +50,8 @@ internal static class ServerRules
 
         if (reply.Status is { FailedToLoad: true })
             return Finding.About(pod.Name, level, CommandLineErrors.FilesNotLoaded);
+        if (health.HasTimedOut() && info is not { IsLoading: true })
+            return FindMissingPeers(pod.Name, health) ?? TimedOut(pod, health);
         if (health.ClientError is { } clientError && info is not { IsLoading: true })
             return RefusesClients(pod.Name, level, clientError);
         if (FindMissingPeers(pod.Name, health) is { } missingPeers)
@@ -215,6 +217,13 @@ internal static class ServerRules
 
         Finding Failing(DiagnosticDescriptor error, string text) =>
             Finding.About(pod, HealthLevel.Failing, error, text);
+    }
+
+    /// <summary>Null for a pod that isn't ready, which is a finding of its own.</summary>
+    private static Finding? TimedOut(ObservedPod pod, HealthReport health)
+    {
+        var text = $"The server couldn't be checked: {health.ClientError ?? health.WriteError}.";
+        return pod.IsReady ? Finding.About(pod.Name, HealthLevel.Unknown, HealthErrors.ServerUnchecked, text) : null;
     }
 
     private static Finding RefusesClients(string pod, HealthLevel level, string error)
