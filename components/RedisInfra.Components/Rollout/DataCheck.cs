@@ -51,6 +51,7 @@ internal sealed class DataCheck(string name, DataCheck.Args args, CustomResource
             FoldersSecret = values.Item2.All(volume => volume.IsEphemeral) ? null : first.Guard.SecretName,
             Persists = first.Persists,
             HasReplicas = first.HasReplicas,
+            IsPool = scope.TopComponent is TwemproxyPool,
         });
         var args = new Args(spec)
         {

@@ -6,9 +6,9 @@ namespace RedisInfra.Components;
 public sealed class RedisSentinelProxyArgs : ResourceArgs
 {
     /// <summary>The number of proxies.</summary>
-    /// <value>2 to 100; 2 unless set. A single proxy would be a single point of failure.</value>
+    /// <value>1 to 100; 2 unless set. A single proxy is a single point of failure.</value>
     [OnChange(ChangeKind.Live)]
-    public int Replicas { get; set; } = SentinelDefaults.MinProxies;
+    public int Replicas { get; set; } = SentinelDefaults.Proxies;
 
     /// <summary>The image, with HAProxy 2.4 or newer, sh and sleep.</summary>
     /// <value>repository:tag, never latest; <see cref="Images.HaProxy"/> unless set.</value>

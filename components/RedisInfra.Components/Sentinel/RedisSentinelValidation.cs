@@ -62,7 +62,8 @@ internal static class RedisSentinelValidation
                 remedy: "Add a replica, or decrease `MinReplicasToWrite`.");
         }
 
-        if (spec.Storage is RedisStorage.Ephemeral || spec.Persistence.IsNone)
+        // With neither a volume nor persistence, the user has plainly declared a cache.
+        if ((spec.Storage is RedisStorage.Ephemeral) != spec.Persistence.IsNone)
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, argument: null, "The members keep their data only in their pods.",
@@ -100,9 +101,8 @@ internal static class RedisSentinelValidation
     private static void CheckProxy(RedisSentinelProxyArgs proxy, Violations violations)
     {
         violations.RequireRange(
-            "Proxy.Replicas", proxy.Replicas, SentinelDefaults.MinProxies, SentinelDefaults.MaxProxies,
-            "A single proxy is a single point of failure. To run without proxies, write Proxy = null, or "
-            + "`proxy: none` in a stack file.");
+            "Proxy.Replicas", proxy.Replicas, 1, SentinelDefaults.MaxProxies,
+            "To run without proxies, write Proxy = null, or `proxy: none` in a stack file.");
         ValueRules.Image("Proxy.Image", proxy.Image, violations);
         ValueRules.Memory(
             "Proxy.Resources.Memory", "HAProxy", SentinelDefaults.MinProxyMebibytes, proxy.Resources.Memory,

@@ -27,7 +27,7 @@ internal static class SentinelDefaults
     public const int MinSentinels = 3;
     public const int MaxSentinels = 9;
     public const int MinQuorum = 2;
-    public const int MinProxies = 2;
+    public const int Proxies = 2;
     public const int MaxProxies = 100;
     public const int MinSentinelMebibytes = 32;
     public const int MinProxyMebibytes = 32;

@@ -89,33 +89,8 @@ internal static class ServerRules
         }
     }
 
-    /// <summary>Warns if the storage is too slow or too small for the server's files.</summary>
-    public static void WarnOfStorage(string prefix, IRedisServer server, Violations violations)
-    {
-        WarnOfSlowSync(prefix, server.Storage, server.Persistence, violations);
-        WarnOfSmallVolume(prefix, server, violations);
-    }
-
-    /// <summary>Warns if writes wait for an NFS server.</summary>
-    private static void WarnOfSlowSync(
-        string prefix, RedisStorage storage, RedisPersistence persistence, Violations violations)
-    {
-        if (storage is not RedisStorage.Nfs || persistence.AppendOnly == AofSync.Off)
-            return;
-        var argument = $"{prefix}Persistence.AppendOnly";
-        if (persistence.AppendOnly == AofSync.Always)
-        {
-            violations.Add(
-                NfsErrors.AofOnNfs, argument, "The AOF is on NFS, and is synced after every write.",
-                "Every write waits for the NFS server.", "Use `EverySecond`, or PVCs of a block storage class.");
-            return;
-        }
-
-        violations.Add(NfsErrors.AofOnNfs, argument);
-    }
-
     /// <summary>Warns if the volume is too small for the files of a full server. NFS doesn't enforce a size.</summary>
-    private static void WarnOfSmallVolume(string prefix, IRedisServer server, Violations violations)
+    public static void WarnOfStorage(string prefix, IRedisServer server, Violations violations)
     {
         var writesFiles = !server.Persistence.IsNone || server.HasReplicas;
         if (!writesFiles || server.Storage is RedisStorage.Nfs)

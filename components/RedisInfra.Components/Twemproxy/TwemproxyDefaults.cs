@@ -15,7 +15,7 @@ internal static class TwemproxyDefaults
     public const int MinMbufBytes = 512;
     public const int MaxMbufBytes = 16777216;
 
-    public const int MinProxies = 2;
+    public const int Proxies = 2;
     public const int MaxProxies = 100;
     public const int MaxReplicas = 4;
     public const int MaxShards = 1000;

@@ -6,9 +6,9 @@ namespace RedisInfra.Components;
 public sealed class TwemproxyProxyArgs : ResourceArgs
 {
     /// <summary>The number of proxies.</summary>
-    /// <value>2 to 100; 2 unless set. A single proxy would be a single point of failure.</value>
+    /// <value>1 to 100; 2 unless set. A single proxy is a single point of failure.</value>
     [OnChange(ChangeKind.Live)]
-    public int Replicas { get; set; } = TwemproxyDefaults.MinProxies;
+    public int Replicas { get; set; } = TwemproxyDefaults.Proxies;
 
     /// <summary>
     /// The image, with nutcracker 0.5 or newer, sh and sleep. TLS and a previous password also need HAProxy

@@ -105,8 +105,8 @@ internal static class TwemproxyValidation
     private static void CheckProxy(TwemproxyProxyArgs proxy, Violations violations)
     {
         violations.RequireRange(
-            "Proxy.Replicas", proxy.Replicas, TwemproxyDefaults.MinProxies, TwemproxyDefaults.MaxProxies,
-            "A single proxy is a single point of failure for all shards.");
+            "Proxy.Replicas", proxy.Replicas, 1, TwemproxyDefaults.MaxProxies,
+            "Clients only reach the shards through a proxy.");
         ValueRules.Image("Proxy.Image", proxy.Image, violations);
         ValueRules.Memory(
             "Proxy.Resources.Memory", "nutcracker", TwemproxyDefaults.MinProxyMebibytes, proxy.Resources.Memory,

@@ -55,7 +55,7 @@ internal sealed class ElectionGuard(ServerFiles files, LocalServer server)
             var next = _delay.Next(known, isCurrent, hasRestarted, files.Cluster.NodeTimeout, NowMs);
             var reason = next.IsOn switch
             {
-                true when hasRestarted => "this replica has restarted, and waits for its master to return",
+                true when hasRestarted => "this replica waits for its first link to its master since it started",
                 true => "this replica is cut off from its master and from most other masters",
                 false when isMaster => "this member has been promoted",
                 false when isCurrent => "this replica has caught up with its master",

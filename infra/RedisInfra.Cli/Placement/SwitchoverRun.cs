@@ -17,8 +17,8 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
         var observation = await deployment.ObserveAsync(cancellationToken);
         var shown = ManualSwitchover.Plan(deployment.Name, observation, pod);
         console.WriteLine($"{shown.Replica} replaces {shown.Master} as the master. Writes pause, and none is lost.");
-        foreach (var domain in shown.CrowdedAfterwards(observation))
-            console.WriteLine($"warning: afterwards, the cluster stops if {domain} fails: it has too many masters.");
+        if (string.Join(" or ", shown.CrowdedAfterwards(observation)) is { Length: > 0 } domains)
+            console.WriteLine($"warning: afterwards, the cluster stops if {domains} fails: it has too many masters.");
         await approval.RequireYesAsync(deployment.Name, "Switch over?", cancellationToken);
 
         // The question may have been open for minutes.

@@ -87,7 +87,7 @@ internal static class ContainerDiagnosis
     private static bool IsFailedPull(Corev1Event entry) =>
         entry.Reason == "Failed" && (entry.Message ?? "").StartsWith("Failed to pull image", StringComparison.Ordinal);
 
-    private static bool IsCacheUnsynced(string message) =>
+    public static bool IsCacheUnsynced(string message) =>
         message.Contains("failed to sync ", StringComparison.Ordinal)
         && message.Contains(" cache: ", StringComparison.Ordinal);
 

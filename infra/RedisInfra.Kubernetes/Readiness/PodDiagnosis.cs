@@ -187,7 +187,8 @@ public static class PodDiagnosis
     private static IEnumerable<string> MountFailures(IEnumerable<Corev1Event> latestFirst) => latestFirst
         .TakeWhile(entry => entry.Reason is not ("Pulling" or "Pulled"))
         .Where(entry => entry.Reason is "FailedMount" or "FailedAttachVolume" or "FailedMapVolume")
-        .Select(entry => entry.Message ?? "");
+        .Select(entry => entry.Message ?? "")
+        .Where(message => !ContainerDiagnosis.IsCacheUnsynced(message));
 
     private static bool IsAboutPorts(string message) =>
         message.Contains("free ports for the requested pod ports", StringComparison.Ordinal);

@@ -13,7 +13,7 @@ public sealed class ReadinessWaiter(KubeClient client, ReadinessOptions? options
 
     /// <summary>Waits until <paramref name="target"/>, as it was applied, is ready.</summary>
     /// <param name="target">The object as the server returned it.</param>
-    /// <param name="report">Receives the progress whenever it changes, and each new reason once ("warning: …").</param>
+    /// <param name="report">Receives the progress whenever it changes, and each new reason once.</param>
     /// <returns>The object when it is ready.</returns>
     /// <exception cref="ReadinessException">
     /// It didn't become ready in time, or a reason outlasted its grace period.

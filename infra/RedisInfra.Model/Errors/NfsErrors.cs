@@ -25,13 +25,6 @@ public static class NfsErrors
         Remedy: "Free some space on the NFS server.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor AofOnNfs = new(
-        "RI2621",
-        Text: "The AOF is on NFS.",
-        Cause: "All clients wait while the NFS server is slow.",
-        Remedy: "Use snapshots, or PVCs of a block storage class, unless your clients can wait.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor MountFailed = new(
         "RI2622",
         Text: "A test pod can't mount an NFS export, or the folder of a member.",

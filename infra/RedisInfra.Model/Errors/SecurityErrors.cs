@@ -23,7 +23,7 @@ public static class SecurityErrors
         "RI4644",
         Text: "A user or a setting was changed by hand in a running server.",
         Cause: "The next up reverts that.",
-        Remedy: "Run up. If you want such a change, declare it afterwards.",
+        Remedy: "To keep the change, declare it in config or in users.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor ManualChangeKept = new(

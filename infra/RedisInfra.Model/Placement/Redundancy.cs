@@ -15,7 +15,7 @@ public sealed record Redundancy(string Deployment, FaultTolerance FaultTolerance
     /// Whether a group is meant to survive a failure. Proxies only count if some data behind them has replicas.
     /// </summary>
     public bool IsRedundant(DeclaredGroup group) =>
-        group.Kind == GroupKind.Proxies ? Groups.Any(other => other.HasReplicas) : group.HasReplicas;
+        group is { Kind: GroupKind.Proxies, Copies: > 1 } ? Groups.Any(other => other.HasReplicas) : group.HasReplicas;
 
     /// <summary>Whether the deployment is declared to survive the loss of any one node, or of any one zone.</summary>
     public bool MustSurvive(FailureDomainKind kind) => FaultTolerance switch

@@ -51,6 +51,9 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
     /// <inheritdoc cref="DeclaredServers.HasReplicas"/>
     public bool HasReplicas { get; init; }
 
+    /// <summary>Whether the servers belong to a twemproxy pool, whose files record the names of its shards.</summary>
+    public bool IsPool { get; init; }
+
     /// <summary>The paths of the declared modules.</summary>
     public ImmutableArray<string> Modules { get; init; } = [];
 

@@ -156,7 +156,7 @@ public static class FolderPlanner
             .. misfits
                 .GroupBy(entry => (entry.Misfit.Kind, entry.Folder.Record?.Owner, entry.Folder.Record?.Installation))
                 .Select(group => new MisfitGroup(
-                    survey.Owner, group.First().Misfit, [.. group.Select(entry => entry.Folder)])),
+                    survey.Owner, survey.IsPool, group.First().Misfit, [.. group.Select(entry => entry.Folder)])),
         ];
     }
 
@@ -193,10 +193,10 @@ public static class FolderPlanner
         var remedy = group.Misfit.Kind switch
         {
             MisfitKind.OtherOwner when group.Folders[0].Record!.Owner == group.Owner =>
-                "If the folders or volumes of members were swapped, move each back to its own member.",
+                "If folders or volumes were swapped or renamed, give each back to the member that has written it.",
             MisfitKind.OtherOwner when group.ListsOtherHosts =>
-                "The files list the hosts of that ensemble, so they can't be adopted. To use their data, declare the "
-                + "ensemble with that name and namespace. If it still exists, give this one another name, or other "
+                "The files list the hosts of that deployment, so they can't be adopted. To use their data, declare a "
+                + "deployment with that name and namespace. If it still exists, give this one another name, or other "
                 + "storage.",
             MisfitKind.OtherOwner => "If that deployment still exists, give this one another name, or other storage.",
             MisfitKind.OtherInstallation => "The old data doesn't belong together with the data of the other members.",
@@ -216,7 +216,8 @@ public static class FolderPlanner
 
     /// <param name="Owner">The deployment that would use the folders.</param>
     /// <param name="Misfit">The misfit of the first folder.</param>
-    private sealed record MisfitGroup(FolderOwner Owner, Misfit Misfit, IReadOnlyList<FolderReport> Folders)
+    private sealed record MisfitGroup(
+        FolderOwner Owner, bool IsPool, Misfit Misfit, IReadOnlyList<FolderReport> Folders)
     {
         /// <summary>
         /// Whether a server of another owner uses one of the folders. The member's own previous pod doesn't count: it
@@ -226,12 +227,10 @@ public static class FolderPlanner
             Misfit.Kind is MisfitKind.OtherOwner or MisfitKind.NoRecord && Folders.Any(folder => folder.IsInUse);
 
         /// <summary>
-        /// Whether the folders have the files of an ensemble with another name or namespace. Servers that started on
-        /// these files would contact that ensemble's hosts instead of each other.
+        /// Whether the files list other names than the servers have. An ensemble would contact those hosts, and the
+        /// shards of a pool wouldn't be in their own ring.
         /// </summary>
-        public bool ListsOtherHosts => Folders.Any(folder =>
-            folder is { Voters: not null, Record.Owner: { } former }
-            && (former.Namespace != Owner.Namespace || former.Deployment != Owner.Deployment));
+        public bool ListsOtherHosts => Folders.Any(IsOfOtherEnsemble) || (IsPool && Folders.Any(IsOfOtherMember));
 
         public string Members => Amounts.List(Folders.Select(folder => folder.Member).Distinct());
 
@@ -253,5 +252,12 @@ public static class FolderPlanner
             string[] scope = [Owner.Cluster, Owner.Namespace, Owner.Deployment, $"{Misfit.Kind}"];
             return prefix + Consent.Hash([.. scope, .. Folders.Select(FolderRules.IdOf)]);
         }
+
+        private static bool IsOfOtherMember(FolderReport folder) =>
+            folder is { DataFiles: not null, Record: { } record } && record.Member != folder.Member;
+
+        private bool IsOfOtherEnsemble(FolderReport folder) =>
+            folder is { Voters: not null, Record.Owner: { } former }
+            && (former.Namespace != Owner.Namespace || former.Deployment != Owner.Deployment);
     }
 }

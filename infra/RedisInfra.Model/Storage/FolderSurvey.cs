@@ -9,6 +9,9 @@ public sealed record FolderSurvey(FolderOwner Owner, IReadOnlyList<FolderReport>
     /// <summary>The declared members.</summary>
     public IReadOnlyList<string> Members { get; init; } = [];
 
+    /// <inheritdoc cref="Rollout.DataCheckSpec.IsPool"/>
+    public bool IsPool { get; init; }
+
     /// <summary>The assignment that pods mount now; null if there is none.</summary>
     public FolderAssignment? Current { get; init; }
 

@@ -83,6 +83,7 @@ internal sealed class FolderReview(
         var survey = new FolderSurvey(owner, folders, NewInstallation())
         {
             Members = inputs.Spec.Members,
+            IsPool = inputs.Spec.IsPool,
             Current = observation.Current,
             FormerClusters = [.. ClusterFate.Predecessors(owner.Cluster)],
         };

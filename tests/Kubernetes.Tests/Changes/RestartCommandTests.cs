@@ -18,7 +18,7 @@ public sealed class RestartCommandTests(ITestOutputHelper output) : ProjectFixtu
         var before = await Project.PodsAsync("statefulset.kubernetes.io/pod-name");
 
         (await RunAsync("switchover", "set")).Succeeded().Says("is the master now");
-        await Project.WaitUntilHealthyAsync();
+        (await Project.RunAsync("status")).Succeeded();
         foreach (var name in AllTopologies.Names)
             (await RunAsync("restart", name)).Succeeded();
 

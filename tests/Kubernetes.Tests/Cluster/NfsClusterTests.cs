@@ -28,7 +28,7 @@ public sealed class NfsClusterTests : ProjectFixture
     {
         MakeFolders(from: 0, to: 6);
         Write(shards: 3);
-        (await Project.RunAsync("up", "--yes")).Succeeded().Says("RI2621");
+        (await Project.RunAsync("up", "--yes")).Succeeded();
         var cluster = new LiveCluster(Project);
         await HaveTheirVolumesAsync(6);
         await using var workload = await Workload.StartAsync(cluster, Keys);

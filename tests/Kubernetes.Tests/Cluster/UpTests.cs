@@ -73,9 +73,9 @@ public sealed class UpTests(DeployedProject deployed) : IClassFixture<DeployedPr
     public async Task Status_ShowsEveryMember()
     {
         await Cluster.IsWholeAsync(Poll.Healing);
-        var text = await Project.WaitUntilHealthyAsync();
+        var text = await Project.RunAsync("status");
         text.Succeeded().Says([.. LiveCluster.Pods, "16384 of 16384 slots", "master"]);
-        var json = JsonNode.Parse((await Project.WaitUntilHealthyAsync("--json")).Succeeded().Output)!;
+        var json = JsonNode.Parse((await Project.RunAsync("status", "--json")).Succeeded().Output)!;
         Assert.True((bool)json["ok"]!);
         var cluster = json["deployments"]!.AsArray().Single()!["tables"]!.AsArray().Single()!;
         var members = cluster["rows"]!.AsArray();

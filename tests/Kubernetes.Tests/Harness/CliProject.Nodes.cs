@@ -6,7 +6,6 @@ namespace Kubernetes.Tests.Harness;
 // What tests with node faults need: the places of pods, the return to health, and a report that explains a failure.
 internal sealed partial class CliProject
 {
-    private const string RepeatedFullSyncs = "RI4948";
     private const string SinglePointOfFailure = "RI4985";
 
     /// <summary>Each call of status takes seconds of CPU time, and load causes failovers.</summary>
@@ -28,13 +27,12 @@ internal sealed partial class CliProject
     ];
 
     /// <summary>Waits until all pods work. The masters may still be in the wrong places.</summary>
-    public Task WaitUntilWholeAsync() => WaitForStatusAsync(Poll.Healing, RepeatedFullSyncs, SinglePointOfFailure);
+    public Task WaitUntilWholeAsync() => WaitForStatusAsync(Poll.Healing, SinglePointOfFailure);
 
     /// <summary>
-    /// Waits until <c>status</c> is ok, which may need the agents to spread the masters. The full syncs that the test's
-    /// own faults have caused don't count, because status reports them for ten minutes.
+    /// Waits until <c>status</c> is ok, which may need the agents to spread the masters.
     /// </summary>
-    public Task WaitUntilOkAsync() => WaitForStatusAsync(TimeSpan.FromMinutes(9), RepeatedFullSyncs);
+    public Task WaitUntilOkAsync() => WaitForStatusAsync(TimeSpan.FromMinutes(9));
 
     /// <summary>Runs the steps of a test, and prints the report if they fail. Undo faults outside of it.</summary>
     public async Task ReportOnFailureAsync(Func<Task> steps)

@@ -27,6 +27,8 @@ internal sealed partial class CliProject : IAsyncDisposable
 
     public string Namespace => _namespace.Name;
 
+    public LabNamespace Place => _namespace;
+
     public string Folder => _folder;
 
     public string StackFile => Path.Combine(_folder, $"Pulumi.{Stack}.yaml");
@@ -164,14 +166,14 @@ internal sealed partial class CliProject : IAsyncDisposable
     public Task<CliResult> UpAsync() => RunAsync("up", "--yes", "--skip-preview");
 
     /// <summary>
-    /// Waits until <c>status</c> finds nothing wrong. Each try is a process, so wait for the pods first.
+    /// Waits until a fault has healed. After a planned operation, the first <c>status</c> must be ok instead.
     /// </summary>
     /// <returns>The result of the last try.</returns>
-    public async Task<CliResult> WaitUntilHealthyAsync(params string[] options)
+    public async Task<CliResult> WaitUntilHealthyAsync()
     {
         var status = new CliResult(1, "");
         await Poll.UntilAsync(
-            async () => (status = await RunAsync("status", options)).HasHealed, Poll.Healing, () => status.Output);
+            async () => (status = await RunAsync("status")).Exit == 0, Poll.Healing, () => status.Output);
         return status;
     }
 

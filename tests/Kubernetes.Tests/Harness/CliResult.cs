@@ -6,12 +6,6 @@ internal sealed record CliResult(int Exit, string Output)
     /// <summary>The code with which a refused change can be allowed.</summary>
     public string Consent => Output.Split(' ').First(word => word.StartsWith("change-", StringComparison.Ordinal));
 
-    /// <summary>
-    /// Whether status has found nothing, except the full syncs that a test's own faults have caused. Status reports
-    /// those for ten minutes.
-    /// </summary>
-    public bool HasHealed => HasNoProblemExcept("RI4948");
-
     /// <summary>Whether status is ok, or only at risk with these codes.</summary>
     public bool HasNoProblemExcept(params string[] risks) => Exit is 0 or 3 && Output.Split('\n')
         .Where(line => line.TrimEnd().EndsWith("(at risk)", StringComparison.Ordinal))

@@ -44,7 +44,7 @@ public sealed class RunbookTests : ProjectFixture
 
     private static string ZoneOf(string node) => node.Replace("node", "zone", StringComparison.Ordinal);
 
-    private static void AssertOk(CliResult status) => Assert.True(status.HasHealed, status.Output);
+    private static void AssertOk(CliResult status) => status.Succeeded();
 
     private async Task DeployAsync()
     {
@@ -155,7 +155,7 @@ public sealed class RunbookTests : ProjectFixture
 
         await Project.WaitUntilWholeAsync();
         var status = await page.RunAsync(Status);
-        Assert.True(status.HasNoProblemExcept("RI4948", "RI4985"), status.Output);
+        Assert.True(status.HasNoProblemExcept("RI4985"), status.Output);
         Assert.DoesNotContain(await Project.NodePodsAsync(), pod => pod.Node == node.Name);
         await WritersGoOnAsync(node.Name);
         await AssertDataIsKeptAsync();
@@ -177,7 +177,7 @@ public sealed class RunbookTests : ProjectFixture
     private async Task RecoverAsync(Runbook page)
     {
         await Project.WaitUntilWholeAsync();
-        if (!(await Project.RunAsync("status")).HasHealed)
+        if ((await Project.RunAsync("status")).Exit != 0)
         {
             (await Project.UpAsync()).Succeeded();
             await Project.WaitUntilOkAsync();

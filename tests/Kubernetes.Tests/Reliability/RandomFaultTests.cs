@@ -22,7 +22,7 @@ public sealed class RandomFaultTests : ClusterTrial
                 await Task.WhenAll(Task.Delay(s_every), CauseAsync(random.Next(6), random.Next(3), random.Next(2)));
         });
         var status = await Project.RunAsync("status");
-        Assert.True(status.HasHealed, status.Output);
+        status.Succeeded();
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
 

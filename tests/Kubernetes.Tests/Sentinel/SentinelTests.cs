@@ -26,7 +26,7 @@ public sealed class SentinelTests : ProjectFixture
             """;
         Write(Scenario);
         (await Project.RunAsync("up", "--yes")).Succeeded().Says(
-            $"{Name}/sentinel: \"{Name}-sentinel.{Project.Namespace}.svc:26379\"", "RI2342");
+            $"{Name}/sentinel: \"{Name}-sentinel.{Project.Namespace}.svc:26379\"");
         (await Project.RunAsync("preview", "--expect-no-changes")).Succeeded();
         foreach (var service in new[] { Name, $"{Name}-read", $"{Name}-sentinel" })
             await IsInternalAsync(service);

@@ -78,7 +78,7 @@ public sealed class StopTests : ProjectFixture
         var start = (await Project.UpAsync()).Failed("RI4756");
         WriteLossy(aloneConsent: $"allowDataLoss: {start.Consent},");
         (await Project.UpAsync()).Succeeded();
-        await Project.WaitUntilHealthyAsync();
+        (await Project.RunAsync("status")).Succeeded();
 
         WriteLossy(Stopped, cacheConsent: "allowDataLoss: always,");
         (await Project.UpAsync()).Succeeded();

@@ -132,10 +132,6 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_RiskyShapes_SayWhatIsAtRisk()
     {
-        var nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
-        Assert.Equal(
-            ["RI2621 Persistence.AppendOnly"],
-            Warnings(new RedisClusterArgs { Storage = nfs, Persistence = new() { AppendOnly = AofSync.Always } }));
         Assert.Equal(
             ["RI2342 Storage"],
             Warnings(new RedisClusterArgs { Storage = new RedisStorage.Ephemeral(), ReplicasPerShard = 0 }));

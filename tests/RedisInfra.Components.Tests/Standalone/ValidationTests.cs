@@ -46,19 +46,32 @@ public sealed class ValidationTests
             Service = { NodePort = 80, ClientAffinity = TimeSpan.FromDays(2) },
         }).AllAsync()));
 
+    [Theory]
+    [InlineData(null, 1)]
+    [InlineData("always", 0)]
+    public void Check_DeploymentWithoutPersistence_MustBeACache(string? allowed, int refusals)
+    {
+        var args = new RedisStandaloneArgs
+        {
+            Workload = RedisStandaloneWorkload.Deployment,
+            Persistence = RedisPersistence.None,
+            AllowDataLoss = allowed,
+        };
+
+        Assert.Equal(refusals, RedisStandaloneValidation.Check("cache", args).Count());
+    }
+
     [Fact]
     public void Warn_RiskyShapes_SayWhatIsAtRisk()
     {
-        var nfs = new RedisStorage.Nfs { Server = "nfs", Path = "/export" };
         string[] found =
         [
-            .. Warnings(new() { Storage = nfs, Persistence = RedisPersistence.Aof(AofSync.Always) }),
-            .. Warnings(Variants.Scenario()),
             .. Warnings(new() { Storage = new RedisStorage.Ephemeral() }),
             .. Warnings(new() { Persistence = RedisPersistence.None }),
         ];
         Snapshots.CheckText("standalone-warnings", string.Join('\n', found));
         Assert.Empty(Warnings(new()));
+        Assert.Empty(Warnings(Variants.Scenario()));
         Assert.Empty(Warnings(new() { Storage = new RedisStorage.Ephemeral(), Persistence = RedisPersistence.None }));
     }
 

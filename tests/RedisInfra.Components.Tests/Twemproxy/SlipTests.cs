@@ -81,7 +81,7 @@ public sealed class SlipTests
     public async Task Proxies_Always_AreTwoOrMoreSpreadAndProtected()
     {
         var args = Variants.Default();
-        args.Proxy.Replicas = 1;
+        args.Proxy.Replicas = 0;
         Assert.Equal(["RI2003 Proxy.Replicas"], TwemproxyValidation.Check("cache", args).Places());
 
         var run = await ProxyRun.OfAsync(Variants.Default());

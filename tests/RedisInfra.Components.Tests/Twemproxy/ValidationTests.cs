@@ -94,7 +94,7 @@ public sealed class ValidationTests
     [Fact]
     public void Warn_ScenarioAndCache_SayNothingButThatItIsNfs()
     {
-        Assert.Equal("RI2621", Assert.Single(TwemproxyValidation.Warn("cache", Variants.Scenario())).Code);
+        Assert.Empty(TwemproxyValidation.Warn("cache", Variants.Scenario()));
         Assert.Empty(TwemproxyValidation.Warn("cache", new TwemproxyPoolArgs
         {
             Pools =

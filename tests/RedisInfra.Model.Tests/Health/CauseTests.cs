@@ -38,6 +38,19 @@ public sealed class CauseTests
     public void Evaluate_ProbeOfTheAgentTimesOut_IsUnknown() => AssertReport(
         new HealthReport { WriteError = HealthReport.NoAnswerToWrite }, "RI4970 Unknown", "in time");
 
+    [Theory]
+    [InlineData("slowlog-log-slower-than", "Ok")]
+    [InlineData("notify-keyspace-events", "Ok")]
+    [InlineData("appendonly", "AtRisk")]
+    [InlineData("tls-auth-clients", "AtRisk")]
+    public void Evaluate_SettingWasChangedByHand_IsOnlyANoteIfItIsHarmless(string setting, string level)
+    {
+        _cache.ChangePod(
+            0, pod => pod with { Agent = TestDeployment.Reply(new()), ManualChanges = [new(false, setting)] });
+
+        _cache.AssertFindings($"RI4644 {level} Warn cache-0");
+    }
+
     [Fact]
     public void Evaluate_ReplicaIsFarBehind_IsAtRisk() => AssertReport(
         new HealthReport { Info = "role:master\nmaster_repl_offset:90000000\nslave0:port=6379,state=online,offset=1" },

@@ -206,6 +206,14 @@ public sealed class FolderPlannerTests
         Assert.Empty(Plan(folders, CodeIn(refused, "discard")).Refusals);
     }
 
+    [Fact]
+    public void Plan_FolderOfARenamedPool_OffersNoAdoption()
+    {
+        var survey = new FolderSurvey(s_owner, [Folder(0) with { Member = "renamed-0" }], New) { IsPool = true };
+
+        Assert.Equal("", CodeIn(FolderPlanner.Plan("orders", survey, s_declared, ""), "adopt"));
+    }
+
     [Theory]
     [InlineData(3, 1, "Declare 3 servers")]
     [InlineData(4, 1, "Declare 5 servers")]

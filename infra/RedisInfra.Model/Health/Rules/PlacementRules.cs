@@ -76,7 +76,8 @@ public sealed class PlacementRules
         {
             // A single server already has a note about its missing replica.
             var note = SinglePoint(HealthLevel.Ok, "If you don't want that risk, declare replicas.");
-            return group.Pods.Count() == 1 ? [] : outages.Select(outage => (outage, note));
+            var isSingleServer = declared.Kind != GroupKind.Proxies && group.Pods.Count() == 1;
+            return isSingleServer ? [] : outages.Select(outage => (outage, note));
         }
 
         if (outages.Count == 0)

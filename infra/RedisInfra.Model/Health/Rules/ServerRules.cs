@@ -66,7 +66,10 @@ internal static class ServerRules
             yield break;
 
         foreach (var change in pod.ManualChanges)
-            yield return new(HealthLevel.AtRisk, change.Warning(pods: "")) { Subjects = [pod.Name] };
+        {
+            var level = pod.IsDataServer && change.IsHarmless() ? HealthLevel.Ok : HealthLevel.AtRisk;
+            yield return new(level, change.Warning(pods: "")) { Subjects = [pod.Name] };
+        }
 
         var info = pod.ReadInfo();
         if (health.Disk is { } disk && IsNearlyFull(disk, info))
@@ -168,7 +171,9 @@ internal static class ServerRules
     {
         var expected = ExpectedFullSyncsPerReplica * Math.Max(1, info.Number("connected_slaves"));
         var isCutOff = health is { RecentFullSyncs: > 1, RecentBufferDisconnections: > 0 };
-        if (health.RecentFullSyncs <= expected && !isCutOff)
+        // Restarts cause full syncs too, but those end with replicas that are online.
+        var hasCaughtUp = info.Replicas.Any() && info.Replicas.All(replica => replica.Text("state") == "online");
+        if ((hasCaughtUp || health.RecentFullSyncs <= expected) && !isCutOff)
             return null;
 
         var text = $"The master has begun {health.RecentFullSyncs} full syncs within "

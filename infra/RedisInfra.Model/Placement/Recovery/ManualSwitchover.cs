@@ -39,13 +39,16 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
         throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));
     }
 
-    /// <summary>The nodes and zones that have half of a cluster's masters or more after the switchover.</summary>
-    public IReadOnlyList<FailureDomain> CrowdedAfterwards(Observation observation)
+    /// <summary>The nodes and zones that only have half of a cluster's masters or more after the switchover.</summary>
+    public IReadOnlyList<FailureDomain> CrowdedAfterwards(Observation observation) =>
+        [.. CrowdedWith(Replica, observation).Except(CrowdedWith(Master, observation))];
+
+    private IReadOnlyList<FailureDomain> CrowdedWith(string master, Observation observation)
     {
         if (Topology is not ObservedTopology.RedisCluster)
             return [];
 
-        var masters = ShardsOf(Topology).Select(shard => shard.Master == Master ? Replica : shard.Master);
+        var masters = ShardsOf(Topology).Select(shard => shard.Master == Master ? master : shard.Master);
         var placed = observation.Pods.IntersectBy(masters, pod => pod.Name).Where(pod => pod.Node is not null)
             .Select(pod => new PlacedShard(new PlacedPod(pod.Name, PlaceOf(pod.Node!)), []));
         var spread = new MasterSpread([.. placed], []);

@@ -52,6 +52,7 @@ spec:
   foldersSecret: cache-folders
   hasReplicas: true
   image: docker.io/library/redis:8.8.2
+  isPool: false
   masters: 3
   maxMemory: 348966092
   members: [cache-0-0, cache-0-1, cache-1-0, cache-1-1, cache-2-0, cache-2-1]
@@ -479,6 +480,7 @@ spec:
 ---
 # Rollout cache-rollout
 allowsLoss: false
+checkedPods: []
 kubernetes: {namespace: default, deployment: cache}
 spec:
   deployment: cache
@@ -550,7 +552,12 @@ kind: StatefulSet
 metadata:
   name: cache-0
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -699,7 +706,12 @@ kind: StatefulSet
 metadata:
   name: cache-1
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -848,7 +860,12 @@ kind: StatefulSet
 metadata:
   name: cache-2
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

@@ -60,6 +60,7 @@ spec:
   foldersSecret: cache-folders
   hasReplicas: true
   image: docker.io/library/redis:8.8.2
+  isPool: false
   masters: 1
   maxMemory: 348966092
   members: [cache-0, cache-1, cache-2]
@@ -745,6 +746,7 @@ workloads: {}
 ---
 # Rollout cache-rollout
 allowsLoss: false
+checkedPods: []
 kubernetes: {namespace: default, deployment: cache}
 spec:
   deployment: cache
@@ -848,7 +850,12 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis}
 spec:
   podManagementPolicy: Parallel
@@ -975,7 +982,11 @@ kind: StatefulSet
 metadata:
   name: cache-sentinel
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/template: (digest)
   labels: {app.kubernetes.io/component: sentinel, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: redis-sentinel}
 spec:
   podManagementPolicy: Parallel

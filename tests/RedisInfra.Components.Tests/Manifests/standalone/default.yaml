@@ -48,6 +48,7 @@ spec:
   foldersSecret: cache-folders
   hasReplicas: false
   image: docker.io/library/redis:8.8.2
+  isPool: false
   masters: 1
   maxMemory: 348966092
   members: [cache-0]
@@ -294,6 +295,13 @@ spec:
 # RandomPassword cache-own-random
 {length: 32, special: false}
 ---
+# Rollout cache-rollout
+allowsLoss: false
+checkedPods: []
+kubernetes: {namespace: default, deployment: cache}
+spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache]}
+workloads: {cache: (digest)}
+---
 # Secret cache-auth
 apiVersion: v1
 kind: Secret
@@ -354,7 +362,12 @@ kind: StatefulSet
 metadata:
   name: cache
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache
@@ -362,6 +375,7 @@ metadata:
     app.kubernetes.io/name: redis
     redisinfra.io/workload: StatefulSet
 spec:
+  podManagementPolicy: Parallel
   replicas: 1
   revisionHistoryLimit: 3
   selector: {matchLabels: {app.kubernetes.io/component: node, app.kubernetes.io/instance: cache, app.kubernetes.io/name: redis, redisinfra.io/workload: StatefulSet}}
@@ -452,7 +466,7 @@ spec:
           - {key: ca.crt, path: ca.crt}
           secretName: cache-access
       - {name: data, persistentVolumeClaim: {claimName: cache-data}}
-  updateStrategy: {rollingUpdate: {partition: 0}, type: RollingUpdate}
+  updateStrategy: {type: OnDelete}
 ---
 # Volumes cache-volumes
 kubernetes:

@@ -56,6 +56,7 @@ spec:
   foldersSecret: cache-main-folders
   hasReplicas: false
   image: docker.io/library/redis:8.8.2
+  isPool: true
   masters: 3
   maxMemory: 348966092
   members: [cache-main-0, cache-main-1, cache-main-2]
@@ -543,6 +544,7 @@ spec:
 ---
 # Rollout cache-main-rollout
 allowsLoss: false
+checkedPods: []
 kubernetes: {namespace: default, deployment: cache}
 spec: {deployment: cache, maxUnavailable: 1, pods: 'app.kubernetes.io/instance=cache,app.kubernetes.io/managed-by=redisinfra', workloads: [cache-main]}
 workloads: {cache-main: (digest)}
@@ -626,7 +628,12 @@ kind: StatefulSet
 metadata:
   name: cache-main
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels:
     app.kubernetes.io/component: node
     app.kubernetes.io/instance: cache

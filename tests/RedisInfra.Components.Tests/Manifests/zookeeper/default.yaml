@@ -27,6 +27,7 @@ spec:
   foldersSecret: zk-folders
   hasReplicas: true
   image: docker.io/library/zookeeper:3.9.5
+  isPool: false
   masters: 1
   maxMemory: 0
   members: [zk-0, zk-1, zk-2]
@@ -292,6 +293,7 @@ spec:
 ---
 # Rollout zk-rollout
 allowsLoss: false
+checkedPods: []
 kubernetes: {namespace: default, deployment: zk}
 spec: {deployment: zk, maxUnavailable: 1, moves: servers, pods: 'app.kubernetes.io/instance=zk,app.kubernetes.io/managed-by=redisinfra', workloads: [zk]}
 workloads: {zk: (digest)}
@@ -353,7 +355,12 @@ kind: StatefulSet
 metadata:
   name: zk
   namespace: default
-  annotations: {pulumi.com/patchFieldManager: pulumi-redisinfra, pulumi.com/patchForce: "true", redisinfra.io/durability: volume, redisinfra.io/template: (digest)}
+  annotations:
+    pulumi.com/patchFieldManager: pulumi-redisinfra
+    pulumi.com/patchForce: "true"
+    pulumi.com/waitFor: jsonpath={.metadata.uid}
+    redisinfra.io/durability: volume
+    redisinfra.io/template: (digest)
   labels: {app.kubernetes.io/component: server, app.kubernetes.io/instance: zk, app.kubernetes.io/managed-by: redisinfra, app.kubernetes.io/name: zookeeper}
 spec:
   podManagementPolicy: Parallel
