@@ -9,7 +9,7 @@ cd "$L"
 
 install_packages() {
   local wanted=(etcd-server containerd runc containernetworking-plugins catatonit python3 python3-grpcio
-    iptables nftables conntrack ethtool socat iproute2 openssl procps util-linux e2fsprogs ca-certificates
+    iptables nftables conntrack ethtool socat iproute2 openssl procps util-linux xfsprogs ca-certificates
     nfs-ganesha nfs-ganesha-vfs rpcbind fuse3 gcc libc6-dev libnfs-dev libfuse3-dev pkg-config)
   command -v kubectl > /dev/null || wanted+=(kubernetes-client)
   "$HERE/packages.sh" "${wanted[@]}"

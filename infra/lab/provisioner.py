@@ -4,7 +4,7 @@
 A volume is FOLDER/<node>/<namespace>-<claim>-<uid>. The class lab-movable uses "movable" in place of a node.
 When its claim is deleted, a volume is deleted too (reclaimPolicy Delete) or kept (Retain).
 If a claim requests a larger size, only the reported size changes, because sizes aren't enforced.
-Only volumes of the class lab-disk are file systems of their own, which tests can fill and freeze.
+Only volumes of the class lab-disk are file systems of their own, which tests can fill, freeze and enlarge.
 """
 import os
 import shutil
@@ -15,7 +15,7 @@ import threading
 from labapi import Api
 
 MOVABLE = "lab-movable"
-CLASSES = ("lab", MOVABLE, "lab-fixed", "lab-disk")  # the API server only allows claims of the first two to grow
+CLASSES = ("lab", MOVABLE, "lab-fixed", "lab-disk")  # the API server doesn't let claims of lab-fixed grow
 DRIVER = "redisinfra.io/lab"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -70,6 +70,8 @@ class Provisioner:
             return
         volume = f"{VOLUMES}/{claim['spec']['volumeName']}"
         place = f"/api/v1/namespaces/{meta['namespace']}/persistentvolumeclaims/{meta['name']}"
+        if claim["spec"]["storageClassName"] == "lab-disk":
+            grow_disk(self._api.call("GET", volume)[1]["spec"]["local"]["path"], asked)
         self._patch(volume, {"spec": {"capacity": {"storage": asked}}})
         self._patch(f"{place}/status", {"status": {"capacity": {"storage": asked}}})
 
@@ -107,16 +109,25 @@ class Provisioner:
             return
         if os.path.ismount(path):
             subprocess.run(["umount", "--lazy", path], check=True)
-            os.remove(f"{path}.ext4")
+            os.remove(f"{path}.xfs")
         shutil.rmtree(path, ignore_errors=True)
         status, reply = self._api.call("DELETE", f"{VOLUMES}/{meta['name']}")
         print(f"{meta['name']}: removed" if status in (200, 202, 404) else f"{meta['name']}: {reply}", flush=True)
 
 
 def mount_disk(path, size):
-    image = f"{path}.ext4"
-    subprocess.run(["mkfs.ext4", "-q", "-m", "0", image, size.rstrip("i")], check=True)
+    image = f"{path}.xfs"
+    subprocess.run(["truncate", "-s", size.rstrip("i"), image], check=True)
+    # Unlike ext4, XFS grows without CAP_SYS_RESOURCE. The option allows sizes from 16 MiB instead of 300 MiB.
+    subprocess.run(["mkfs.xfs", "-q", "-f", "--unsupported", image], check=True)
     subprocess.run(["mount", "-o", "loop", image, path], check=True)
+
+
+def grow_disk(path, size):
+    device = subprocess.check_output(["findmnt", "-nfo", "SOURCE", path], text=True).strip()
+    subprocess.run(["truncate", "-s", size.rstrip("i"), f"{path}.xfs"], check=True)
+    subprocess.run(["losetup", "--set-capacity", device], check=True)
+    subprocess.run(["xfs_growfs", path], check=True)
 
 
 if __name__ == "__main__":

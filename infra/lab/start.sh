@@ -73,8 +73,8 @@ remember_sysctls() {
 mount_volumes() {
   mountpoint -q "$VOLUMES" || mount --bind --make-shared "$VOLUMES" "$VOLUMES"
   local disk
-  for disk in "$VOLUMES"/*/*.ext4; do
-    [ ! -e "$disk" ] || mountpoint -q "${disk%.ext4}" || mount -o loop "$disk" "${disk%.ext4}"
+  for disk in "$VOLUMES"/*/*.xfs; do
+    [ ! -e "$disk" ] || mountpoint -q "${disk%.xfs}" || mount -o loop "$disk" "${disk%.xfs}"
   done
 }
 

@@ -146,7 +146,7 @@ public static class DataRules
             return new(RiskKind.Outage, DataErrors.RestartBeforeReplicas.At(subject, text));
 
         var cause = "The server fails to save its keys, or is unreachable.";
-        var remedy = "Make sure that the server is reachable, and that its volume has room.";
+        var remedy = "Make sure that the server is reachable. If its volume is full, enlarge it in an up of its own.";
         var isEphemeral = pods.Any(pod => pod.IsEphemeral);
         var isMisplaced = losing.Any(server => server is { Durability: Durability.Volume, Pod.IsEphemeral: true });
         if (isMisplaced && declared.IsOnVolume)

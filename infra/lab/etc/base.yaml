@@ -39,6 +39,7 @@ allowVolumeExpansion: true
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: lab-disk} # a file system of the claim's size
+allowVolumeExpansion: true
 provisioner: redisinfra.io/lab
 reclaimPolicy: Delete
 volumeBindingMode: WaitForFirstConsumer

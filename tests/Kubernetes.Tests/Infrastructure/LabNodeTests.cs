@@ -115,7 +115,7 @@ public sealed class LabNodeTests(LabNamespace ns) : IClassFixture<LabNamespace>
             spec:
               storageClassName: {{storageClass}}
               accessModes: [ReadWriteOnce]
-              resources: { requests: { storage: 10Mi } }
+              resources: { requests: { storage: 32Mi } }
             ---
             apiVersion: v1
             kind: Pod
