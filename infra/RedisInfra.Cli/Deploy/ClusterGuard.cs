@@ -34,7 +34,8 @@ internal sealed class ClusterGuard(IClusterProbe probe)
             var isUnreachable = refused.Diagnostics.All(finding => finding.Is(KubernetesErrors.ApiServerUnreachable));
             if (request.Operation != "preview" || !isUnreachable)
             {
-                if (request.IsExplicit || !probe.CanUseLab)
+                var mayPreferLab = !request.IsExplicit && probe.CanUseLab;
+                if (!mayPreferLab || await probe.FindLabObstacleAsync(cancellationToken) is not null)
                     throw;
 
                 throw new DiagnosticException([.. refused.Diagnostics, LabNotUsed()]);
@@ -58,7 +59,8 @@ internal sealed class ClusterGuard(IClusterProbe probe)
         var canRunLab = await probe.FindLabObstacleAsync(cancellationToken) is null;
         var local = canRunLab ? $"set KUBECONFIG={probe.LabKubeconfig}" : "run `kind create cluster`";
         throw new DiagnosticException(LabErrors.AnotherClusterIsConfigured.At(
-            "stack \"dev\"", $"The current context \"{current.Name}\" doesn't look like a cluster on this machine.",
+            "stack \"dev\"",
+            $"The current context \"{current.Name}\" at {current.Server} doesn't look like a cluster on this machine.",
             cause: "Unless it names a context, this stack only goes to the lab, kind, minikube, k3d or Docker Desktop.",
             remedy: $"For a local cluster, {local}, and try again. If you do mean that context, run "
                 + $"`./redisinfra config set kubernetes:context {current.Name} --stack dev` first."));
