@@ -80,10 +80,19 @@ internal sealed class DiskFiles : IFiles
         return new(volume.TotalSize, volume.AvailableFreeSpace);
     }
 
-    public void Copy(string source, string destination)
+    public void Copy(string source, string destination, (long Start, long End) omitted)
     {
         using var original = OpenRead(source);
         using var copy = File.Create(destination);
+        var buffer = new byte[ReadBufferBytes];
+        while (copy.Position < omitted.Start)
+        {
+            var chunk = buffer.AsSpan(0, (int)Math.Min(buffer.Length, omitted.Start - copy.Position));
+            original.ReadExactly(chunk);
+            copy.Write(chunk);
+        }
+
+        original.Position = omitted.End;
         original.CopyTo(copy);
         copy.Flush(flushToDisk: true);
     }

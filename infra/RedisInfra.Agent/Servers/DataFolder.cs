@@ -136,6 +136,22 @@ internal sealed class DataFolder(Pod pod)
         return SnapshotFormat.IsIntact(snapshot) ? FileCheck.Intact : new FileCheck("the snapshot can't be read");
     }
 
+    /// <summary>Replaces a part of the AOF with a copy that lacks its <see cref="FileCheck.Gap"/>.</summary>
+    public void CloseGap((string File, long Start, long End) gap)
+    {
+        var part = $"{AofFolder}/{gap.File}";
+        var draft = $"{AofFolder}/temp-{gap.File}";
+        try
+        {
+            _files.Copy(part, draft, omitted: (gap.Start, gap.End));
+            _files.Move(draft, part);
+        }
+        finally
+        {
+            _files.Delete(draft);
+        }
+    }
+
     /// <summary>Copies all data files, and then truncates one part of the AOF.</summary>
     /// <returns>The folder with the copy.</returns>
     /// <exception cref="IOException">The copy has failed, and nothing was changed.</exception>

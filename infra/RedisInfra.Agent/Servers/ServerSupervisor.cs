@@ -205,6 +205,9 @@ internal class ServerSupervisor : RedisSupervisor
             case ServerStep.CheckFiles:
                 CheckFiles();
                 break;
+            case ServerStep.CloseGap:
+                CloseGap(_state.Check!);
+                break;
             case ServerStep.SetAofAside:
                 Files.Data.SetAofAside();
                 break;
@@ -256,6 +259,13 @@ internal class ServerSupervisor : RedisSupervisor
         var fingerprint = Files.Data.Fingerprint;
         var result = Files.Data.Check(loadsTruncated: !IsDeclared("aof-load-truncated", "no"));
         _state = _state with { Check = new(result, fingerprint) };
+    }
+
+    /// <summary>If the volume has no room for this, the gap counts as any other damage.</summary>
+    private void CloseGap(CheckedFiles check)
+    {
+        _state = _state with { Check = check with { Result = check.Result with { Gap = null } } };
+        Files.Data.CloseGap(check.Result.Gap!.Value);
     }
 
     private AgentReply FinishRepair(string outcome)

@@ -79,6 +79,8 @@ public sealed record ServerPlanner(TimeSpan? HangTimeout = null)
             return new(ServerStep.CheckFiles, "the append-only file has no manifest");
         if (HasEndedWhileLoading(state) && check is null)
             return new(ServerStep.CheckFiles, "the server ended before it had loaded its files");
+        if (check?.Gap is { } gap && copy is null)
+            return new(ServerStep.CloseGap, $"a full disk has left {gap.End - gap.Start} zeros in {gap.File}");
         if (check?.Damage is { } damage)
         {
             return copy is null

@@ -39,11 +39,26 @@ public static class AofFormat
             {
                 return new FileCheck(
                     $"{file.Length - length} of {file.Length} bytes of {name} can't be read",
-                    isLast ? (name, length) : null);
+                    isLast ? (name, length) : null)
+                {
+                    Gap = FindEndOfGap(file, length) is { } end ? (name, length, end) : null,
+                };
             }
         }
 
         return FileCheck.Intact;
+    }
+
+    /// <summary>The end of the zeros at this position; null unless a whole command follows them.</summary>
+    private static long? FindEndOfGap(Stream file, long start)
+    {
+        file.Position = start;
+        var end = start;
+        while (file.ReadByte() == 0)
+            end++;
+
+        file.Position = end;
+        return end > start && ReadCommands(file).Length > end ? end : null;
     }
 
     /// <returns>

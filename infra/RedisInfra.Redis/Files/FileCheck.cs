@@ -7,4 +7,10 @@ public sealed record FileCheck(string? Damage, (string File, long Length)? Trunc
 {
     /// <summary>Nothing is damaged.</summary>
     public static FileCheck Intact { get; } = new(Damage: null);
+
+    /// <summary>
+    /// The zeros between two commands of an AOF that cause the damage; null for other damage. When its disk is full,
+    /// Redis truncates a partly written command, but later writes the whole command at the old position in the file.
+    /// </summary>
+    public (string File, long Start, long End)? Gap { get; init; }
 }
