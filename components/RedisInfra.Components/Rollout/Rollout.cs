@@ -34,7 +34,8 @@ internal sealed class Rollout(string name, Rollout.Args args, CustomResourceOpti
             Kubernetes = scope.Kubernetes,
             Workloads = ServerSet.Digests(sets),
             AllowsLoss = check.AllowsLoss,
-            CheckedPods = check.CheckedPods,
+            // Mocks of users' tests return no outputs.
+            CheckedPods = check.CheckedPods.Apply(uids => uids.IsDefault ? ImmutableArray<string>.Empty : uids),
         };
         return new Rollout(scope.ChildName(role), args, scope.ProtectedChild(declared));
     }

@@ -156,6 +156,10 @@ public static class PodDiagnosis
     private static List<NotReadyReason> DiagnoseScheduling(
         V1Pod pod, string message, IReadOnlyList<Corev1Event> events)
     {
+        // With these events, Cluster Autoscaler and Karpenter say that a node is on its way.
+        if (events.About("Pod", pod.Name()).Any(entry => entry.Reason is "TriggeredScaleUp" or "Nominated"))
+            return [];
+
         var details = message.TrimEnd('.');
         if (IsAboutPorts(message))
             return [new(ReasonKind.PortClash, pod.Name(), $"a host port is taken on every node: {details}")];

@@ -94,7 +94,8 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         {
             if (await pods.OutdatedAsync(either.Token) is [_, ..])
                 await log.WarnAsync(change.Urn, absent.Warning(Where(inputs), Postponed).ToString());
-            await AwaitChangedSetsAsync(change, pods, absent, either.Token);
+            // A new deployment can only be formed with all its pods.
+            await AwaitChangedSetsAsync(change, pods, change.IsNew ? [] : absent, either.Token);
             return;
         }
 

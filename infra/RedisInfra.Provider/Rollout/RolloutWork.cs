@@ -130,14 +130,17 @@ internal sealed class RolloutWork(
     private async Task ReplaceBrokenPodsDuringAsync(Task waiting, CancellationToken cancellationToken)
     {
         var wait = new Wait("pods to be ready", TimeSpan.MaxValue, s_pollInterval, environment.Time);
+        var reported = new HashSet<string>();
         while (_broken.Count > 0 && await Task.WhenAny(waiting, wait.PauseAsync(cancellationToken)) != waiting)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var outdated = await pods.OutdatedAsync(cancellationToken);
             foreach (var pod in outdated.Where(IsBroken))
             {
-                if (await pods.TryDeleteAsync([pod], cancellationToken) is [{ Refusal: null }])
+                if (await pods.TryDeleteAsync([pod], cancellationToken) is not [{ Refusal: { } refusal }])
                     _done.Enqueue(pod.Name);
+                else if (reported.Add(pod.Name))
+                    await log.WarnAsync(change.Urn, $"{refusal}");
             }
         }
 

@@ -34,6 +34,7 @@ public sealed class LastCopyTests
             await Poll.UntilAsync(
                 async () => (await project.PodsAsync()).Any(pod => pod.Name == master && pod.Uid != empty),
                 Poll.Healing, () => $"the empty {master} is replaced:\n{run.Text}");
+            await run.WaitForAsync($"RI4671 {replica}", Poll.Healing);
             await run.InterruptAsync();
             (await run.EndAsync(Poll.Healing)).Failed($"RI4671 {replica}");
         }
