@@ -13,7 +13,7 @@ public sealed class KubectlAdditionsTests : ProjectFixture
         await Project.KubectlAsync("rollout", "restart", "statefulset", "q");
         await Project.ReplacePodsAsync("q-0");
         await Project.RedisAsync("q-0", "SET key kept");
-        await Project.KubectlAsync("patch", "statefulset", "q", "-p", """{"spec":{"revisionHistoryLimit":4}}""");
+        await Project.KubectlAsync("annotate", "statefulset", "q", "--overwrite", "pulumi.com/patchForce=false");
 
         (await Project.RunAsync("up", "--yes")).Failed("removes what kubectl has added", "restartedAt", "RI4671");
 

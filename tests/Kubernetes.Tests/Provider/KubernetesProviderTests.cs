@@ -65,14 +65,16 @@ public sealed class KubernetesProviderTests(LabNamespace place)
         var unchanged = await _provider.ReadAsync(created);
         Assert.Empty(ObjectDiff.Changes(created.Inputs, Bag(unchanged.Inputs)));
 
-        await place.KubectlAsync("patch", "cm", "drifting", "-p", "{\"data\":{\"a\":\"changed\",\"new\":\"3\"}}");
+        await place.KubectlAsync(
+            "patch", "cm", "drifting", "--field-manager=other-tool",
+            "-p", "{\"data\":{\"a\":\"changed\",\"new\":\"3\"}}");
 
         var read = await _provider.ReadAsync(created);
         Assert.Equal("data.a", Assert.Single(ObjectDiff.Changes(created.Inputs, Bag(read.Inputs))).Text);
         var refreshed = created with { Inputs = Bag(read.Inputs), Outputs = Bag(read.Outputs) };
         var error = await Assert.ThrowsAsync<PluginException>(() => _provider.UpdateAsync(refreshed, yaml));
         Assert.Contains("pulumi.com/patchForce", error.Message);
-        Assert.Contains("kubectl-patch", error.Message);
+        Assert.Contains("other-tool", error.Message);
         Assert.Equal("changed", await DataAsync(created, "a"));
 
         await _provider.UpdateAsync(refreshed, "{apiVersion: v1, kind: ConfigMap, metadata: {name: drifting, "

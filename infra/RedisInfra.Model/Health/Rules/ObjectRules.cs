@@ -222,6 +222,8 @@ internal static class ObjectRules
 
     private static bool IsImmutable(string kind, string path) => kind switch
     {
+        // Kubernetes lets this field change, but Pulumi replaces the StatefulSet to revert it.
+        Kinds.StatefulSet when path == "spec.revisionHistoryLimit" => true,
         Kinds.StatefulSet or Kinds.Deployment =>
             s_immutableFields.Any(field => path.StartsWith(field, StringComparison.Ordinal)),
         Kinds.Pvc => path.StartsWith("spec", StringComparison.Ordinal),
