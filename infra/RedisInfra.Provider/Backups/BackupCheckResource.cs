@@ -231,7 +231,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             {
                 MovesKeys = movesKeys,
                 MayBeRepair = mayBeRepair,
-                RefusalWithout = inputs.Spec.RefusalWithoutBackup(running.Image),
+                RefusalWithout = inputs.Spec.RefusalWithoutBackup(running),
             };
         }
 

@@ -63,7 +63,7 @@ public sealed class BackupCheckTests
 
     [Theory]
     [InlineData("patch release", "")]
-    [InlineData("consent", "")]
+    [InlineData("consent", "change-")]
     [InlineData("image", "change-")]
     [InlineData("fewer shards", "A backup is needed")]
     public async Task Update_BrokenServerCannotBeBackedUp_GoesAheadIfItCanBeRolledBack(string change, string refusal)

@@ -43,19 +43,21 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// if it can be rolled back, because the old version can still read the files.
     /// </summary>
     /// <returns>Null if the change may go ahead; otherwise the refusal, with its consent code.</returns>
-    public Diagnostic? RefusalWithoutBackup(string runningImage)
+    public Diagnostic? RefusalWithoutBackup(BackupSettings running)
     {
-        var old = ServerVersion.OfImage(runningImage);
+        var old = ServerVersion.OfImage(running.Image);
         var next = ServerVersion.OfImage(Settings.Image);
         var isReadable = old is not null && next is not null && old.CanRead(next);
-        if (runningImage == Settings.Image || isReadable)
+        var isCache = Consent.Words(AllowDataLoss ?? "").Contains(Consent.Always);
+        var mayLoseKeys = Settings.Consent != "" && Settings.Consent != running.Consent && !isCache;
+        if ((running.Image == Settings.Image || isReadable) && !mayLoseKeys)
             return null;
 
         var finding = BackupErrors.NoConsistentSnapshot.At(
-            Settings.Deployment, "The image changes while broken servers can't be backed up.",
-            cause: "The old version may be unable to read the new files, so the change couldn't be rolled back.",
-            remedy: "Repair the servers with their old version first.");
-        var consent = new Consent(AllowDataLoss ?? "", Consent.Next(runningImage, [Settings.Image]));
+            Settings.Deployment, "Servers are broken, so the backup before this change may not be possible.",
+            cause: "The change may lose keys, or write files that the old version can't read.",
+            remedy: "Repair the servers with their old version and without consent codes first.");
+        var consent = new Consent(AllowDataLoss ?? "", Consent.Next(running.Consent, [running.Image, Settings.Image]));
         return consent.Refusal(new Risk(RiskKind.Doubt, finding));
     }
 
