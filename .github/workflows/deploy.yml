@@ -31,6 +31,10 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
+      - name: Refuse an older commit, which could revert a repair
+        run: test "$(gh api "repos/$GITHUB_REPOSITORY/commits/main" --jq .sha)" = "$GITHUB_SHA"
+        env:
+          GH_TOKEN: ${{ github.token }}
       - run: dotnet redisinfra up --yes --stack "$STACK"
         env:
           STACK: ${{ matrix.stack }}
