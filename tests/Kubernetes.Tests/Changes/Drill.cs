@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Kubernetes.Tests.Harness;
 using Kubernetes.Tests.Preflight;
 using RedisInfra.Cli.Common;
 using RedisInfra.Provider.Security;

@@ -1,4 +1,3 @@
-using Kubernetes.Tests.Harness;
 using RedisInfra.Redis.Resp;
 
 namespace Kubernetes.Tests.Changes;

@@ -1,5 +1,3 @@
-using Kubernetes.Tests.Harness;
-
 namespace Kubernetes.Tests.Changes;
 
 /// <summary>Each update of an object removes what kubectl has added to it.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Pulumi.Experimental;
-using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Tests.Storage;
