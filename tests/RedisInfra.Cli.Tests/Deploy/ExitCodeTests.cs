@@ -27,7 +27,7 @@ public sealed class ExitCodeTests : IDisposable
         var (exit, text) = await RunAsync("preview");
 
         Assert.True(exit == 0, text);
-        Assert.Matches("(?s)Changes:.*RedisCluster orders create.* to create.*Cost and capacity.*Effects: ", text);
+        Assert.Matches("(?s)Changes:.*RedisCluster orders create.* to create.*Effects: .*Cost and capacity", text);
         Assert.Equal(before, Files());
 
         string[] Files() => [.. Directory.GetFiles(_folder).Order().Select(File.ReadAllText)];

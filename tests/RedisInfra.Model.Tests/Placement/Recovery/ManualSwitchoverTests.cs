@@ -14,7 +14,12 @@ public sealed class ManualSwitchoverTests
         var plan = ManualSwitchover.Plan("c", observation, pod);
 
         Assert.Equal(("c-1-0", promoted), (plan.Master, plan.Replica));
-        Assert.Equal("node node-0", $"{Assert.Single(plan.CrowdedAfterwards(observation))}");
+        // All masters were on one node before, so the switchover adds no risk.
+        Assert.Empty(plan.CrowdedAfterwards(observation));
+
+        var pods = observation.Pods.Select(
+            found => found.Name == promoted || found.Name == "c-2-0" ? found with { Node = "shared" } : found);
+        Assert.Equal("node shared", $"{Assert.Single(plan.CrowdedAfterwards(observation with { Pods = [.. pods] }))}");
     }
 
     [Theory]
