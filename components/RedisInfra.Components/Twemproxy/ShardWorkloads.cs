@@ -58,7 +58,8 @@ internal static class ShardWorkloads
         var exports = scope.DataOf(ring).Exports(
             scope, Labels.Create(scope.Name, "volume", pool: pool), ring.WorkloadName, set.Pods);
         scope.Inventory.Costs.AddShards(ring.Shards.Length, scope.ArgsOf(ring));
-        var settings = ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length);
+        var settings = ServerConfig.CheckOf(scope, scope.ArgsOf(ring), ring.Shards.Length)
+            .Apply(spec => spec with { IsPool = true });
         var dataCheck = DataCheck.Create($"{pool}-data-check", [set], settings, [drain, .. mounted, .. exports]);
         // The keys of an unavailable shard can't be reached, so only one shard may be unavailable.
         Workloads.Budget(
