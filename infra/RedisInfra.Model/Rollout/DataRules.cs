@@ -145,9 +145,10 @@ public static class DataRules
         if (declared.HasReplicas)
             return new(RiskKind.Outage, DataErrors.RestartBeforeReplicas.At(subject, text));
 
-        var cause = "The server fails to save its keys, or is unreachable.";
-        var remedy = "Make sure that the server is reachable. If its volume is full, enlarge it in an up of its own.";
-        var isEphemeral = pods.Any(pod => pod.IsEphemeral);
+        var cause = pods.Any(pod => pod.IsEphemeral)
+            ? "Neither a volume nor a replica has these keys."
+            : "Without persistence, no restart keeps keys.";
+        var remedy = "Roll back the change, or add replicas first.";
         var isMisplaced = losing.Any(server => server is { Durability: Durability.Volume, Pod.IsEphemeral: true });
         if (isMisplaced && declared.IsOnVolume)
         {
@@ -156,18 +157,28 @@ public static class DataRules
             remedy = "Leave the pod running until you have a backup or a copy of its keys. A rollback doesn't move the "
                 + "files, so any restart can lose them.";
         }
-        else if (isEphemeral || !declared.IsOnVolume)
+        else if (pods.Find(pod => IsKeptDespiteConsent(declared, pod)) is { } kept)
         {
-            cause = isEphemeral
-                ? "Neither a volume nor a replica has these keys."
-                : "Without persistence, no restart keeps keys.";
-            remedy = "Roll back the change, or add replicas first.";
+            return new(RiskKind.Outage, DataErrors.RestartLosesKeys.At(
+                subject, text, cause: $"{kept.Name} fails to save its keys, or isn't ready.",
+                remedy: "If its volume is full, enlarge it in an up of its own. Otherwise, run redisinfra status. "
+                    + $"{DestructiveAdvice.DeletePod(kept.Name, Evidence.None)}."));
         }
 
         return new(RiskKind.Loss, DataErrors.RestartLosesKeys.At(subject, text, cause, remedy))
         {
             Loss = $"{amount} on {Names(pods)}",
         };
+    }
+
+    /// <summary>
+    /// Whether a consent code would be a dead end. A server that is loading will soon either be ready or have crashed.
+    /// </summary>
+    private static bool IsKeptDespiteConsent(DeclaredServers declared, PodData pod)
+    {
+        var durability = declared.IsOnVolume ? Durability.Volume : Durability.None;
+        return pod.Server is not RedisServer { IsLoading: true }
+            && !PodDeletion.IsAllowed(durability, pod with { IsLossAllowed = true }, []);
     }
 
     private static bool MayHaveData(PodData pod) =>

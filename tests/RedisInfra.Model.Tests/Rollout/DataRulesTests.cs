@@ -228,9 +228,9 @@ public sealed class DataRulesTests
 
     [Theory]
     [InlineData(Durability.None, false, false, false, "Loss RI4801 q: q-0 must restart, and 1,000 keys (110.0 MiB)")]
-    [InlineData(Durability.None, false, true, false, "Loss RI4801")]
+    [InlineData(Durability.None, false, true, false, "Outage RI4801")]
     [InlineData(Durability.None, true, true, false, null)]
-    [InlineData(Durability.Volume, false, true, false, "Loss RI4801")]
+    [InlineData(Durability.Volume, false, true, false, "Outage RI4801")]
     [InlineData(Durability.Volume, true, false, false, "Loss RI4801")]
     [InlineData(Durability.Replicas, false, false, false, "Loss RI4801")]
     [InlineData(Durability.Replicas, false, false, true, null)]
@@ -239,6 +239,13 @@ public sealed class DataRulesTests
         Durability now, bool isSaved, bool isOnVolume, bool hasReplicas, string? risk) => Is(
         risk, s_same with { Persists = isOnVolume, HasReplicas = hasReplicas },
         Server(isSaved: isSaved) with { Durability = now });
+
+    [Theory]
+    [InlineData(false, "Outage RI4801")]
+    [InlineData(true, "Loss RI4801")]
+    public void FindRisks_UnreadyCache_OffersNoCodeThatTheRolloutWouldIgnore(bool isLoading, string risk) => Is(
+        risk, s_same with { Persists = false },
+        With(new ServerData.RedisServer("", 0) { IsLoading = isLoading }, isReady: false));
 
     [Fact]
     public void Of_EmptyOrStoppedServerWithoutAVolume_LosesNothing() => Is(
@@ -318,6 +325,7 @@ public sealed class DataRulesTests
             WritesAof = true,
         });
 
-    private static RunningServer With(ServerData data) =>
-        new(new PodData("q-0", IsEphemeral: false, WasReady: true, data), Durability.Volume, 256 * Mi, 160 * Mi);
+    private static RunningServer With(ServerData data, bool isReady = true) => new(
+        new PodData("q-0", IsEphemeral: false, WasReady: true, data) { IsReady = isReady },
+        Durability.Volume, 256 * Mi, 160 * Mi);
 }

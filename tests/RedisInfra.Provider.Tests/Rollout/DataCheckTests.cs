@@ -19,6 +19,7 @@ public sealed class DataCheckTests
     private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
     private string _info = "aof_enabled:1\naof_last_write_status:ok\ndb0:keys=5";
+    private bool _persists = true;
 
     public DataCheckTests()
     {
@@ -84,7 +85,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_AllowedLoss_IsAnEffect()
     {
-        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        _persists = false;
 
         await CheckAsync(Inputs(), "always");
 
@@ -183,7 +184,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Update_CodeOfTheRefusalIsAllowed_TellsTheRollout()
     {
-        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        _persists = false;
         var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
 
         var outputs = (await UpdateAsync(await CheckAsync(Inputs(), code))).Outputs!;
@@ -269,7 +270,7 @@ public sealed class DataCheckTests
     [InlineData(false, "before-the-transformation")]
     public async Task Check_UndeclaredRestartWithTheCodeOfTheLastChange_IsRefused(bool isByHand, string revision)
     {
-        _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
+        _persists = false;
         var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
         var state = await CheckAsync(Inputs(), code);
         ChangeImage("OnDelete", isByHand);
@@ -335,12 +336,12 @@ public sealed class DataCheckTests
         ImmutableDictionary<string, PropertyValue> old, ImmutableDictionary<string, PropertyValue> inputs) =>
         (await _provider.Diff(new DiffRequest(s_urn, "cache", old, inputs, [], old), default)).Changes is true;
 
-    private static ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
+    private ImmutableDictionary<string, PropertyValue> Inputs() => Bags.Of(
         ("spec", InputValues.Write(new DataCheckSpec("redis:8.8", MemoryLimit: 0)
         {
             Subject = "cache",
             Pods = "app.kubernetes.io/instance=cache",
-            Persists = true,
+            Persists = _persists,
         })),
         ("kubernetes", Bags.Deployment()), ("workloads", Bags.Map(("cache", new("new")))),
         ("template", Bags.Map(("spec", Bags.Map(
