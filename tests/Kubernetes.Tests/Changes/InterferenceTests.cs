@@ -43,7 +43,7 @@ public sealed class InterferenceTests : ProjectFixture
     private async Task MutatedPodsAreLeftAloneAsync()
     {
         await MembersAreMutatedAsync();
-        await Project.WaitUntilHealthyAsync();
+        (await Project.RunAsync("status")).Succeeded();
         var starts = await Project.PodStartsAsync();
 
         (await Project.RunAsync("up", "--yes", "--refresh")).Succeeded();
@@ -66,7 +66,7 @@ public sealed class InterferenceTests : ProjectFixture
         foreach (var pod in before)
             Assert.NotEqual(pod.Uid, await Project.UidAsync(pod.Name));
         await MembersAreMutatedAsync();
-        await Project.WaitUntilHealthyAsync();
+        (await Project.RunAsync("status")).Succeeded();
     }
 
     private async Task BlockedMasterLosesNothingAsync(LiveSet live, ProxyClient client)

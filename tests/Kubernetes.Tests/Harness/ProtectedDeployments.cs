@@ -63,5 +63,5 @@ public sealed class ProtectedDeployments : IAsyncLifetime
         await _project.DisposeAsync();
     }
 
-    internal Task<CliResult> StatusAsync() => _project.WaitUntilHealthyAsync();
+    internal Task<CliResult> StatusAsync() => _project.RunAsync("status");
 }

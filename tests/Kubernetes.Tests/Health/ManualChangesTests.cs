@@ -32,7 +32,7 @@ public sealed class ManualChangesTests : ProjectFixture
 
         (await Project.UpAsync()).Succeeded();
 
-        await Project.WaitUntilHealthyAsync();
+        (await Project.RunAsync("status")).Succeeded();
         await AssertRepliesAsync("GET {0}", "kept");
     }
 
