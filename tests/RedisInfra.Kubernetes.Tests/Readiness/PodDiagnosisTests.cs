@@ -47,6 +47,16 @@ public sealed class PodDiagnosisTests
     }
 
     [Theory]
+    [InlineData("TriggeredScaleUp")]
+    [InlineData("Nominated")]
+    public void Diagnose_AutoscalerAddsANode_IsNoReason(string reason)
+    {
+        var pod = new V1ObjectReference { Kind = "Pod", Name = "cpu" };
+        var scaleUp = new Corev1Event { Reason = reason, InvolvedObject = pod };
+        Assert.Empty(PodDiagnosis.Diagnose(Recorded.Load("cpu").Pod, [scaleUp]));
+    }
+
+    [Theory]
     [InlineData("secret")]
     [InlineData("configmap")]
     public void Diagnose_KubeletThatHasNotReadTheObjectYet_IsNoReason(string kind)
