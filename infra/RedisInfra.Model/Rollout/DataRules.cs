@@ -176,9 +176,11 @@ public static class DataRules
     /// </summary>
     private static bool IsKeptDespiteConsent(DeclaredServers declared, PodData pod)
     {
+        if (declared.IsDeployment || pod.Server is RedisServer { IsLoading: true })
+            return false;
+
         var durability = declared.IsOnVolume ? Durability.Volume : Durability.None;
-        return pod.Server is not RedisServer { IsLoading: true }
-            && !PodDeletion.IsAllowed(durability, pod with { IsLossAllowed = true }, []);
+        return !PodDeletion.IsAllowed(durability, pod with { IsLossAllowed = true }, []);
     }
 
     private static bool MayHaveData(PodData pod) =>

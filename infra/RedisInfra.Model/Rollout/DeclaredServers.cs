@@ -42,6 +42,9 @@ public sealed record DeclaredServers
     /// <summary>Whether each master has replicas.</summary>
     public bool HasReplicas { get; init; }
 
+    /// <summary>Whether Kubernetes replaces the pods by itself, without asking <see cref="PodDeletion"/>.</summary>
+    public bool IsDeployment { get; init; }
+
     /// <summary>The servers' version; null if it isn't known.</summary>
     public ServerVersion? Version { get; init; }
 

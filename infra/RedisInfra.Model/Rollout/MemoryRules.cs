@@ -38,6 +38,10 @@ internal static class MemoryRules
         var finding = DataErrors.UnmeasuredEviction.At(
             subject, $"The new maxmemory is only {Amounts.Bytes(declared.MaxMemory)}.",
             cause: $"The data of {Amounts.List(names)} can't be measured, so {declared.Policy} may evict keys.");
+
+        // Consent would be a dead end, because the pod of a server that may run is only deleted once it answers.
+        if (shrinking.Any(server => server.Pod.Server is ServerData.Unreachable))
+            return new(RiskKind.Outage, finding);
         return new(RiskKind.Loss, finding) { Loss = $"all keys on {Amounts.List(names)} that don't fit" };
     }
 

@@ -241,10 +241,12 @@ public sealed class DataRulesTests
         Server(isSaved: isSaved) with { Durability = now });
 
     [Theory]
-    [InlineData(false, "Outage RI4801")]
-    [InlineData(true, "Loss RI4801")]
-    public void FindRisks_UnreadyCache_OffersNoCodeThatTheRolloutWouldIgnore(bool isLoading, string risk) => Is(
-        risk, s_same with { Persists = false },
+    [InlineData(false, false, "Outage RI4801")]
+    [InlineData(true, false, "Loss RI4801")]
+    [InlineData(false, true, "Loss RI4801")]
+    public void FindRisks_UnreadyCache_OffersNoCodeThatTheRolloutWouldIgnore(
+        bool isLoading, bool isDeployment, string risk) => Is(
+        risk, s_same with { Persists = false, IsDeployment = isDeployment },
         With(new ServerData.RedisServer("", 0) { IsLoading = isLoading }, isReady: false));
 
     [Fact]
@@ -259,7 +261,8 @@ public sealed class DataRulesTests
 
         Assert.Equal([("q-0", "no answer")], DataRules.Unasked([silent]));
         Is(null, s_same with { MaxMemory = Mi }, silent);
-        Is("Loss RI4806", s_same with { MaxMemory = Mi, Policy = "allkeys-lru" }, silent);
+        Is("Outage RI4806", s_same with { MaxMemory = Mi, Policy = "allkeys-lru" }, silent);
+        Is("Loss RI4806", s_same with { MaxMemory = Mi, Policy = "allkeys-lru" }, With(new ServerData.Stopped()));
         Is("Loss RI4801 q: q-0 must restart, and all data", s_same with { Persists = false }, silent);
     }
 
