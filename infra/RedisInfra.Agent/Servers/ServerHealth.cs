@@ -113,6 +113,8 @@ internal sealed class ServerHealth(ServerFiles files, LocalServer server)
             // With MISCONF, a server refuses PING but serves reads. That it loads is in its INFO.
             if (pong is { IsError: true, ErrorCode: not ("MISCONF" or "LOADING") })
                 return report with { ClientError = pong.Text };
+            if (report.Info == "" && cancellationToken.IsCancellationRequested)
+                return report with { ClientError = HealthReport.NoAnswer };
             var info = InfoText.Parse(report.Info);
             if (info.Text("role") == "slave" && files.Kind == ServerKind.Server)
                 return report with { WriteError = $"it was made a replica of {info.Text("master_host")}" };

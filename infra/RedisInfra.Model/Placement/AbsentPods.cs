@@ -74,6 +74,8 @@ public static class AbsentPods
         var node = nodes.Count == 1 ? nodes[0] : "NODE";
         if (absent.Count > 0 && absent.All(pod => pod.AwaitsUncordon))
             return $"When the node's maintenance is over, run kubectl uncordon {node}.";
+        if (absent.Confirmed().Count == 0)
+            return "Kubernetes reports no failure of the node, so try again in a minute.";
 
         // The scheduler counts a node for as long as its Node exists.
         var blocksScheduling = absent.Any(pod => pod.Reason == Absence.SpreadNeedsNode);

@@ -146,6 +146,9 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         return source.SecretText(RestoredBackup.RequestEntry) is { } declared && declared != record.Request;
     }
 
+    public string WhyMissing(string kind, string name) =>
+        _gaps.FirstOrDefault(gap => gap.Kind == kind && gap.Name == name)?.Reason ?? "it is missing or incomplete";
+
     private ImmutableArray<Gap> SortedGaps() => [.. _gaps.Distinct().OrderBy(gap => $"{gap.Kind} {gap.Name}")];
 
     private IEnumerable<T> All<T>() where T : class, k8s.IKubernetesObject<V1ObjectMeta>
@@ -274,7 +277,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         catch (Exception exception) when (ProviderEnvironment.GaveNoAnswer(exception, cancellationToken))
         {
             var reason = limit.HasExpired
-                ? $"it gave no answer within {Amounts.Time(Timeouts.Read)}"
+                ? $"the API server gave no answer within {Amounts.Time(Timeouts.Read)}"
                 : exception.GetBaseException().Message;
             _gaps.Add(new Gap(kind, name, reason));
         }

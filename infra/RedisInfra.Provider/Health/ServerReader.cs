@@ -7,6 +7,7 @@ using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Sentinel.Declared;
@@ -46,7 +47,7 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
     {
         var agent = PodAgent.From(model);
         if (PodAgent.CredentialIn(objects.Find<V1Secret>(agent.Secret)) is not { } credential)
-            return Failed($"the Secret {agent.Secret} with the password of its agent can't be read");
+            return Failed($"the Secret {agent.Secret} can't be read: {objects.WhyMissing(Kinds.Secret, agent.Secret)}");
         try
         {
             var reply = await CallAsync(pod.Name, new(credential, new AgentCall.CheckHealth()), cancellationToken);
@@ -168,7 +169,10 @@ internal sealed class ServerReader(NodeAwareConnector connector, ObjectReader ob
         {
             var texts = await Task.WhenAll(
                 access.AskAsync(server, "srvr", cancellationToken), access.AskAsync(server, "mntr", cancellationToken));
-            return new EnsembleAnswer(server, FourLetterWord.RoleOf(texts[0]), string.Concat(texts));
+
+            // Without its role, a server that has timed out would seem to have no leader.
+            var text = texts[0] == "" ? "" : string.Concat(texts);
+            return new EnsembleAnswer(server, FourLetterWord.RoleOf(texts[0]), text);
         });
         return new ObservedTopology.Ensemble(ensemble, view.Configuration, [.. answers], view.Split);
     }

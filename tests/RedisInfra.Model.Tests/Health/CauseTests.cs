@@ -176,11 +176,13 @@ public sealed class CauseTests
     }
 
     /// <summary>Only the link to the API server is cut, so the master on that node still serves.</summary>
-    [Fact]
-    public void Evaluate_NodeIsNotReadyButPeersReachItsMaster_IsOnlyTheNode()
+    [Theory]
+    [InlineData("master")]
+    [InlineData("master,fail?")]
+    public void Evaluate_NodeIsNotReadyButItsMasterHasNotFailed_IsOnlyTheNode(string flags)
     {
         StopNodes(2);
-        ReportCluster(answering: 2, flagsOfOthers: "master");
+        ReportCluster(answering: 2, flagsOfOthers: flags);
 
         _cache.AssertFindings(DeadNode);
         Assert.StartsWith("RI4930 node node-2: cache-2: ", $"{_cache.Evaluate().Findings[0]}");

@@ -5,6 +5,7 @@ using RedisInfra.Model.Health.Observed;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Model.Zookeeper;
+using RedisInfra.Redis.ClusterNodes;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Slots;
 
@@ -90,7 +91,8 @@ internal sealed class TopologyRules(IReadOnlySet<string> faultyPods, IReadOnlySe
                 return new(HealthLevel.Failing, HealthErrors.MajorityLost.At(name, text, remedy: PromoteReplicas));
             }
 
-            if (failed > 0 || !view.IsStateOk)
+            // One member's suspicion may only be a timeout on a busy machine.
+            if (!view.IsStateOk || masters.Any(master => master.Flags.HasFlag(NodeFlags.Failed)))
             {
                 var text = "Some slots have no master that works, so clients get errors for their keys.";
                 return new Finding(HealthLevel.Failing, HealthErrors.NotServing.At(name, text));

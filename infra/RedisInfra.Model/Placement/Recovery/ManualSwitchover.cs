@@ -24,9 +24,11 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
             throw new DiagnosticException(PlacementErrors.SurvivorUnchecked.At(shard.Master));
 
         var isReplicaNamed = pod is not null && pod != shard.Master;
-        var best = shard.Replicas.Where(replica => !isReplicaNamed || replica == pod)
+        var candidates = shard.Replicas.Where(replica => !isReplicaNamed || replica == pod)
             .Select(replica => pods.GetValueOrDefault(replica))
-            .Where(replica => replica is { IsReady: true, IsTerminating: false } && replica.ReadInfo() is not null)
+            .Where(replica => replica is { IsReady: true, IsTerminating: false })
+            .ToList();
+        var best = candidates.Where(replica => replica!.ReadInfo() is not null)
             .Select(replica => ReplicaFacts.From(replica!.Name, replica.Agent!.Health!))
             .Where(replica => replica.IsCurrentCopyOf(master) && replica.Info.Text("slave_priority") != "0")
             .OrderByDescending(replica => replica.Offset)
@@ -34,6 +36,8 @@ public sealed record ManualSwitchover(ObservedTopology Topology, string Master, 
             .FirstOrDefault();
         if (best is not null)
             return new(shard.Topology, shard.Master, best.Pod);
+        if (candidates.Find(replica => replica!.ReadInfo() is null) is { } unanswered)
+            throw new DiagnosticException(PlacementErrors.SurvivorUnchecked.At(unanswered.Name));
 
         var text = isReplicaNamed ? $"{pod} isn't a current copy of this master, or may not be promoted." : null;
         throw new DiagnosticException(PlacementErrors.NoCurrentCopy.At(shard.Master, text));

@@ -1,3 +1,4 @@
+using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement.Recovery;
 
 namespace RedisInfra.Model.Tests.Placement.Recovery;
@@ -41,6 +42,17 @@ public sealed class ManualSwitchoverTests
         var scene = new Scene { PingSeconds = 10, Changes = { ["c-1-1"] = "master_last_io_seconds_ago:9" } };
 
         Assert.Equal("c-1-1", ManualSwitchover.Plan("c", scene.Observe(), "c-1-1").Replica);
+    }
+
+    [Fact]
+    public void Plan_AgentOfTheReplicaTimesOut_DoesNotBlameItsData()
+    {
+        var observation = new Scene().Observe();
+        var pods = observation.Pods.Select(pod => pod.Name == "c-1-1" ? pod with { Agent = null } : pod);
+
+        var code = Scene.Refusal(() => ManualSwitchover.Plan("c", observation with { Pods = [.. pods] }, "c-1-1"));
+
+        Assert.Equal(PlacementErrors.SurvivorUnchecked.Code, code);
     }
 
     [Fact]
