@@ -1,8 +1,10 @@
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
+using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement.Recovery;
 using RedisInfra.Model.Pods;
 using RedisInfra.Redis.Diagnostics;
+using RedisInfra.Redis.Waiting;
 using Spectre.Console;
 
 namespace RedisInfra.Cli.Placement;
@@ -32,6 +34,28 @@ internal sealed class SwitchoverRun(IAnsiConsole console, LiveDeployment deploym
             await HoldRolesAsync(plan, cancellationToken);
         await new SwitchoverExecutor(deployment).RunAsync(plan, cancellationToken);
         console.WriteLine($"{plan.Replica} is the master now.");
+        await SettleAsync(observation, cancellationToken);
+    }
+
+    /// <summary>The other servers follow within seconds. Until then, <c>status</c> would report them.</summary>
+    private async Task SettleAsync(Observation before, CancellationToken cancellationToken)
+    {
+        var expected = (await FindCodesAsync(before)).Append(HealthErrors.SinglePointOfFailure.Code).ToHashSet();
+        var wait = new Wait(
+            "the other servers to follow", TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(1), TimeProvider.System);
+        do
+        {
+            if (expected.IsSupersetOf(await FindCodesAsync(await deployment.ObserveAsync(cancellationToken))))
+                return;
+        }
+        while (await wait.TryPauseAsync(cancellationToken));
+
+        console.WriteLine($"warning: {wait.TimeoutMessage}. Run redisinfra status.");
+
+        async Task<IEnumerable<string>> FindCodesAsync(Observation observation) =>
+            from finding in (await deployment.EvaluateAsync(observation, cancellationToken)).Findings
+            where finding.Level != HealthLevel.Ok
+            select finding.Message.Code;
     }
 
     private async Task HoldRolesAsync(ManualSwitchover plan, CancellationToken cancellationToken)
