@@ -9,7 +9,7 @@
 # In another Kubernetes cluster (see docs/reference/example-stacks.md):
 # - Set internalLoadBalancer to the controller of your cloud. Without load balancers, remove the three Services'
 #   settings: up would wait 10 minutes for their addresses, and then fail.
-# - With the Prometheus operator, the namespace "monitoring" must exist. Without the operator, as in the lab, up warns
+# - With the Prometheus operator, the namespace "monitoring" must exist. Without the operator, as in the lab, up says so
 #   (RI4610) and leaves out the ServiceMonitor and the alerts.
 # - up creates the namespace "sentinel-in-memory". If you may not create namespaces, name an existing namespace, and
 #   remove createNamespace.

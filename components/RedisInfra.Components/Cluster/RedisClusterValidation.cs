@@ -33,7 +33,7 @@ internal static class RedisClusterValidation
     public static Violations Warn(RedisClusterSpec spec)
     {
         var violations = new Violations(Where(spec.Name));
-        if (spec.Storage is RedisStorage.Ephemeral && spec.ReplicasPerShard == 0)
+        if (spec is { Storage: RedisStorage.Ephemeral, ReplicasPerShard: 0, Persistence.IsNone: false })
         {
             violations.Add(
                 ArgumentErrors.DataOnlyInPods, "Storage", "The storage is ephemeral, and the shards have no replicas.",

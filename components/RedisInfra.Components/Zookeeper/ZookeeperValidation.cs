@@ -83,13 +83,6 @@ internal static class ZookeeperValidation
     public static Violations Warn(ZookeeperSpec spec)
     {
         var violations = new Violations(Where(spec.Name));
-        if (spec.Servers == 1)
-        {
-            violations.Add(
-                ArgumentErrors.NoFailureTolerated, "Servers", "The ensemble has only one server.",
-                "ZooKeeper is unavailable while this server restarts.", "Use 3 servers to tolerate a failure.");
-        }
-
         if (spec.Storage is RedisStorage.Ephemeral || spec.LogStorage is RedisStorage.Ephemeral)
         {
             violations.Add(

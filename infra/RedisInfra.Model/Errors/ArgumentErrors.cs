@@ -208,9 +208,9 @@ public static class ArgumentErrors
 
     public static readonly DiagnosticDescriptor NoFailureTolerated = new(
         "RI2341",
-        Text: "A Sentinel set or an ensemble tolerates no failure.",
+        Text: "A Sentinel set tolerates no failure.",
         Cause: "Writes stop while any member is unavailable, for example during an update.",
-        Remedy: "Add members. In a Sentinel set, you can also decrease `MinReplicasToWrite`.",
+        Remedy: "Add members, or decrease `MinReplicasToWrite`.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor DataOnlyInPods = new(

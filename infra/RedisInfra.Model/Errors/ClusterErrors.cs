@@ -116,13 +116,6 @@ public static class ClusterErrors
         Remedy: "Nothing needs to be done.",
         Severity.Warning);
 
-    public static readonly DiagnosticDescriptor MixedVersions = new(
-        "RI3221",
-        Text: "The masters run different versions.",
-        Cause: "An older version can't read everything that a newer one writes.",
-        Remedy: "Run the same version everywhere.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor TooLargeToBalance = new(
         "RI3224",
         Text: "A key or a hash tag is too large to balance.",

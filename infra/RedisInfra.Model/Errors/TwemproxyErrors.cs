@@ -38,9 +38,9 @@ public static class TwemproxyErrors
 
     public static readonly DiagnosticDescriptor DistributionWarning = new(
         "RI3434",
-        Text: "The hash, the hash tag, the distribution or the weights change, or the hash distributes keys badly.",
-        Cause: "",
-        Remedy: "Nothing needs to be done if this is intended. For a new pool, use murmur.",
+        Text: "The pool uses the hash crc32 with ketama.",
+        Cause: "This hash only has values up to 32767, so one server gets nearly all keys.",
+        Remedy: "Use murmur for a new pool.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor MisplacedKeysStay = new(

@@ -75,7 +75,7 @@ public sealed record DataCheckSpec(string Image, long MemoryLimit)
         Persists = Persists,
         Folder = Volumes.Where(volume => volume.IsEphemeral).Min(volume => (long?)(volume.SizeLimit ?? long.MaxValue)),
         HasReplicas = HasReplicas,
-            IsDeployment = Kind == "Deployment",
+        IsDeployment = Kind == "Deployment",
         Version = ServerVersion.OfImage(Image),
     };
 }

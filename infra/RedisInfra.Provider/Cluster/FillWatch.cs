@@ -39,7 +39,7 @@ internal sealed class FillWatch(ProviderEnvironment environment, EngineLog log)
         var request = new RebalanceRequest(inputs.Spec.Desired) { Balance = SlotBalance.Bytes };
         var plan = await ScaleForecast.PlanAsync(session.Connections, request, [], observed, cancellationToken);
         foreach (var warning in Excerpt.Merge((plan as RebalanceResult.Balanced)?.Warnings ?? []))
-            await log.WarnAsync(urn, warning.ToString());
+            await log.InfoAsync(urn, warning.ToString());
         return plan is RebalanceResult.Steps;
     }
 }

@@ -40,7 +40,7 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             if (inputs.Spec.IsRequired)
                 failures.Add(new CheckFailure("", missing.ToString()));
             else
-                await log.WarnAsync(request.Urn, missing.ToString());
+                await log.InfoAsync(request.Urn, missing.ToString());
         }
 
         return bag.SetItem(MonitoringManifests.ServedName, PropertyValues.Texts(served));

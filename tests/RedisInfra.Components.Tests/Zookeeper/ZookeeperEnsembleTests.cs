@@ -99,7 +99,7 @@ public sealed class ZookeeperEnsembleTests
     [Fact]
     public void Warn_RiskyShapes_SayWhatIsAtRisk()
     {
-        Assert.Equal(["RI2341 Servers", "RI2342 LogStorage"], Warnings(new()
+        Assert.Equal(["RI2342 LogStorage"], Warnings(new()
         {
             Servers = 1,
             LogStorage = new RedisStorage.Ephemeral(),

@@ -21,19 +21,6 @@ internal static class MethodChecks
 
     public static IEnumerable<Diagnostic> Refusals(RebalanceDraft draft) => [.. Lacking(draft), .. Unreadable(draft)];
 
-    public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft)
-    {
-        var versions = draft.Input.PlannedMasters.Select(master => master.View?.Version).OfType<string>()
-            .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
-        if (versions.Count < 2)
-            yield break;
-        var cause = versions.Select(MigrationMethods.ForVersion).Distinct().Count() > 1
-            ? "Slots can only move with the method that all of them support, which is slower."
-            : ClusterErrors.MixedVersions.Cause;
-        yield return ClusterErrors.MixedVersions.At(
-            draft.Input.Where, $"The masters run different versions: {string.Join(", ", versions)}.", cause);
-    }
-
     private static IEnumerable<Diagnostic> Lacking(RebalanceDraft draft)
     {
         if (draft.Method == MigrationMethod.Windows)

@@ -50,7 +50,7 @@ internal sealed record RebalanceDraft(RebalanceInput Input, ViewScan Scan, Clust
 
     public RebalancePlan ToPlan() => new(
         Moves, FunctionChecks.Copies(this), ClusterFingerprint.Compute(Input.Observed), Method,
-        [.. MethodChecks.Warnings(this), .. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
+        [.. KeyChecks.Warnings(this), .. MemoryChecks.Warnings(this),
             .. FillChecks.Warnings(this), .. ShardChecks.Warnings(this)])
     {
         KeepRole = RoleKeepers.Find(Input, Input.PlannedMasters

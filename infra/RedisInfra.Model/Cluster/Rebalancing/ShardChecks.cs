@@ -7,7 +7,7 @@ namespace RedisInfra.Model.Cluster.Rebalancing;
 internal static class ShardChecks
 {
     public static IEnumerable<Diagnostic> Warnings(RebalanceDraft draft) =>
-        [.. FewReplicas(draft), .. SecondOwners(draft), .. Lingering(draft)];
+        [.. FewReplicas(draft), .. SecondOwners(draft)];
 
     private static IEnumerable<Diagnostic> FewReplicas(RebalanceDraft draft)
     {
@@ -39,13 +39,4 @@ internal static class ShardChecks
                 $"{master.Name} is a second master with slots in shard {master.Member.Shard}.",
                 cause: "A shard has one master, so these slots are moved."));
     }
-
-    private static IEnumerable<Diagnostic> Lingering(RebalanceDraft draft) =>
-        draft.Scan.UndeclaredPeers.Where(peer => peer.IsLingering)
-            .Select(peer => ClusterErrors.UnusualLayout.At(
-                draft.Input.Where,
-                $"{peer.Record.Id.Short} is down and has no slots, but is still known to "
-                    + $"{Amounts.Count(peer.KnownByCount, "member")}.",
-                cause: "Slots can move without it.",
-                remedy: "If it will never return, run CLUSTER FORGET for it on every member."));
 }

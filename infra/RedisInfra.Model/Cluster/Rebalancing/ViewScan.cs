@@ -78,10 +78,7 @@ internal sealed class ViewScan
 
     private void AddUndeclared(NodeView.Live view, NodeRecord record)
     {
-        if (_undeclared.TryGetValue(record.Id, out var peer))
-            _undeclared[record.Id] = peer with { KnownByCount = peer.KnownByCount + 1 };
-        else
-            _undeclared[record.Id] = new Undeclared(record, view.Member.Name, 1);
+        _undeclared.TryAdd(record.Id, new Undeclared(record, view.Member.Name));
         if (record.IsFailing || record.IsConnected)
             return;
         Unsettled ??= $"{view.Member.Name} has lost the undeclared {record.Id.Short} and hasn't marked it as "
@@ -101,10 +98,5 @@ internal sealed class ViewScan
     /// <summary>A node that isn't among the members.</summary>
     /// <param name="Record">The record of the first member that knows it.</param>
     /// <param name="SeenBy">The first member that knows it.</param>
-    /// <param name="KnownByCount">Number of members that know it.</param>
-    public sealed record Undeclared(NodeRecord Record, string SeenBy, int KnownByCount)
-    {
-        /// <summary>Whether it is a dead former member without slots.</summary>
-        public bool IsLingering => Record.IsFailing && Record.Slots.IsEmpty;
-    }
+    public sealed record Undeclared(NodeRecord Record, string SeenBy);
 }

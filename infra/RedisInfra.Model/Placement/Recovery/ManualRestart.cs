@@ -24,7 +24,7 @@ public static class ManualRestart
         HealthErrors.ProxyKilled, HealthErrors.ProxyDisconnected, HealthErrors.StaleReplicaPromoted,
         HealthErrors.Suspended, ServerErrors.MemoryFull, BackupErrors.ScheduleFailing, BackupErrors.NoUsableBackup,
         BackupStorageErrors.RetentionFailing, HoldErrors.KeysDropped, HoldErrors.CheckFailed,
-        ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded,
+        ServerErrors.MemoryNearlyFull, HealthErrors.FieldsAdded, BackupKeyErrors.KeyChanged,
     ];
 
     /// <summary>The findings that a broken pod causes. Such a pod serves nobody, and a restart may repair it.</summary>

@@ -17,7 +17,7 @@ public static class RingPlanner
             return new RingResult.Refused(refusals);
         var change = RingChange.Between(from, to);
         var moves = change.Shares().Select(share => Move(change, share, load)).ToImmutableArray();
-        var warnings = RingWarnings.Find(from, to, change, moves, load);
+        var warnings = RingWarnings.Find(to, change, load);
         return moves.IsEmpty
             ? new RingResult.Same(warnings)
             : new RingResult.Steps(new RingPlan(moves, load.TotalKeys, warnings));

@@ -9,22 +9,12 @@ namespace RedisInfra.Model.Twemproxy.Ring;
 internal static class RingWarnings
 {
     /// <summary>Lists all warnings.</summary>
-    public static ImmutableArray<Diagnostic> Find(
-        RingPool from, RingPool to, RingChange change, ImmutableArray<RingMove> moves, RingLoad load)
+    public static ImmutableArray<Diagnostic> Find(RingPool to, RingChange change, RingLoad load)
     {
         var warnings = ImmutableArray.CreateBuilder<Diagnostic>();
         var where = $"pool \"{to.Name}\"";
-        var movedKeys = moves.Sum(move => move.Keys);
-        var moved = $"In all, {Amounts.Count(movedKeys)} of {Amounts.Count(load.TotalKeys, "key")} move.";
-        AddChanged(warnings, where, from, to, moved);
         if (to is { Hash: RingHash.Crc32, Distribution: RingDistribution.Ketama, Servers.Length: > 1 })
-        {
-            warnings.Add(TwemproxyErrors.DistributionWarning.At(
-                where,
-                "The pool uses the hash crc32 with ketama.",
-                cause: "This hash only has values up to 32767, so one server gets nearly all keys.",
-                remedy: "Use murmur for a new pool."));
-        }
+            warnings.Add(TwemproxyErrors.DistributionWarning.At(where));
         AddMisplacedKeys(warnings, where, change, load);
         return warnings.ToImmutable();
     }
@@ -35,36 +25,6 @@ internal static class RingWarnings
         var percent = part * 100;
         var decimals = percent is > 0 and < 0.1 ? 1 - (int)Math.Floor(Math.Log10(percent)) : 1;
         return percent.ToString($"F{decimals}", CultureInfo.InvariantCulture) + "%";
-    }
-
-    private static void AddChanged(
-        ImmutableArray<Diagnostic>.Builder warnings, string where, RingPool from, RingPool to, string moved)
-    {
-        var changes = new List<string>();
-        if (from.Hash != to.Hash)
-            changes.Add($"hash was {RingNames.NameOf(from.Hash)}, is {RingNames.NameOf(to.Hash)}");
-        if (from.HashTag != to.HashTag)
-            changes.Add($"hash_tag was \"{from.HashTag}\", is \"{to.HashTag}\"");
-        if (from.Distribution != to.Distribution)
-        {
-            changes.Add(
-                $"distribution was {RingNames.NameOf(from.Distribution)}, is {RingNames.NameOf(to.Distribution)}");
-        }
-
-        foreach (var old in from.Servers)
-        {
-            var reweighted = to.Servers.Where(server => server.Name == old.Name && server.Weight != old.Weight);
-            changes.AddRange(
-                reweighted.Select(server => $"the weight of {old.Name} was {old.Weight}, is {server.Weight}"));
-        }
-
-        if (changes.Count == 0)
-            return;
-        warnings.Add(TwemproxyErrors.DistributionWarning.At(
-            where,
-            $"The ring changes: {Amounts.List(changes)}.",
-            cause: moved,
-            remedy: "Nothing needs to be done if this is intended."));
     }
 
     private static void AddMisplacedKeys(

@@ -243,7 +243,7 @@ public sealed class RebalanceLimitsTests
         var plan = cluster.Steps(cluster.Request());
 
         Assert.Equal(method, plan.Method);
-        Assert.Equal(one == other ? [] : ["RI3221"], plan.Warnings.Select(found => found.Code));
+        Assert.Empty(plan.Warnings);
     }
 
     [Fact]

@@ -160,12 +160,12 @@ public sealed class RebalanceReadinessTests
     }
 
     [Fact]
-    public void Plan_AFormerMemberThatIsDownAndOwnsNothing_IsAWarning()
+    public void Plan_AFormerMemberThatIsDownAndOwnsNothing_IsIgnored()
     {
         var cluster = Growing();
         cluster["a-0"].Foreign.Add(Foreign(NodeFlags.Master | NodeFlags.Failed) with { IsConnected = false });
 
-        Assert.Equal("RI3030", Assert.Single(cluster.Steps(cluster.Request()).Warnings).Code);
+        Assert.Empty(cluster.Steps(cluster.Request()).Warnings);
     }
 
     [Fact]

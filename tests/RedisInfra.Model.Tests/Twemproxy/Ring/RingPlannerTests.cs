@@ -81,7 +81,7 @@ public sealed class RingPlannerTests
     }
 
     [Fact]
-    public void Plan_EverythingDoubtful_WarnsOfAllAtOnce()
+    public void Plan_NewHashAndHashTag_OnlyWarnsOfTheBadHash()
     {
         var to = Pools.Numbered(3) with
         {
@@ -91,10 +91,8 @@ public sealed class RingPlannerTests
 
         var plan = Steps(Pools.Numbered(3), to);
 
-        Assert.Equal(["RI3434", "RI3434"], plan.Warnings.Select(warning => warning.Code));
-        Assert.All(plan.Warnings, warning => Assert.Equal(Severity.Warning, warning.Severity));
-        Assert.Contains("hash was fnv1a_64, is crc32, hash_tag was \"\", is \"{}\"", plan.Warnings[0].Text);
-        Assert.Contains("crc32 with ketama", plan.Warnings[1].Text);
+        var warning = Assert.Single(plan.Warnings);
+        Assert.Equal(("RI3434", Severity.Warning), (warning.Code, warning.Severity));
     }
 
     [Fact]
