@@ -47,6 +47,14 @@ internal sealed class FakeObjects : IKubernetesObjects
             new(home, null, null, null, true) { Deployment = deployment });
     }
 
+    /// <summary>Records that the server of a pod has just been killed.</summary>
+    public void RecordCrash(string pod)
+    {
+        var container = Standing[$"Pod prod/{pod}"]["status"]!["containerStatuses"]![0]!;
+        var exit = new JsonObject { ["exitCode"] = 137, ["finishedAt"] = $"{TimeProvider.System.GetUtcNow():O}" };
+        container["lastState"] = new JsonObject { ["terminated"] = exit };
+    }
+
     /// <summary>Its pods; null if it has none.</summary>
     public FakePods? Pods { get; init; }
 

@@ -45,11 +45,11 @@ public static class PodDiagnosis
         pods.Where(HasLostNode).Select(pod => new NotReadyReason(
             ReasonKind.NodeDown, pod.Name(), $"its node {pod.Spec?.NodeName} isn't ready"));
 
-    /// <summary>Whether the pod isn't ready, or may only be ready between two crashes.</summary>
-    public static bool IsBroken(V1Pod pod, DateTimeOffset now)
+    /// <summary>Whether a container has crashed so recently that the pod may only be ready between crashes.</summary>
+    public static bool IsCrashing(V1Pod pod, DateTimeOffset now)
     {
         var lastCrash = Statuses(pod).Max(status => status.LastState?.Terminated?.FinishedAt?.ToUniversalTime());
-        return !IsReady(pod) || now.UtcDateTime - lastCrash < s_backOffMemory;
+        return now.UtcDateTime - lastCrash < s_backOffMemory;
     }
 
     public static bool IsRunning(V1Pod pod, string container) =>

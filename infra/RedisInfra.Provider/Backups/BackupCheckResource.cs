@@ -224,7 +224,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             var now = environment.Time.GetUtcNow() + objects.ClockOffset;
             var movesKeys = settings.MovesKeysAfter(running);
             var mayBeRepair = !movesKeys && !settings.ChangesKeyAfter(running)
-                && pods.Any(pod => PodDiagnosis.IsBroken(pod, now));
+                && pods.Any(pod => !PodDiagnosis.IsReady(pod) || PodDiagnosis.IsCrashing(pod, now));
             if (mayBeRepair)
                 before = before with { Timeout = s_repairDelay };
             return new(declared.With(before) with { Owner = deployed.Owner }, string.Join(" and ", risks))

@@ -75,7 +75,10 @@ internal sealed class RestartReview(
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
             .ToList();
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
-        if (workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted))
+        var now = environment.Time.GetUtcNow() + objects.ClockOffset;
+        var mayBeRepair = restarting.Any(pod => PodDiagnosis.IsCrashing(pod, now));
+        var beginsRestart = workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted);
+        if (beginsRestart && !mayBeRepair)
         {
             // The servers were asked first, because a stalled tunnel shows a dead node before Kubernetes reports it.
             var absent = await pods.AbsentAsync(inputs.Spec.Pods, cancellationToken);

@@ -5,6 +5,7 @@ using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
@@ -126,19 +127,25 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<IReadOnlyList<string>> BrokenAsync(CancellationToken cancellationToken)
     {
         var pods = await AllAsync(cancellationToken);
-        var now = _environment.Time.GetUtcNow() + _objects.ClockOffset;
-        return [.. pods.Where(pod => PodDiagnosis.IsBroken(pod, now)).Select(pod => pod.Name())];
+        return [.. pods.Where(pod => !PodDiagnosis.IsReady(pod) || IsCrashing(pod)).Select(pod => pod.Name())];
     }
 
+    public async Task<bool> IsAnyCrashingAsync(CancellationToken cancellationToken) =>
+        (await AllAsync(cancellationToken)).Any(IsCrashing);
+
     /// <summary>
-    /// Replaces the pods of these StatefulSets whose servers have crashed on their volumes. A change such as a larger
-    /// volume may have removed the cause, but the kubelet could still wait five minutes before it tries again.
+    /// Replaces the pods whose servers have crashed on their volumes, if a change such as a larger volume may have
+    /// removed the cause. The kubelet could still wait five minutes before it tries again.
     /// </summary>
-    public async Task RetryCrashedAsync(IReadOnlyCollection<string> sets, CancellationToken cancellationToken)
+    public async Task RetryCrashedAsync(
+        IReadOnlyCollection<string> changedSets, IReadOnlyList<AbsentPod> absent, CancellationToken cancellationToken)
     {
-        var crashed = await FindAsync((pod, set) => sets.Contains(set.Name()) && HasCrashed(pod), cancellationToken);
+        var crashed = await FindAsync((pod, set) => HasCrashed(pod) && IsChanged(pod, set), cancellationToken);
         if (crashed.Length > 0)
-            await TryDeleteAsync(crashed, cancellationToken);
+            await TryDeleteAsync(crashed.ExceptBy(absent.Select(pod => pod.Name), pod => pod.Name), cancellationToken);
+
+        bool IsChanged(V1Pod pod, V1StatefulSet set) =>
+            changedSets.Contains(set.Name()) || StuckPods.IsOutdated(pod, set);
 
         static bool HasCrashed(V1Pod pod) => !PodDiagnosis.IsEphemeral(pod)
             && !PodDiagnosis.IsRunning(pod, PodAgent.From(pod).Container)
@@ -266,6 +273,9 @@ internal sealed class RolloutPods : IAsyncDisposable
         var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
+
+    private bool IsCrashing(V1Pod pod) =>
+        PodDiagnosis.IsCrashing(pod, _environment.Time.GetUtcNow() + _objects.ClockOffset);
 
     private bool? RestartsOnRevert(V1Pod pod) => _environment.RevertedPods.Restarts(pod.Uid());
 

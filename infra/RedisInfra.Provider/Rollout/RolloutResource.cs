@@ -19,7 +19,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     : Resource<Components.Rollout, RolloutSpec>
 {
     private const string AwaitedOutput = "awaited";
-    private const string Postponed = "The rest of the restart is postponed until an up finds all pods again.";
+    private const string Postponed = "Pods that haven't crashed only restart when an up finds all pods again.";
 
     public override async IAsyncEnumerable<Drift> WatchAsync(
         DiffRequest request, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -57,7 +57,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
                 if (await FindAbsentAsync(change.Inputs, deadline) is [_, ..] absent)
                 {
                     var where = Where(change.Inputs);
-                    if (await pods.HasNewTemplateAsync(deadline))
+                    if (await pods.HasNewTemplateAsync(deadline) && !await pods.IsAnyCrashingAsync(deadline))
                         throw new DiagnosticException(absent.Refusal(where, RolloutWork.NeedsAllPods));
                     await log.WarnAsync(change.Urn, absent.Warning(where, Postponed).ToString());
                     return;
@@ -114,9 +114,9 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         CancellationToken cancellationToken)
     {
         var generations = await pods.GenerationsAsync(cancellationToken);
-        var names = ChangedSets(generations, change.OldOutputs)
-            .Except(absent.Select(pod => pod.StatefulSet ?? "")).ToList();
-        await pods.RetryCrashedAsync(names, cancellationToken);
+        var changed = ChangedSets(generations, change.OldOutputs).ToList();
+        await pods.RetryCrashedAsync(changed, absent, cancellationToken);
+        var names = changed.Except(absent.Select(pod => pod.StatefulSet ?? ""));
         var timeout = change.TimeoutOr(RolloutWork.PodTimeout);
         try
         {

@@ -49,6 +49,15 @@ public sealed class DataCheckTests
     }
 
     [Fact]
+    public async Task Check_ServerCrashesWhileAnotherNodeIsDead_LetsTheRepairPass()
+    {
+        _pods.Absent = [FakePods.OnDeadNode("cache-1")];
+        _cluster.RecordCrash("cache-0");
+
+        Assert.Empty(await RefusalsAsync(Inputs()));
+    }
+
+    [Fact]
     public async Task Diff_UntilThePodHasRestarted_IsAnUpdate()
     {
         var interrupted = await CheckAsync(Inputs());

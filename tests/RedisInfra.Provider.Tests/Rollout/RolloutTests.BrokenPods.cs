@@ -11,9 +11,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_MasterIsOnlyReadyBetweenCrashes_ReplacesItWhileItsReplicaWaitsForIt()
     {
-        var master = _cluster.Standing["Pod prod/cache-0-1"]["status"]!;
-        var exit = new JsonObject { ["exitCode"] = 137, ["finishedAt"] = $"{TimeProvider.System.GetUtcNow():O}" };
-        master["containerStatuses"]![0]!["lastState"] = new JsonObject { ["terminated"] = exit };
+        _cluster.RecordCrash("cache-0-1");
         _cluster.Deleted = pod =>
         {
             _restarted.Add(pod.Name);
@@ -76,6 +74,7 @@ public sealed partial class RolloutTests
 
     private void Crash(string pod)
     {
+        _cluster.RecordCrash(pod);
         var status = _cluster.Standing[$"Pod prod/{pod}"]["status"]!;
         status["conditions"]![0]!["status"] = "False";
         status["containerStatuses"]![0]!["state"] = JsonNode.Parse("""{"waiting":{"reason":"CrashLoopBackOff"}}""");

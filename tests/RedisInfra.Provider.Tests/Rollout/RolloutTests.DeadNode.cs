@@ -15,6 +15,19 @@ public sealed partial class RolloutTests
     }
 
     [Fact]
+    public async Task Update_ServerCrashesWhileAnotherNodeIsDead_ReplacesOnlyItsPod()
+    {
+        _pods.Absent = [FakePods.OnDeadNode("cache-1-1")];
+        Crash("cache-1-0");
+        Crash("cache-1-1");
+
+        await UpdateAsync(preview: true);
+        await UpdateAsync();
+
+        Assert.Equal(["cache-1-0"], _restarted);
+    }
+
+    [Fact]
     public async Task Update_InterruptedRestartWhileANodeIsDead_IsPostponedUntilTheNodeIsBack()
     {
         PutAppliedDigest("cache-0", "same");
