@@ -112,7 +112,7 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
             await _finalBackups.TakeAsync(urn, inputs.Kubernetes, BackupsOf(inputs), cancellationToken);
     }
 
-    /// <summary>Pulumi doesn't wait for terminating pods. Pods that remain fail the check that follows.</summary>
+    /// <summary>Pulumi doesn't wait for the pods to end. Pods that remain fail the check that follows.</summary>
     private async Task WaitForPodsToEndAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
     {
         var wait = new Wait("the pods to end", change.TimeoutOr(s_stopTimeout), s_pollInterval, environment.Time);
@@ -121,7 +121,9 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         {
             var pods = await objects.ListAsync<V1Pod>(null, cancellationToken);
             var roster = new PodRoster(change.Inputs.Spec, [.. pods.Select(ObservedModels.FromPod)]);
-            var ending = roster.All.Count(pod => pod.IsTerminating);
+            var sets = await objects.ListAsync<V1StatefulSet>(null, cancellationToken);
+            var stoppedSets = sets.Where(set => set.Size() == 0).Select(set => set.Name()).ToHashSet();
+            var ending = roster.All.Count(pod => pod.IsTerminating || stoppedSets.Contains(pod.Workload ?? ""));
             if (ending == 0)
                 return;
             log.Progress(change.Urn, $"waiting for {Amounts.Count(ending, "pod")} to end");
