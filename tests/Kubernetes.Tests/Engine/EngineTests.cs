@@ -14,8 +14,6 @@ public sealed class EngineTests
         resources: { cpu: 20m, memory: 128Mi }
         """;
 
-    private const string Workload = "StatefulSet cache";
-
     [LabFact]
     public async Task Up_StateInABucket_ContinuesAfterAKill()
     {
@@ -104,13 +102,11 @@ public sealed class EngineTests
         (await run.EndAsync(2 * CliProject.Limit)).Succeeded().Says(" created", " unchanged", " deleted");
     }
 
-    /// <summary>A first up that is creating the workload.</summary>
+    /// <summary>A first up that waits for its pod.</summary>
     private static async Task<CliRun> StartAsync(CliProject project)
     {
         var run = project.Start("up", "--yes", "--skip-preview");
-        await Poll.UntilAsync(
-            async () => run.HasExited || await project.UidAsync("cache-0") != "", Poll.Healing, () => run.Text);
-        Assert.Contains(Workload, run.Text);
+        await run.WaitForAsync("Rollout cache-rollout creating", Poll.Healing);
         return run;
     }
 
