@@ -2,6 +2,7 @@ using k8s.Models;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Stopping;
@@ -64,7 +65,9 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("the data", why)),
             cancellationToken);
         var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
-        if (restarts.Except(lastRestarts).Any())
+        var hasUnusedConsent = restart is not null
+            && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastRestarts.Contains(pod.Uid()));
+        if (hasUnusedConsent || restarts.Except(lastRestarts).Any())
         {
             bag = bag.SetItem(RestartsName, PropertyValues.Texts(restarts));
             if (declared.Consent is { } consent && consent.Change == old?.Consent?.Change)

@@ -19,8 +19,11 @@ internal sealed record Restart(DeclaredChange Inputs, DeclaredChange? OldInputs,
     /// <summary>The names of the pods that restart because a change by hand to their template is reverted.</summary>
     public IReadOnlyList<string> Reverted { get; init; } = [];
 
+    /// <summary>The pods of the servers that don't restart.</summary>
+    public IReadOnlyList<V1Pod> OtherPods { get; init; } = [];
+
     /// <summary>Whether no server has a pod.</summary>
-    public bool HasNoPods { get; init; }
+    public bool HasNoPods => Pods.Count == 0 && OtherPods.Count == 0;
 
     /// <summary>The reasons to refuse the restart that can be found without creating anything.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];

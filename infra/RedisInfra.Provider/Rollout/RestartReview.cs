@@ -69,7 +69,7 @@ internal sealed class RestartReview(
         var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
         var restarting = allPods.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
-            return new(inputs, old, []) { HasNoPods = allPods.Count == 0 };
+            return new(inputs, old, []) { OtherPods = allPods };
 
         var last = (old ?? inputs).Pod;
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
@@ -92,6 +92,7 @@ internal sealed class RestartReview(
         var volumeRisks = await VolumeFaults.FindRisksAsync(objects, inputs.Subject, restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
+            OtherPods = [.. allPods.Except(restarting)],
             Servers = servers,
             Reverted = [.. restarting.Where(IsReverted).Select(pod => pod.Name())],
             Risks = [.. volumeRisks, .. DataRules.FindRisks(inputs.Subject, inputs.Servers, servers)],

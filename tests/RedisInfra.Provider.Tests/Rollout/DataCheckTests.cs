@@ -291,6 +291,23 @@ public sealed class DataCheckTests
         Assert.StartsWith("RI4801 ", Assert.Single(answer.Failures!).Reason);
     }
 
+    /// <summary>The last update has removed the annotation with which kubectl had requested a restart.</summary>
+    [Fact]
+    public async Task Check_ConsentedRestartHasNotHappened_WithdrawsTheConsent()
+    {
+        _persists = false;
+        _cluster.Standing["Pod prod/cache-0"]["metadata"]!["uid"] = "first";
+        var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
+        var consented = await CheckAsync(Inputs(), code);
+        Runs("new");
+
+        var next = await CheckAsync(consented, code);
+
+        Assert.Equal(["first"], consented.Read<string[]>("restarts")!);
+        Assert.Empty(next.Read<string[]>("restarts")!);
+        Assert.NotEqual(consented.Text("change"), next.Text("change"));
+    }
+
     /// <summary>Only a change by hand takes the field away from our manager. The pod has the new revision.</summary>
     private void ChangeImage(string strategy, bool isByHand)
     {
