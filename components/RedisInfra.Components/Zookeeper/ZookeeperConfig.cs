@@ -38,8 +38,9 @@ internal static class ZookeeperConfig
     /// </summary>
     public static PodFiles DeclareFoundedSecret(ZookeeperScope scope, Resource servers)
     {
-        // After a stop on ephemeral storage, no server has data that the others could wait for.
-        var startsAnew = scope.Args is { Stopped: true, Storage: RedisStorage.Ephemeral };
+        // On ephemeral storage, no server has data to wait for after a stop, or after the only pod was replaced.
+        var losesAllPods = scope.Args.Stopped || scope.Spec.Servers == 1;
+        var startsAnew = losesAllPods && scope.Args.Storage is RedisStorage.Ephemeral;
         var formedSize = startsAnew ? 0 : scope.Spec.Servers;
         return PodFiles.DeclareMutable(
             scope, "founded", new(scope.Spec.FoundedName, scope.LabelsOf("ensemble")),

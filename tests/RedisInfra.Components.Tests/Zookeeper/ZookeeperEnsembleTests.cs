@@ -20,6 +20,16 @@ public sealed class ZookeeperEnsembleTests
         ManifestYaml.Write(Template(await Variants.RunAsync(new() { Servers = 3 }))!),
         ManifestYaml.Write(Template(await Variants.RunAsync(new() { Servers = 5 }))!));
 
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(3, 3)]
+    public async Task FoundedSecret_EphemeralStorage_LetsOnlyASingleServerStartEmpty(int servers, int formedSize)
+    {
+        var run = await Variants.RunAsync(new() { Servers = servers, Storage = new RedisStorage.Ephemeral() });
+
+        Assert.Matches($@"founded\W+{formedSize}", ArgsChanges.Declared(run));
+    }
+
     [Fact]
     public async Task Outputs_Scenario_HaveTheirShapesAndComeAfterTheService()
     {
