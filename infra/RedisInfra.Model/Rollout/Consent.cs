@@ -42,6 +42,9 @@ public sealed record Consent(string Allowed, string Change)
     /// <summary>Whether the user accepts that restarts lose the keys which no volume and no replica has.</summary>
     public bool AllowsEmptyRestart => AllowsLoss(DataErrors.RestartLosesKeys);
 
+    /// <summary>Whether that is accepted only for this change, by its code.</summary>
+    public bool AllowsEmptyRestartOnce => Words(Allowed).Contains(CodeFor(DataErrors.RestartLosesKeys.Code));
+
     /// <summary>Whether the user accepts the loss of keys that findings of this kind report.</summary>
     public bool AllowsLoss(DiagnosticDescriptor kind) => Words(Allowed).Intersect([Always, CodeFor(kind.Code)]).Any();
 

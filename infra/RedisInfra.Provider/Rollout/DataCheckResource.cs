@@ -66,6 +66,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             cancellationToken);
         var restarts = restart?.Pods.Select(pod => pod.Uid() ?? "").Order().ToList() ?? [];
         var hasUnusedConsent = restart is not null
+            && old is { Consent.AllowsEmptyRestartOnce: true }
             && restart.OtherPods.Any(pod => !pod.IsTerminating() && lastRestarts.Contains(pod.Uid()));
         if (hasUnusedConsent || restarts.Except(lastRestarts).Any())
         {
