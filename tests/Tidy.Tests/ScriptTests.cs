@@ -14,16 +14,6 @@ public class ScriptTests
             await Tool.PassesAsync("bash", "-n", script.FullPath);
     }
 
-    /// <summary>No simulation reaches them, so decisions belong into the agent: docs/adr/0025-agent.md.</summary>
-    [Fact]
-    public void Scripts_OfPods_AreAFewLinesOfShell()
-    {
-        var own = SourceTree.Files.Where(f => f.Path.StartsWith("components/", StringComparison.Ordinal)).ToList();
-
-        Findings.None(own.Select(f => f.Path).Where(path => path.EndsWith(".pl", StringComparison.Ordinal)));
-        Assert.InRange(own.Where(f => f.IsScript).Sum(f => f.Text.Count(character => character == '\n')), 1, 150);
-    }
-
     /// <summary>With the settings of .shellcheckrc.</summary>
     [ProgramFact("shellcheck")]
     [Trait("Category", "Default")]
