@@ -47,11 +47,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
         readFacts ??= PreflightReader.ReadAsync;
         openVolumes ??= PvcClient.OpenAsync;
         var copies = new GeneratedValues(environment);
-        var room = new RoomCheck(environment, log);
-        var sizes = new JobSizeReview(log, new JobRoomCheck(environment, log, room));
         IResource[] resources =
         [
-            new PreflightResource(environment, log, readFacts, room),
+            new PreflightResource(environment, log, readFacts),
             new ClusterIdentityCheckResource(environment),
             new NfsCheckResource(environment, log),
             new HealthCheckResource(environment, log),
@@ -63,9 +61,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
             new LoadBalancerAddressesResource(environment, log),
             new StableIpsResource(environment, log),
             new MonitoringObjectsResource(environment, log),
-            new BackupCheckResource(environment, log, sizes),
+            new BackupCheckResource(environment, log),
             new StrategyResource(
-                new RestoreCheckStrategy(environment, log, sizes), new TakeoverCheckStrategy(environment, log)),
+                new RestoreCheckStrategy(environment, log), new TakeoverCheckStrategy(environment, log)),
             new StrategyResource(new RestoreStrategy(environment, log), new TakeoverStrategy(environment, log)),
             new AliasesResource(environment, log),
             new StrategyResource(

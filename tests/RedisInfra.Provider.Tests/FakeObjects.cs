@@ -94,9 +94,6 @@ internal sealed class FakeObjects : IKubernetesObjects
             && (string?)value["metadata"]?["labels"]?[key] == wanted))];
     }
 
-    public Task<IReadOnlyList<JsonObject>> ListPodsOfAllNamespacesAsync(CancellationToken cancellationToken) =>
-        ListAsync("v1", "Pod", null, cancellationToken);
-
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken)
     {
         if (Refusal is not null)

@@ -14,7 +14,6 @@ namespace RedisInfra.Components;
 internal sealed class BackupJobs
 {
     private const int DigestLength = 8;
-    private const int ServersOfTest = 2;
 
     private readonly RedisScope _scope;
     private readonly RedisBackupArgs _args;
@@ -124,8 +123,7 @@ internal sealed class BackupJobs
         var settings = WithSize(SettingsOf(source), source, BackupLayout.RunCommand);
         var testMemory = Output.Unsecret(RestoreSettings.TestMemoryOf(_scope, source)
             .Apply(memory => memory.TemporaryServer.Bytes + memory.TestServerRequest.Bytes));
-        var testMillicores = source.Server.Resources.Cpu.Apply(cpu => (long)(ServersOfTest * cpu.Value * 1000));
-        var spec = Output.Tuple(settings, needs, identity, _pod.Limits, testMemory, testMillicores)
+        var spec = Output.Tuple(settings, needs, identity, _pod.Limits, testMemory)
             .Apply(values => new BackupCheckSpec(NameOf(source), values.Item1, source.Pods)
             {
                 Needs = values.Item2,
@@ -133,7 +131,6 @@ internal sealed class BackupJobs
                 KeyFingerprint = _args.KeyFingerprint,
                 Limits = values.Item4,
                 TestMemory = values.Item5,
-                TestMillicores = values.Item6,
                 BeforeChanges = _args.BeforeChanges,
                 AllowDataLoss = source.Server.AllowDataLoss,
             });

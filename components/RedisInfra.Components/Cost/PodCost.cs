@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Cost;
-using RedisInfra.Model.Preflight.Scheduling;
 
 namespace RedisInfra.Components;
 
@@ -46,7 +45,7 @@ internal static class PodCost
             var bytes = await RequestAsync(resources, "memory").ConfigureAwait(false);
             if (cores is null || bytes is null)
                 return null;
-            all.Add(new(Room.From(cores.Value, bytes.Value, pods: 0), IsSidecar: container.RestartPolicy is not null));
+            all.Add(new(Room.From(cores.Value, bytes.Value), IsSidecar: container.RestartPolicy is not null));
         }
 
         return all;

@@ -38,7 +38,6 @@ internal static class ClusterChecks
         {
             scope.Inventory.IsStopped = scope.Args.Stopped;
             args.Declaration = scope.Inventory.Declaration.Apply(objects => SpecJson.Write(objects));
-            args.Scheduling = scope.Inventory.Scheduling;
         }
 
         if (scope.AllowDataLoss is { } consent)

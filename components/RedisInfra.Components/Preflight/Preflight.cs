@@ -28,10 +28,6 @@ internal sealed class Preflight(string name, Preflight.Args args, CustomResource
         [Input(Model.Health.Declared.Declaration.InputName)]
         public InputJson? Declaration { get; set; }
 
-        /// <summary>What the workloads ask of the scheduler. The provider checks it, and doesn't store it.</summary>
-        [Input("scheduling")]
-        public InputList<SchedulingArgs>? Scheduling { get; set; }
-
         /// <summary>The consent to revert changes from outside although that loses writes.</summary>
         [Input("allowDataLoss")]
         public Input<string>? AllowDataLoss { get; set; }

@@ -27,21 +27,16 @@ internal sealed class Inventory
     private readonly List<DeclaredObject> _providerObjects = [];
     private readonly List<string> _restores = [];
     private readonly Dictionary<string, int> _sizes = [];
-    private readonly Dictionary<PodSpecArgs, Placement> _placements = [];
     private readonly TaskCompletionSource<string?> _namespace = new();
 
     private Inventory()
     {
         Declaration = Output.Create(ReadAsync());
-        Scheduling = Output.Create(ReadSchedulingAsync());
         Footprint = Output.Create(ReadFootprintAsync());
     }
 
     /// <summary>The objects. The value arrives after <see cref="Complete"/>, and depends on no resource.</summary>
     public Output<Declaration> Declaration { get; }
-
-    /// <summary>What the workloads ask of the scheduler. The value arrives after <see cref="Complete"/>.</summary>
-    public Output<ImmutableArray<SchedulingArgs>> Scheduling { get; }
 
     /// <summary>
     /// What the component costs and holds. The value arrives after <see cref="Complete"/>. It is always known, but some
@@ -78,9 +73,6 @@ internal sealed class Inventory
 
     /// <summary>Sets the size of a StatefulSet. Its input comes from a drain, so it must not be read here.</summary>
     public void SetSize(string statefulSet, int pods) => _sizes[statefulSet] = pods;
-
-    /// <summary>Sets the spread rules of a pod. Its spec gets some from the preflight, so they aren't read.</summary>
-    public void SetPlacement(PodSpecArgs pod, Placement placement) => _placements[pod] = placement;
 
     /// <summary>Says that all children are declared.</summary>
     public void Complete(Output<string> @namespace) => _ = CompleteAsync(@namespace);
@@ -123,29 +115,6 @@ internal sealed class Inventory
             IsStopped = IsStopped,
             StoppedPvcs = IsStopped ? [.. Costs.PvcNames] : null,
         };
-    }
-
-    private async Task<ImmutableArray<SchedulingArgs>> ReadSchedulingAsync()
-    {
-        await _namespace.Task.ConfigureAwait(false);
-        var workloads = new List<SchedulingArgs>();
-        foreach (var child in _children)
-        {
-            if (await PodOfAsync(child.Args).ConfigureAwait(false) is not { } pod)
-                continue;
-
-            var surges = child.Args is DeploymentArgs { Spec: { } deployment }
-                ? deployment.Apply(known => Surges(known.Strategy))
-                : Output.Create(false);
-            foreach (var id in await IdsOfAsync(child).ConfigureAwait(false))
-                workloads.Add(new(id.Name, pod, _placements.GetValueOrDefault(pod)) { Surges = surges });
-        }
-
-        return [.. workloads];
-
-        static Output<bool> Surges(Input<DeploymentStrategyArgs>? strategy) => strategy is null
-            ? Output.Create(true)
-            : strategy.Apply(known => Inputs.Text(known.Type)).Apply(type => type != "Recreate");
     }
 
     private async Task<Footprint> ReadFootprintAsync()

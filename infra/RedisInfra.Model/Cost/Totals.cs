@@ -1,5 +1,3 @@
-using RedisInfra.Model.Preflight.Scheduling;
-
 namespace RedisInfra.Model.Cost;
 
 /// <summary>

@@ -12,13 +12,6 @@ public static class JobSizeErrors
         Cause: "",
         Remedy: "Raise the setting, or remove it: it then follows from the size of the data.");
 
-    public static readonly DiagnosticDescriptor NoRoomForJob = new(
-        "RI7081",
-        Text: "No node has room for the pod of a Job, or a ResourceQuota or a LimitRange would refuse it.",
-        Cause: "",
-        Remedy: "Make room, or let the Job ask for less: see docs/reference/backups.md#the-size-of-a-job.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor ScratchFull = new(
         "RI7082",
         Text: "A Job has stopped, because its snapshots don't fit into its scratch space, or would fill the disk of "

@@ -114,15 +114,6 @@ public static class KubernetesErrors
         Remedy: "Correct the cause, such as a missing namespace, RBAC permission or quota. Running the command again "
             + "continues.");
 
-    public static readonly DiagnosticDescriptor NoRoom = new(
-        "RI4615",
-        Text: "The nodes have no room for some of the pods that the update creates or enlarges.",
-        Cause: "",
-        Remedy: "Unless an autoscaler adds nodes or other pods are preempted, these pods stay pending. Add nodes, "
-            + "request less cpu or memory in resources, or declare fewer pods: see "
-            + "docs/reference/changes.md#room-on-the-nodes.",
-        Severity.Warning);
-
     public static readonly DiagnosticDescriptor ControllerTimedOut = new(
         "RI4650",
         Text: "A load balancer, cert-manager or a storage driver hasn't done its work in time.",

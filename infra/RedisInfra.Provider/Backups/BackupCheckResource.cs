@@ -23,7 +23,7 @@ namespace RedisInfra.Provider.Backups;
 /// declaration with the deployed CronJob, which describes the last successful update. So rolling back a failed update
 /// needs no backup.
 /// </summary>
-internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log, JobSizeReview sizes)
+internal sealed class BackupCheckResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.BackupCheck, BackupCheckSpec, DeclaredBackups>(inputs => new(inputs))
 {
     /// <summary>
@@ -51,8 +51,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
 
     protected override async Task PreviewAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
-        await sizes.ShowAsync(change);
-        var hasAnswered = await environment.AskAsync(
+        await JobSizeReview.ShowAsync(log, change);
+        await environment.TryAsync(
             Timeouts.Preview,
             async cancellationToken =>
             {
@@ -72,14 +72,10 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                     if (needed is { MayBeRepair: true, RefusalWithout: { } refusal })
                         await log.WarnAsync(change.Urn, $"{refusal with { Severity = Severity.Warning }}");
                 }
-
-                return true;
             },
             why => change.IsNew ? Task.CompletedTask
                 : log.UncheckedAsync(change.Urn, new Unchecked("the need for a backup", why)),
             cancellationToken);
-        if (hasAnswered)
-            await sizes.CheckRoomAsync(change, cancellationToken);
     }
 
     protected override async Task RunAsync(Change<DeclaredBackups> change, CancellationToken cancellationToken)
@@ -89,8 +85,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
         await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        await sizes.ShowAsync(change);
-        await sizes.CheckRoomAsync(change, cancellationToken);
+        await JobSizeReview.ShowAsync(log, change);
         await DeleteStuckJobsAsync(objects, change, cancellationToken);
 
         var key = await ReadKeyAsync(objects, change, cancellationToken);

@@ -20,7 +20,7 @@ namespace RedisInfra.Provider.Backups;
 /// The DataImportCheck of a restore: runs before the servers are created or changed, and refuses a restore that can't
 /// be done. The check runs in a Job, even in a preview, because only pods can reach the backup storage.
 /// </summary>
-internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log, JobSizeReview sizes)
+internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.DataImportCheck, RestoreSpec, RestoreInputs>(inputs => new(inputs)), IStrategy
 {
     /// <summary>A node may have to pull three images.</summary>
@@ -44,7 +44,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
                 var record = await PlanAsync(objects, change, old, cancellationToken);
                 JobSizeReview.RefuseSmallLimits(change.Inputs, record);
                 await ReportAsync(change.Urn, record);
-                await sizes.ReviewAsync(change.Urn, change.Inputs, record, cancellationToken);
+                await JobSizeReview.ReviewAsync(log, change.Urn, change.Inputs, record);
             },
             why => UncheckedAsync(change.Urn, why), cancellationToken);
 
@@ -74,7 +74,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         }
 
         await ReportAsync(change.Urn, record);
-        await sizes.ReviewAsync(change.Urn, inputs, record, cancellationToken);
+        await JobSizeReview.ReviewAsync(log, change.Urn, inputs, record);
     }
 
     protected override Task RemoveAsync(Urn urn, RestoreInputs inputs, CancellationToken cancellationToken) =>

@@ -18,8 +18,7 @@ namespace RedisInfra.Provider.Preflight;
 /// never deletes the namespace, because that would delete the PVCs and everything else in it. The Preflight is deleted
 /// last, together with all <see cref="Leftovers"/>.
 /// </summary>
-internal sealed class PreflightResource(
-    ProviderEnvironment environment, EngineLog log, ReadFacts readFacts, RoomCheck room)
+internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
     : Resource<Components.Preflight, PreflightSpec>
 {
     private readonly OutsideChanges _outsideChanges = new(environment, log);
@@ -55,10 +54,8 @@ internal sealed class PreflightResource(
         {
             bag = await RequirableKeys.AddAsync(environment, request.OldInputs, bag, cancellationToken);
             bag = FormerSets.Add(request.OldInputs, bag);
-            await room.WarnAsync(request.Urn, bag, cancellationToken);
         }
 
-        bag = bag.Remove(RoomCheck.InputName);
         if (request.OldInputs.IsEmpty || failures.Count > 0)
             return bag;
 

@@ -15,8 +15,6 @@ internal static class RequirableKeys
 {
     private const string Name = "requirableKeys";
 
-    public static string[] In(PropertyBag inputs) => inputs.Read<string[]>(Name) ?? [];
-
     /// <summary>The new inputs with the keys; unchanged if there are no Sentinels, or an input is unknown.</summary>
     public static async Task<PropertyBag> AddAsync(
         ProviderEnvironment environment, PropertyBag oldInputs, PropertyBag newInputs,
@@ -27,7 +25,7 @@ internal static class RequirableKeys
             return newInputs;
 
         // Another rule would restart the Sentinels, so every update would be refused while a pod is absent.
-        var required = In(oldInputs);
+        var required = oldInputs.Read<string[]>(Name) ?? [];
         if (await HasAbsentPodsAsync(environment, settings, oldInputs, cancellationToken))
             return newInputs.SetItem(Name, PropertyValues.Texts(required));
 

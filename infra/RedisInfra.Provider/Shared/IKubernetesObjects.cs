@@ -26,9 +26,6 @@ internal interface IKubernetesObjects : IAsyncDisposable
     Task<IReadOnlyList<JsonObject>> ListAsync(
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken);
 
-    /// <summary>The pods of all namespaces that haven't ended. Few users have the RBAC permission for that.</summary>
-    Task<IReadOnlyList<JsonObject>> ListPodsOfAllNamespacesAsync(CancellationToken cancellationToken);
-
     /// <summary>Creates the object, or changes it to the declared one. It gets the labels of its deployment.</summary>
     Task ApplyAsync(JsonObject value, CancellationToken cancellationToken);
 

@@ -38,12 +38,6 @@ internal sealed class KubernetesObjects : IKubernetesObjects
         string apiVersion, string kind, string? labels, CancellationToken cancellationToken) =>
         (await _client.ListAsync(apiVersion, kind, null, new KubeSelector(labels), cancellationToken)).Items;
 
-    public async Task<IReadOnlyList<JsonObject>> ListPodsOfAllNamespacesAsync(CancellationToken cancellationToken)
-    {
-        var active = new KubeSelector(Fields: "status.phase!=Succeeded,status.phase!=Failed");
-        return (await _client.ListAsync("v1", "Pod", "", active, cancellationToken)).Items;
-    }
-
     // All these objects are ours, so a field that somebody has changed by hand is reverted.
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken)
     {

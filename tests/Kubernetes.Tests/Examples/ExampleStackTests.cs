@@ -37,7 +37,6 @@ public sealed class ExampleStackTests : IDisposable
         {
             var created = (await RunAsync(up)).Succeeded();
 
-            Assert.DoesNotContain("RI4615", created.Output);
             var status = created;
             await Poll.UntilAsync(
                 async () => (status = await RunAsync(up.Replace(" up ", " status ").Replace(" --yes", ""))).Exit == 0,

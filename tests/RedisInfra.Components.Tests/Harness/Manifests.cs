@@ -56,13 +56,13 @@ internal sealed partial class Manifests(params string[] passwords)
     }
 
     /// <summary>
-    /// Two inputs of the Preflight are left out: the HealthCheck has the same declaration, and the scheduling repeats
-    /// parts of the workloads. So does the footprint of the HealthCheck, which FootprintTests compares with them.
+    /// The declaration of the Preflight is left out, because the HealthCheck has the same one. So is the footprint of
+    /// the HealthCheck, which FootprintTests compares with the workloads.
     /// </summary>
     private string YamlOf(MockResourceArgs request) => passwords.Aggregate(
         Digest().Replace(
             ManifestYaml.WriteCompact(
-                request.Inputs.RemoveRange(["declaration", "scheduling", "footprint"]), script => s_scripts[script]),
+                request.Inputs.RemoveRange(["declaration", "footprint"]), script => s_scripts[script]),
             "(digest)"),
         (yaml, password) => yaml.Replace($"'{password}'", password).Replace(password, "(the password)"));
 

@@ -114,9 +114,6 @@ internal sealed class FakeKubernetes(string @namespace, DateTimeOffset now) : IK
         return [.. OfKind(kind).Where(value => value.Namespace() == @namespace)];
     }
 
-    public Task<IReadOnlyList<JsonObject>> ListPodsOfAllNamespacesAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<JsonObject>>(OfKind(Kinds.Pod));
-
     public Task ApplyAsync(JsonObject value, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task TryAsync(JsonObject value, CancellationToken cancellationToken) => throw new NotSupportedException();

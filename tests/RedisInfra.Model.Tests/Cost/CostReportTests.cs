@@ -1,5 +1,4 @@
 using RedisInfra.Model.Cost;
-using RedisInfra.Model.Preflight.Scheduling;
 
 namespace RedisInfra.Model.Tests.Cost;
 
@@ -72,7 +71,7 @@ public sealed class CostReportTests
     [Fact]
     public void ToText_SeveralDeployments_HasTheChangedOnesAndTheStack()
     {
-        var ensemble = new Footprint(Totals.OfPods(3, new Room(100, Gi, 1)));
+        var ensemble = new Footprint(Totals.OfPods(3, new Room(100, Gi)));
         var report = new CostReport(
         [
             new("orders", new(Cluster(4), Cluster(3), [])), new("same", new(Cluster(3), Cluster(3), [])),
@@ -97,8 +96,8 @@ public sealed class CostReportTests
     [Fact]
     public void ToMarkdown_BackupsAreAdded_HasTheJobsBelowTheTable()
     {
-        var before = new Footprint(Totals.OfPods(1, new Room(100, Gi, 1)));
-        var after = before with { Backup = Totals.OfPods(1, new Room(200, 64 * Mi, 1)) };
+        var before = new Footprint(Totals.OfPods(1, new Room(100, Gi)));
+        var after = before with { Backup = Totals.OfPods(1, new Room(200, 64 * Mi)) };
 
         Assert.Equal(
             """
@@ -138,7 +137,7 @@ public sealed class CostReportTests
     {
         var names = Enumerable.Range(0, shards * members).Select(pod => $"data-{pod / members}-{pod % members}");
         var pvcs = new PvcGroup("data", [.. names], isRetained) { Bytes = Gi };
-        var pods = Totals.OfPods(shards * members, new Room(260, 512 * Mi, 1));
+        var pods = Totals.OfPods(shards * members, new Room(260, 512 * Mi));
         return new Footprint(Totals.Sum([pods, Totals.OfShards(shards, 100 * Mi), pvcs.Totals])) { DataPvcs = [pvcs] };
     }
 }

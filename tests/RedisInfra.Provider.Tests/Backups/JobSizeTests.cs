@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
-using System.Net;
 using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
-using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
 using RedisInfra.Model.Backups.Jobs;
@@ -14,7 +12,7 @@ using static RedisInfra.Provider.Tests.Bags;
 
 namespace RedisInfra.Provider.Tests.Backups;
 
-/// <summary>Jobs get the size that their data needs, and a preview shows it and looks for room.</summary>
+/// <summary>Jobs get the size that their data needs, and a preview shows it.</summary>
 public sealed class JobSizeTests
 {
     private const long Gibibyte = 1L << 30;
@@ -32,7 +30,7 @@ public sealed class JobSizeTests
     private readonly FakeEngine _engine = new();
     private readonly FakeObjects _cluster = new()
     {
-        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Node", "v1/Pod" },
+        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Pod" },
         JobResult = BackupJson.Line(s_plan),
     };
 
@@ -41,8 +39,6 @@ public sealed class JobSizeTests
     [Fact]
     public async Task Restore_LargePlan_GetsWhatThePreviewShows()
     {
-        AddNode(memory: "64Gi", disk: "100Gi");
-
         await CreateAsync(s_check, Restore(new()), preview: true);
         await CreateAsync(s_check, Restore(new()));
         await CreateAsync(s_restore, Restore(new()));
@@ -72,33 +68,12 @@ public sealed class JobSizeTests
         Assert.Empty(_cluster.Standing);
     }
 
-    [Theory]
-    [InlineData("32Gi", "100Gi", "restore.serverMemory")]
-    [InlineData("64Gi", "20Gi", "restore.scratchSize")]
-    public async Task Restore_NoNodeHasRoomBesideItsPods_ThePreviewWarns(string memory, string disk, string advice)
-    {
-        AddNode(memory, disk);
-        _cluster.Add("Pod", "cache-0")["spec"] = JsonNode.Parse("""
-            { "nodeName": "a", "containers": [{ "resources": { "requests": { "memory": "24Gi" } } }] }
-            """);
-
-        await CreateAsync(s_check, Restore(new()), preview: true);
-
-        Assert.Contains(advice, Assert.Single(_engine.Lines, line => line.Message.StartsWith("RI7081")).Message);
-    }
-
     [Fact]
-    public async Task Backups_NewWith108Shards_ThePreviewShowsTheJobs_AndWarnsOfSmallDisksAndLimitRanges()
+    public async Task Backups_NewWith108Shards_ThePreviewShowsTheJobs()
     {
-        AddNode(memory: "64Gi", disk: "20Gi");
-        _cluster.Refusal = new KubeException(
-            HttpStatusCode.Forbidden, "Forbidden", "maximum ephemeral-storage usage per Container is 2Gi");
-
         await CreateAsync(s_backups, Backups(54 * Gibibyte), preview: true);
 
         Assert.Matches("(?s)a backup requests .* 3 h 0 min, .*a test restore requests", Output);
-        Assert.Matches("RI7081 .* the largest node has 20.0 GiB .*backups.scratchSize", Output);
-        Assert.Matches("RI7081 .* per Container is 2Gi.*backups.scratchLimit", Output);
     }
 
     [Theory]
@@ -136,11 +111,6 @@ public sealed class JobSizeTests
             { "name": "{{BackupLayout.Settings}}", "value": {{BackupJson.Line(BackupJson.Line(settings))}} }] }]
         } } }
         """));
-
-    private void AddNode(string memory, string disk) => _cluster.Add("Node", "a")["status"] = JsonNode.Parse($$"""
-        { "conditions": [{ "type": "Ready", "status": "True" }],
-          "allocatable": { "cpu": "8", "pods": "110", "memory": "{{memory}}", "ephemeral-storage": "{{disk}}" } }
-        """);
 
     private Task CreateAsync(Urn urn, ImmutableDictionary<string, PropertyValue> inputs, bool preview = false) =>
         _cluster.Provider(_engine).Create(new(urn, inputs, default, preview), default);

@@ -37,7 +37,7 @@ internal static class Features
         new("packages", "the release, the examples, and other languages",
             ["Packages", "Construction", "Languages", "Examples", "examples"]),
         new("kubernetes", "the Kubernetes API, preflight checks, and the lab with its node faults",
-            ["Api", "Infrastructure", "Preflight", "Scheduling", "RedisInfra.Kubernetes", "Lab", "lab"]),
+            ["Api", "Infrastructure", "Preflight", "RedisInfra.Kubernetes", "Lab", "lab"]),
     ];
 
     /// <summary>Folders with code that many features use, or with only main tests or soak tests.</summary>

@@ -24,9 +24,6 @@ public sealed record BackupCheckSpec(string Name, BackupSettings Settings, strin
     /// <summary>The bytes of memory that the servers in the pod of a test restore request together.</summary>
     public long TestMemory { get; init; }
 
-    /// <summary>The CPU that these servers request together.</summary>
-    public long TestMillicores { get; init; }
-
     /// <summary>
     /// The declared fingerprint of the key, or <see cref="BackupKey.None"/>; null if none is declared.
     /// </summary>

@@ -1,4 +1,18 @@
-namespace RedisInfra.Model.Preflight.Scheduling;
+namespace RedisInfra.Model.Cost;
+
+/// <summary>The CPU and the memory that the scheduler reserves on a node.</summary>
+public readonly record struct Room(long Millicores, long MemoryBytes)
+{
+    public Room Plus(Room other) => new(Millicores + other.Millicores, MemoryBytes + other.MemoryBytes);
+
+    /// <summary>The larger value of each amount.</summary>
+    public Room Max(Room other) =>
+        new(Math.Max(Millicores, other.Millicores), Math.Max(MemoryBytes, other.MemoryBytes));
+
+    /// <summary>Converts amounts in Kubernetes' base units: cores and bytes.</summary>
+    public static Room From(decimal cores, decimal bytes) =>
+        new((long)Math.Ceiling(cores * 1000), (long)Math.Ceiling(bytes));
+}
 
 /// <summary>The CPU and the memory that a container requests.</summary>
 /// <param name="IsSidecar">Whether it is an init container with a restart policy, which keeps running.</param>
@@ -22,7 +36,7 @@ public sealed record ContainerRequests(Room Requests, bool IsSidecar)
                 sidecars = running;
         }
 
-        var steady = Room.Sum(containers.Select(container => container.Requests)).Plus(sidecars);
-        return steady.Max(startPeak) with { Pods = 1 };
+        var steady = containers.Aggregate(sidecars, (sum, container) => sum.Plus(container.Requests));
+        return steady.Max(startPeak);
     }
 }
