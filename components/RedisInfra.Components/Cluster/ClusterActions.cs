@@ -10,9 +10,9 @@ namespace RedisInfra.Components;
 /// </summary>
 internal static class ClusterActions
 {
-    public static Drain DeclareDrain(ClusterScope scope, params Resource[] dependsOn) => new(
+    public static Drain DeclareDrain(ClusterScope scope, StableIps ips) => new(
         scope.ChildName("drain"), Args(scope, Output.Create(DeclaredSpec(scope))),
-        scope.ProtectedChild([scope.Credentials.Secret, .. dependsOn]));
+        scope.ProtectedChild([scope.Credentials.Secret, ips]));
 
     public static Topology DeclareTopology(ClusterScope scope, ClusterWorkloads members, params Resource[] dependsOn)
     {

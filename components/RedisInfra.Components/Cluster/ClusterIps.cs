@@ -1,4 +1,3 @@
-using Pulumi;
 using Pulumi.Kubernetes.Types.Inputs.Core.V1;
 using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Network;
@@ -17,11 +16,8 @@ internal static class ClusterIps
     /// </summary>
     public static readonly int[] BusPorts = [RedisClusterDefaults.BusPort, RedisClusterDefaults.BusPort + 1];
 
-    /// <summary>Declares the stable IPs, unless members announce the IPs of their pods.</summary>
-    public static Resource[] Create(ClusterScope scope)
+    public static StableIps Create(ClusterScope scope)
     {
-        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
-            return [];
         var ports = ServerDefaults.Ports.Select(port => new TcpPort(port, port))
             .Concat(BusPorts.Select(port => new TcpPort(port, RedisClusterDefaults.BusPort)));
         var pods = scope.Layout.Members.Select(member => member.Pod);
@@ -34,19 +30,12 @@ internal static class ClusterIps
 
         var args = new SpecArgs<StableIpsSpec>(spec) { Kubernetes = scope.Kubernetes };
         // Waits for the credentials' Secret, which refuses a deployment with the same name from another Pulumi state.
-        return [new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret))];
+        return new StableIps(scope.ChildName(Role), args, scope.Child(scope.Credentials.Secret));
     }
 
-    /// <summary>
-    /// The Secret with the stable IPs, for the agent; empty if members announce the IPs of their pods.
-    /// </summary>
-    public static IReadOnlyList<(string Volume, SecretVolumeSourceArgs Source, string Path)> Folders(
-        ClusterScope scope)
-    {
-        if (scope.Spec.EndpointType == RedisEndpointType.PodIp)
-            return [];
-        return [(Role, new SecretVolumeSourceArgs { SecretName = NameOf(scope) }, PodLayout.IpsFolder)];
-    }
+    /// <summary>The Secret with the stable IPs, for the agent.</summary>
+    public static (string Volume, SecretVolumeSourceArgs Source, string Path) Folder(ClusterScope scope) =>
+        (Role, new SecretVolumeSourceArgs { SecretName = NameOf(scope) }, PodLayout.IpsFolder);
 
     private static string NameOf(ClusterScope scope) => $"{scope.Name}-{Role}";
 }

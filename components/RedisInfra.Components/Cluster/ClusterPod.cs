@@ -23,7 +23,7 @@ internal static class ClusterPod
                 ContainerBuilder.FromField(PodLayout.PodZone, $"metadata.labels['{Place.ZoneLabel}']"),
             ],
             Ports = [ContainerBuilder.Port("bus", RedisClusterDefaults.BusPort)],
-            Folders = [.. ClusterIps.Folders(scope), (PodLayout.Zones, zones, PodLayout.ZonesFolder)],
+            Folders = [ClusterIps.Folder(scope), (PodLayout.Zones, zones, PodLayout.ZonesFolder)],
         };
         var spec = pod.RedisSpec(RedisClusterDefaults.GraceSeconds, scope.PlacementOf(shard), config, args, scope.Data);
         spec.Volumes.Add(scope.Credentials.VolumeForClusterMember(SystemUser.Admin, SystemUser.Replica));

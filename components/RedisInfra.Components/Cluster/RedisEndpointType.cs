@@ -8,10 +8,4 @@ public enum RedisEndpointType
 
     /// <summary>Stable DNS names, for clients that check names in certificates.</summary>
     Hostname,
-
-    /// <summary>
-    /// The IPs of the pods, without a Service for each member. StackExchange.Redis 3.4 doesn't find a pod again after
-    /// it was replaced.
-    /// </summary>
-    PodIp,
 }

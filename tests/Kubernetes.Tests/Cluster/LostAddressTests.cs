@@ -1,3 +1,5 @@
+using Kubernetes.Tests.Health;
+
 namespace Kubernetes.Tests.Cluster;
 
 /// <summary>All pods have other addresses, and no name leads from one to another.</summary>
@@ -9,7 +11,7 @@ public sealed class LostAddressTests
     public async Task Up_AllPodsMovedAndNamesLeadNowhere_IntroducesThem()
     {
         await using var project = await CliProject.CreateAsync();
-        project.Write("nodeTimeout: 5s\n      endpointType: podIp");
+        project.Write("nodeTimeout: 5s");
         (await project.UpAsync()).Succeeded();
         var cluster = new LiveCluster(project);
         await using (var client = new KeyClient(cluster))
@@ -17,6 +19,7 @@ public sealed class LostAddressTests
         var before = (await project.PodsAsync()).Select(pod => pod.Uid).ToHashSet();
 
         await project.KubectlAsync("delete", "service", Names);
+        await GiveNewIpsAsync(project);
         await project.KubectlAsync("delete", "pod", "--all", "--wait=false");
         await Poll.UntilAsync(
             async () => await project.PodsAsync() is { Count: LiveCluster.Members } now
@@ -31,6 +34,16 @@ public sealed class LostAddressTests
         await using var reader = new KeyClient(cluster);
         Assert.Equal("value", await reader.GetAsync("key"));
         (await project.RunAsync("up", "--yes", "--refresh")).Succeeded();
+    }
+
+    /// <summary>Recreates the Services of the members, as a restore of the Kubernetes objects does.</summary>
+    private static async Task GiveNewIpsAsync(CliProject project)
+    {
+        var names = LiveCluster.Pods.Select(pod => $"{pod}-ip").ToList();
+        var services = await Task.WhenAll(names.Select(name => ObjectBackup.ExportAsync(project, "Service", name)));
+        await project.KubectlAsync(["delete", "service", .. names]);
+        foreach (var service in services)
+            await ObjectBackup.RestoreAsync(project, service);
     }
 
     /// <summary>Each takes all others for dead. The flag nofailover of an isolated replica doesn't count.</summary>

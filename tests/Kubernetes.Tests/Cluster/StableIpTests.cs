@@ -44,25 +44,4 @@ public sealed class StableIpTests
         await new LiveCluster(project).IsWholeAsync(Poll.Healing);
         (await project.RunAsync("preview", "--expect-no-changes")).Succeeded();
     }
-
-    [LabFact]
-    [Trait("Category", "Soak")]
-    public async Task Up_FromPodIpsAndBack_LosesNothing()
-    {
-        await using var project = await CliProject.CreateAsync();
-        project.Write("endpointType: podIp");
-        (await project.UpAsync()).Succeeded();
-        var cluster = new LiveCluster(project);
-        await using var workload = await Workload.StartAsync(cluster, keys: 100, TimeSpan.FromMilliseconds(5));
-
-        foreach (var type in new[] { "ip", "podIp" })
-        {
-            project.Write($"endpointType: {type}");
-            (await project.UpAsync()).Succeeded().Says("6 pods restarted");
-            await cluster.IsWholeAsync(Poll.Healing);
-        }
-
-        Assert.Empty(await workload.FindLostAsync());
-        Assert.DoesNotContain("-ip", await project.KubectlAsync("get", "services,secrets", "-o", "name"));
-    }
 }
