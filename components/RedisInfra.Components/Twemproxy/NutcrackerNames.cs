@@ -17,7 +17,6 @@ internal static class NutcrackerNames
     public static IReadOnlyList<(string Word, TwemproxyDistribution Value)> Distributions { get; } =
     [
         ("ketama", TwemproxyDistribution.Ketama), ("modula", TwemproxyDistribution.Modula),
-        ("random", TwemproxyDistribution.Random),
     ];
 
     public static string NameOf(TwemproxyHash hash) => Hashes.First(entry => entry.Value == hash).Word;

@@ -61,20 +61,8 @@ internal static class RingValidation
         if (pool.Ejection is not null && keepsData)
             violations.Add(ArgumentErrors.EjectionLosesWrites, $"{prefix}EjectAfterFailures");
 
-        if (pool.Distribution == TwemproxyDistribution.Random && (keepsData || pool.Shards > 1))
-        {
-            violations.Add(
-                ArgumentErrors.PoorDistribution, $"{prefix}Distribution", "The distribution is `Random`.",
-                "Each request goes to a random shard, so written keys aren't found.", "Use `Ketama`.");
-        }
-
         if (pool is { Hash: TwemproxyHash.Crc32, Distribution: TwemproxyDistribution.Ketama, Shards: > 1 })
-        {
-            violations.Add(
-                ArgumentErrors.PoorDistribution, $"{prefix}Hash", "The pool uses `Crc32` with `Ketama`.",
-                "The values of this hash cover only a small part of the ring, so nearly all keys are on one shard.",
-                "For a new pool, use `Murmur` or `Crc32a`.");
-        }
+            violations.Add(ArgumentErrors.PoorDistribution, $"{prefix}Hash");
 
         var unsupported = pool.ClientCommands.Select(ProxyCommands.Normalize).Distinct()
             .Where(command => !ProxyCommands.CanDo(command)).ToList();

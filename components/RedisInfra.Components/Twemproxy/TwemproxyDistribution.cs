@@ -8,9 +8,4 @@ public enum TwemproxyDistribution
 
     /// <summary>The hash modulo the sum of the weights. If a shard is added or removed, nearly all keys move.</summary>
     Modula,
-
-    /// <summary>
-    /// A random shard for each request, so written keys aren't found again. Only for proxies in front of other proxies.
-    /// </summary>
-    Random,
 }

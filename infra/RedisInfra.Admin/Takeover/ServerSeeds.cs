@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using RedisInfra.Admin.Twemproxy.Files;
 using RedisInfra.Model.Takeover;
 using RedisInfra.Model.Takeover.Planning;
@@ -54,14 +53,15 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
     {
         if (request.NutcrackerFile is not { } file)
             return null;
-        return [.. ReadPools(request, file).Select(pool => pool.ListenPort()).OfType<int>()];
+        var pools = NutcrackerFile.Read(ReadText(request, file), file);
+        return [.. pools.Select(pool => pool.ListenPort()).OfType<int>()];
     }
 
-    private static ImmutableArray<RingPool> ReadPools(TakeoverRequest request, string file)
+    private static string ReadText(TakeoverRequest request, string file)
     {
         if (!File.Exists(file))
             throw Refusal(request, "the file doesn't exist");
-        return NutcrackerFile.Read(File.ReadAllText(file), file);
+        return File.ReadAllText(file);
     }
 
     private static ServerSeeds FromSourceDeployment(TakeoverRequest request, PodDirectory directory, string name)
@@ -75,14 +75,14 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
 
     private static ServerSeeds FromNutcrackerFile(TakeoverRequest request, PodDirectory directory, string file)
     {
-        var pools = ReadPools(request, file);
-        var ring = NutcrackerFile.Choose(pools, request.Pool, file);
+        var settings = NutcrackerSettings.Read(ReadText(request, file), file, request.Pool);
+        var ring = settings.Pool;
 
-        if (UnsupportedSettings(ring).ToList() is [_, ..] reasons)
+        if (UnsupportedSettings(settings).ToList() is [_, ..] reasons)
             throw new DiagnosticException(TakeoverPlanner.Unhealthy(request, reasons));
 
         var endpoints = ring.Servers.Select(server => server.Endpoint).ToHashSet();
-        var otherServers = pools.Where(pool => pool != ring).SelectMany(pool => pool.Servers);
+        var otherServers = settings.OtherPools.SelectMany(pool => pool.Servers);
         if (otherServers.Any(server => endpoints.Contains(server.Endpoint)))
             throw Refusal(request, "another pool of the file uses the same servers");
 
@@ -96,11 +96,12 @@ public sealed record ServerSeeds(IReadOnlyList<(string Shard, ServerLocation Loc
         return new(seeds) { Ring = ring };
     }
 
-    private static IEnumerable<string> UnsupportedSettings(RingPool pool)
+    private static IEnumerable<string> UnsupportedSettings(NutcrackerSettings settings)
     {
+        var pool = settings.Pool;
         if (!pool.IsRedis)
             yield return "the pool lacks redis: true, so its servers are memcached";
-        if (!pool.IsCertain)
+        if (settings.Values.GetValueOrDefault("distribution") == NutcrackerPoolReader.RandomDistribution)
             yield return "the pool has distribution: random, so no key has a known server";
         if (pool.Database != 0)
             yield return $"the pool has redis_db: {pool.Database}, and only database 0 can be copied from a pool";

@@ -88,10 +88,7 @@ internal sealed class PoolProposal
     private void AddHashing()
     {
         _settings.Add(Choice("Hash", "TwemproxyHash", RingNames.NameOf(Pool.Hash)));
-        if (Pool.Distribution == RingDistribution.Random)
-            LeaveOut("distribution", "keys wouldn't be found after a shard is added, so the pool uses ketama");
-        else
-            _settings.Add(Choice("Distribution", "TwemproxyDistribution", RingNames.NameOf(Pool.Distribution)));
+        _settings.Add(Choice("Distribution", "TwemproxyDistribution", RingNames.NameOf(Pool.Distribution)));
 
         var isPrintable = Pool.HashTag.Length == 2 && Pool.HashTag.All(character => character is > ' ' and <= '~');
         _settings.Add(isPrintable ? Setting.Create("HashTag", Pool.HashTag) : new("HashTag", "\"\"", "null"));

@@ -159,10 +159,9 @@ public static class ArgumentErrors
 
     public static readonly DiagnosticDescriptor PoorDistribution = new(
         "RI2153",
-        Text: "A pool distributes its keys badly.",
-        Cause: "With the distribution `Random`, written keys aren't found. With the hash `Crc32` and the distribution "
-            + "`Ketama`, nearly all keys are on one shard.",
-        Remedy: "Use the distribution `Ketama`. For a new pool, use the hash `Murmur` or `Crc32a`.",
+        Text: "The pool uses `Crc32` with `Ketama`.",
+        Cause: "The values of this hash cover only a small part of the ring, so nearly all keys are on one shard.",
+        Remedy: "For a new pool, use `Murmur` or `Crc32a`.",
         Severity.Warning);
 
     public static readonly DiagnosticDescriptor UnsupportedCommands = new(

@@ -17,12 +17,6 @@ public static class TwemproxyErrors
         Cause: "",
         Remedy: "Name the pool in takeOver.pool, or with `redisinfra inspect --pool`.");
 
-    public static readonly DiagnosticDescriptor RandomDistribution = new(
-        "RI3428",
-        Text: "The distribution is random.",
-        Cause: "A proxy chooses a random server for each command, so a key may be on any or several of them.",
-        Remedy: "Use ketama for a pool that keeps data.");
-
     public static readonly DiagnosticDescriptor AmbiguousShards = new(
         "RI3430",
         Text: "A shard has different addresses in the old and the new ring, and one of these addresses also belongs "

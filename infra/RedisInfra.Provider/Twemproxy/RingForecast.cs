@@ -42,8 +42,6 @@ internal static class RingForecast
     /// </summary>
     public static int Percent(RingPool old, RingPool desired)
     {
-        if (!desired.IsCertain || !old.IsCertain)
-            return 100;
         var before = new KeyRing(old);
         var after = new KeyRing(desired);
         var stays = RingShares.Compute(before, after)

@@ -66,7 +66,6 @@ public class PoolProposalTests
     [InlineData("timeout: 0", "timeout: the old proxies have none")]
     [InlineData("timeout: 90000", "\"timeout: 90000\" becomes 60000")]
     [InlineData("hash_tag: \"a \"", "\"hash_tag: a \" is left out")]
-    [InlineData("distribution: random", "\"distribution: random\" is left out")]
     [InlineData("auto_eject_hosts: false", "\"auto_eject_hosts: false\" is left out")]
     [InlineData("server_failure_limit: 3", "no effect without auto_eject_hosts")]
     [InlineData("auto_eject_hosts: true\n  server_failure_limit: 0", "\"server_failure_limit: 0\" becomes 1")]

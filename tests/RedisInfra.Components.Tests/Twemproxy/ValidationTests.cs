@@ -82,7 +82,6 @@ public sealed class ValidationTests
                     Name = "carts",
                     Timeout = null,
                     EjectAfterFailures = 3,
-                    Distribution = TwemproxyDistribution.Random,
                     ClientCommands = ["get", "multi", "Scan", "EXEC"],
                     Storage = new RedisStorage.Nfs { Server = "nfs", Path = "/export" },
                     Persistence = new RedisPersistence { AppendOnly = AofSync.Always },

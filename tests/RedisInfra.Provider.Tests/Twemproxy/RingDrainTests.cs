@@ -42,7 +42,6 @@ public sealed class RingDrainTests : IDisposable
     [Theory]
     [InlineData("hash", "murmur", "hash was fnv1a_64, is murmur", 75)]
     [InlineData("distribution", "modula", "distribution was ketama, is modula", 75)]
-    [InlineData("distribution", "random", "distribution was ketama, is random", 100)]
     [InlineData("hashTag", "[]", "hash tag was \"{}\", is \"[]\"", 75)]
     public async Task Check_Remap_Warned(string name, string value, string what, int percent)
     {

@@ -9,6 +9,12 @@ namespace RedisInfra.Admin.Twemproxy.Files;
 /// <summary>Reads one pool.</summary>
 internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, List<Diagnostic> findings)
 {
+    /// <summary>
+    /// A distribution that gives a key no fixed server. A takeover refuses such a pool, but the file is valid, and its
+    /// other pools can be taken over.
+    /// </summary>
+    public const string RandomDistribution = "random";
+
     private const int MaxPort = 65535;
     private static readonly string[] s_numberKeys =
     [
@@ -83,7 +89,7 @@ internal sealed class NutcrackerPoolReader(string file, NutcrackerEntry pool, Li
         if (key == "hash")
             CheckChoice(entry, RingNames.Hashes.Select(known => known.Name));
         if (key == "distribution")
-            CheckChoice(entry, RingNames.Distributions.Select(known => known.Name));
+            CheckChoice(entry, RingNames.Distributions.Select(known => known.Name).Append(RandomDistribution));
         if (key == "hash_tag" && !RingServerText.IsTag(text))
             ReportValue(entry, "a hash tag has two characters");
         if (key == "listen" && !IsAddress(text))

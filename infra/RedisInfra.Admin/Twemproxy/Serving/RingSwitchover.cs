@@ -202,7 +202,7 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     private async Task<bool> WereKeysPlacedByTargetAsync(
         RingPool assumed, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
-        if (!assumed.IsCertain || !target.IsCertain || RingChangePlanner.Same(assumed, target))
+        if (RingChangePlanner.Same(assumed, target))
             return false;
         var load = await RingReader.ReadAsync(
             nodes, RingChange.Between(assumed, target), cancellationToken, existing.Contains);
@@ -245,8 +245,6 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
     private async Task<long> CountMisplacedAsync(
         RingPool ring, RingPool other, ImmutableHashSet<string> existing, CancellationToken cancellationToken)
     {
-        if (!ring.IsCertain)
-            return 0;
         var load = await RingReader.ReadAsync(
             nodes, RingChange.Between(ring, other), cancellationToken, existing.Contains);
         return load.MissedByOldRing;
@@ -256,14 +254,6 @@ public sealed class RingSwitchover(INodes nodes, IMemberConnector connector, str
         RingChangeStep.Move move, bool isSwitched, IRingProxies proxies, RingMoveOptions options,
         CancellationToken cancellationToken)
     {
-        var hasRandomDistribution = !move.From.IsCertain || !move.To.IsCertain;
-        if (options.Mode == RingMoveMode.Cache && hasRandomDistribution)
-        {
-            // With a random distribution, nobody can check which server should have a key.
-            await ServeAsync(move.To, proxies, cancellationToken);
-            return new RingMoveOutcome(RingMoveResult.Same);
-        }
-
         var refusals = RingChecks.Refusals(move.From, move.To);
         if (!refusals.IsEmpty)
             throw new DiagnosticException(refusals);

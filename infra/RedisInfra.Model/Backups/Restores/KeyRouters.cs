@@ -18,7 +18,7 @@ public static class KeyRouters
     {
         if (file.Slots is { } slots)
             return OfSlots([slots]);
-        if (Read(ring) is { IsCertain: true } pool)
+        if (Read(ring) is { } pool)
             return OfRing(pool, [file.Shard]);
 
         return _ => 0;
@@ -47,7 +47,7 @@ public static class KeyRouters
             return OfSlots([.. masters.Select(master => master.Node!.Slots.ToString())]);
 
         var ring = ConsistentSnapshotPlanner.RingOf(masters) ?? Read(declared);
-        if (ring is { IsCertain: true })
+        if (ring is not null)
             return OfRing(ring, [.. masters.Select(master => master.Server.Shard)]);
 
         return key => KeySlot.Compute(key) % masters.Count;
@@ -64,7 +64,7 @@ public static class KeyRouters
         if (file.Slots is { } slots && master.Node is { } node)
             return node.Slots.Overlaps(SlotSet.Parse(slots));
 
-        var isSameRing = ConsistentSnapshotPlanner.RingOf(masters) is { IsCertain: true } current
+        var isSameRing = ConsistentSnapshotPlanner.RingOf(masters) is { } current
             && RingFenceText.Lines(current) == ring;
         return !isSameRing || file.Shard == master.Server.Shard;
     }

@@ -19,13 +19,9 @@ public sealed class KeyRing
         // nutcracker sorts its servers to find duplicates, and numbers them in that order.
         _servers = [.. pool.Servers.Order(RingServerOrder.Instance)];
         _tag = Encoding.UTF8.GetBytes(pool.HashTag);
-        _points = pool.Distribution switch
-        {
-            RingDistribution.Ketama => KetamaPoints.Compute(_servers),
-            RingDistribution.Modula => [.. _servers.SelectMany(
-                (server, index) => Enumerable.Repeat(new RingPoint(0, index), server.Weight))],
-            _ => [],
-        };
+        _points = pool.Distribution == RingDistribution.Ketama
+            ? KetamaPoints.Compute(_servers)
+            : [.. _servers.SelectMany((server, index) => Enumerable.Repeat(new RingPoint(0, index), server.Weight))];
     }
 
     public RingPool Pool { get; }
@@ -42,8 +38,6 @@ public sealed class KeyRing
     public RingServer ServerFor(string key) => _servers[IndexOf(Encoding.UTF8.GetBytes(key))];
 
     /// <summary>The index in <see cref="Servers"/> of the server that has a key.</summary>
-    /// <exception cref="InvalidOperationException">The distribution is random: see
-    /// <see cref="RingPool.IsCertain"/>.</exception>
     public int IndexOf(ReadOnlySpan<byte> key)
     {
         if (_servers.Length == 1)
@@ -52,12 +46,9 @@ public sealed class KeyRing
     }
 
     /// <summary>The index in <see cref="Servers"/> of the server for a hash.</summary>
-    public int AtHash(uint hash) => Pool.Distribution switch
-    {
-        RingDistribution.Ketama => _points[FirstFrom(hash)].Server,
-        RingDistribution.Modula => _points[(int)(hash % (uint)_points.Length)].Server,
-        _ => throw new InvalidOperationException("a random distribution has no place for a key"),
-    };
+    public int AtHash(uint hash) => Pool.Distribution == RingDistribution.Ketama
+        ? _points[FirstFrom(hash)].Server
+        : _points[(int)(hash % (uint)_points.Length)].Server;
 
     /// <summary>The part of a key that is hashed.</summary>
     private ReadOnlySpan<byte> Tagged(ReadOnlySpan<byte> key)

@@ -20,14 +20,6 @@ public static class RingChecks
     /// <summary>Lists the reasons why the places of a pool's keys can't be computed.</summary>
     private static IEnumerable<Diagnostic> CheckRing(RingPool pool, string where)
     {
-        if (!pool.IsCertain)
-        {
-            yield return TwemproxyErrors.RandomDistribution.At(
-                where,
-                remedy: "A pool that keeps data needs ketama or modula from the start. "
-                    + $"{DestructiveAdvice.RemapRing("the pool")}.");
-        }
-
         var weights = pool.Servers.Sum(server => (long)server.Weight);
         if (pool.Distribution == RingDistribution.Modula && weights > MaxModulaWeights)
         {

@@ -8,7 +8,4 @@ public enum RingDistribution
 
     /// <summary>The hash modulo the sum of weights: adding or removing a server moves most keys.</summary>
     Modula,
-
-    /// <summary>A random server for each command: the place of a key is unknown.</summary>
-    Random,
 }

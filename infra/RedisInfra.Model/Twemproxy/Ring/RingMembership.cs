@@ -70,8 +70,7 @@ public sealed class RingMembership
         var refusals = ImmutableArray.CreateBuilder<Diagnostic>();
         foreach (var shard in _shards.Where(shard => Includes(_target, shard) && !Includes(fence, shard)))
         {
-            // A random distribution moves no keys, so its shards keep their keys when they leave.
-            if (shard.Keys > 0 && _target.IsCertain)
+            if (shard.Keys > 0)
                 refusals.Add(HasKeys(where, shard));
             else if (shard.Mark is not null || HasForeignFence(shard, fence))
                 refusals.Add(HasRecords(where, shard));

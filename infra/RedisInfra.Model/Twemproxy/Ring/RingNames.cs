@@ -18,7 +18,6 @@ public static class RingNames
     public static ImmutableArray<(string Name, RingDistribution Distribution)> Distributions { get; } =
     [
         ("ketama", RingDistribution.Ketama), ("modula", RingDistribution.Modula),
-        ("random", RingDistribution.Random),
     ];
 
     /// <summary>The name of a hash.</summary>

@@ -19,11 +19,6 @@ public sealed record RingPool(string Name, ImmutableArray<RingServer> Servers)
     /// <summary>The way in which a hash chooses a server.</summary>
     public RingDistribution Distribution { get; init; } = RingDistribution.Ketama;
 
-    /// <summary>
-    /// Whether the place of a key can be computed: it can't for a random distribution over several servers.
-    /// </summary>
-    public bool IsCertain => Servers.Length == 1 || Distribution != RingDistribution.Random;
-
     /// <summary>The proxy's timeout for servers in ms; null for none.</summary>
     public int? TimeoutMs { get; init; }
 

@@ -19,7 +19,7 @@ public static class RingShares
             && old.Pool.Distribution == desired.Pool.Distribution;
         if (isAlike && old.Pool.Distribution == RingDistribution.Ketama)
             Arcs(old, desired, parts);
-        else if (isAlike && old.Pool.Distribution == RingDistribution.Modula)
+        else if (isAlike)
             Residues(old, desired, parts);
         else
             Independent(Compute(old), Compute(desired), parts);
@@ -39,8 +39,6 @@ public static class RingShares
     public static ImmutableArray<double> Compute(KeyRing ring)
     {
         var count = ring.Servers.Length;
-        if (ring.Pool.Distribution == RingDistribution.Random)
-            return [.. Enumerable.Repeat(1.0 / count, count)];
         var parts = new double[count, count];
         if (ring.Pool.Distribution == RingDistribution.Ketama)
             Arcs(ring, ring, parts);

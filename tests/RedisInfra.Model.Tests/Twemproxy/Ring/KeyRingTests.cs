@@ -81,24 +81,6 @@ public sealed class KeyRingTests
         Assert.Equal(plain.ServerFor(key), tagged.ServerFor(key));
     }
 
-    [Fact]
-    public void Of_OneServer_HasAllKeysWhateverTheDistribution()
-    {
-        var pool = Pools.Numbered(1) with { Distribution = RingDistribution.Random };
-
-        Assert.True(pool.IsCertain);
-        Assert.Equal("cache-0", new KeyRing(pool).ServerFor("any").Name);
-    }
-
-    [Fact]
-    public void Of_RandomOverSeveral_Refuses()
-    {
-        var pool = Pools.Numbered(2) with { Distribution = RingDistribution.Random };
-
-        Assert.False(pool.IsCertain);
-        Assert.Throws<InvalidOperationException>(() => new KeyRing(pool).ServerFor("any"));
-    }
-
     private static IEnumerable<KeyRing> Tagged => Enum.GetValues<RingHash>().Select(
         hash => new KeyRing(Pools.Numbered(100) with { HashTag = "{}", Hash = hash }));
 }

@@ -98,12 +98,12 @@ public sealed class RingPlannerTests
     [Fact]
     public void Plan_WhatNobodyCanFollow_RefusesWithAllReasons()
     {
-        var from = Pools.Of("h0:1:1 a", "h1:1:1 b") with { Distribution = RingDistribution.Random };
+        var from = Pools.Of("h0:1:999999 a", "h1:1:3 b") with { Distribution = RingDistribution.Modula };
         var to = Pools.Of("h0:1:999999 a", "h1:1:2 b") with { Distribution = RingDistribution.Modula };
 
         var refused = Assert.IsType<RingResult.Refused>(PlanWithoutKeys(from, to));
 
-        Assert.Equal(["RI3428", "RI3210"], refused.Diagnostics.Select(found => found.Code));
+        Assert.Equal(["RI3210", "RI3210"], refused.Diagnostics.Select(found => found.Code));
         Assert.Equal("the declared ring of pool \"cache\"", refused.Diagnostics[1].Where);
         Assert.Contains("1,000,001", refused.Diagnostics[1].Text);
     }

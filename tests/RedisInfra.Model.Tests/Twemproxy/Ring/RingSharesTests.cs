@@ -62,7 +62,6 @@ public sealed class RingSharesTests
     [InlineData(RingDistribution.Ketama, RingHash.Crc32, "")]
     [InlineData(RingDistribution.Modula, RingHash.Md5, "")]
     [InlineData(RingDistribution.Ketama, RingHash.Murmur, "{}")]
-    [InlineData(RingDistribution.Random, RingHash.Md5, "")]
     public void Of_AnyTwoRings_AddUpToOne(RingDistribution distribution, RingHash hash, string tag)
     {
         var old = new KeyRing(Pools.Numbered(5) with { Hash = RingHash.Md5 });
