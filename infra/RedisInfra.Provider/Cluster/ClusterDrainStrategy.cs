@@ -187,9 +187,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 await shown.KeepResultAsync(plan.Moves, cancellationToken);
                 environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
-                var lines = DrainFormatter.Lines(plan, request, PlanReports.Hint);
-                await new PlanReports(environment.PlanFolder, log).WriteAsync(
-                    change.Urn, before.Id, "drain", plan.Moves, lines[0]);
+                var lines = DrainFormatter.Lines(plan, request, ShownMoves.Hint);
                 if (plan.Refusals.IsEmpty)
                     await log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));
                 else

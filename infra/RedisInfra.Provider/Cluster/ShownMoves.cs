@@ -13,6 +13,9 @@ namespace RedisInfra.Provider.Cluster;
 /// </summary>
 internal sealed class ShownMoves
 {
+    /// <summary>Tells the reader of a shortened plan where the rest is.</summary>
+    public const string Hint = "`redisinfra preview --save-plan FILE` saves the slots of every shard";
+
     /// <summary>Stands for a preview that couldn't say which slots move. The update then plans by itself.</summary>
     private const string Unknown = "unknown";
 

@@ -106,11 +106,10 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var plan = await ScaleForecast.PlanAsync(session.Connections, request, leaving, observed, cancellationToken);
         await shown.KeepResultAsync(plan, cancellationToken);
         var joining = Joining(observed, inputs.Spec.Desired, before);
-        var lines = PlanText.Lines(plan, details: PlanReports.Hint);
+        var lines = PlanText.Lines(plan, details: ShownMoves.Hint);
         if (plan is RebalanceResult.Refused)
             lines = lines.SetItem(0, RefusedForNow);
         var text = (joining.Length == 0 ? "" : $"{joining}; ") + string.Join('\n', lines);
-        await new PlanReports(environment.PlanFolder, log).WriteAsync(urn, inputs.Id, "topology", plan, joining);
         if (plan is RebalanceResult.Refused)
             await log.WarnAsync(urn, EffectKind.Data, text);
         else if (plan is RebalanceResult.Balanced && joining.Length == 0)

@@ -44,9 +44,6 @@ internal sealed record ProviderEnvironment(
     /// <summary>The pods of workloads whose template was edited by hand.</summary>
     public RevertedPods RevertedPods { get; } = new();
 
-    /// <summary>The folder to which previews write their plans; null for none.</summary>
-    public string? PlanFolder { get; init; }
-
     /// <summary>A deployment, as the records in its data folders name it.</summary>
     public async Task<FolderOwner> ReadOwnerAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
@@ -99,15 +96,12 @@ internal sealed record ProviderEnvironment(
         && (exception.IsUnreachable()
             || exception is KubeException or HttpRequestException or OperationCanceledException);
 
-    private const string PlanFolderVariable = "REDISINFRA_PLAN_FOLDER";
-
     /// <summary>The environment of this machine.</summary>
     public static ProviderEnvironment System(CancellationToken engineGone) =>
         new(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
         {
             Plans = new(TimeProvider.System) { Run = Environment.GetEnvironmentVariable(RunId.Variable) ?? "" },
             PlanFile = new(Variable(SavedPlan.SaveVariable), Variable(SavedPlan.FollowVariable)),
-            PlanFolder = Variable(PlanFolderVariable),
             IgnoresFill = Variable(FillSwitch.Variable) is not null,
             AcceptsAnyVersion = Variable(ProviderRelease.AnyVersionVariable) is not null,
             HoldsRoles = true,

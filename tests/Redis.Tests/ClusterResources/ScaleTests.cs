@@ -57,10 +57,6 @@ public sealed partial class ScaleTests : IAsyncLifetime
         Assert.Contains("cache-3-0, cache-3-1 join; 4,096 slots", grow);
         Assert.Contains(_engine.Kept, line => line.Contains("all agree") && line.Contains($"{Amount(grow)} moved"));
         Assert.Equal(6, safe.Length);
-        Assert.Contains("\"slots\": 4096", await File.ReadAllTextAsync(Path.Combine(_plans, "cache.topology.json")));
-        var drain = await File.ReadAllTextAsync(Path.Combine(_plans, "cache.drain.md"));
-        Assert.Contains("| from | to | slots |", drain);
-        Assert.Contains("cache-3-0, cache-3-1 leave", drain);
         Assert.Contains("cache-3-0, cache-3-1 leave", shrink);
         Assert.Contains(_engine.Kept, line => line.Contains("cache-3-0, cache-3-1 left in") && line.Contains(
             $"{Amount(shrink)} moved"));
@@ -188,7 +184,6 @@ public sealed partial class ScaleTests : IAsyncLifetime
             // A plan that travels as a file gets no help from the memory of the machine.
             Plans = new PlanMemory(TimeProvider.System, _plans) { Run = file is null ? "" : $"{Guid.NewGuid()}" },
             PlanFile = file ?? new(),
-            PlanFolder = _plans,
         });
 
     /// <summary>"4,096 slots with 499 keys", which the plan, the drain and the topology all say.</summary>

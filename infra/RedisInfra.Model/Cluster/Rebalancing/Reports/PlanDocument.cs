@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -9,13 +8,6 @@ namespace RedisInfra.Model.Cluster.Rebalancing.Reports;
 /// <param name="Kind">balanced, steps, resume, notReady or refused.</param>
 public sealed record PlanDocument(string Kind)
 {
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        WriteIndented = true,
-        // It is read by programs and in terminals, not in browsers, so an apostrophe isn't escaped.
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
     /// <summary>
     /// The digest of the topology for which the plan was made. The plan is carried out only while it is the same.
     /// </summary>
@@ -103,7 +95,4 @@ public sealed record PlanDocument(string Kind)
         KeepRole = [.. plan.KeepRole.Select(member => member.Name)],
         Warnings = [.. plan.Warnings.Select(FindingItem.From)],
     };
-
-    /// <summary>The document as indented JSON.</summary>
-    public string ToJson() => JsonSerializer.Serialize(this, s_json);
 }

@@ -44,7 +44,7 @@ public sealed class PlanReportTests
     [Fact]
     public void Json_APlan_HasEverythingThatIsInThePlan()
     {
-        var json = JsonDocument.Parse(PlanDocument.From(Plan()).ToJson()).RootElement;
+        var json = JsonDocument.Parse(JsonOf(Plan())).RootElement;
 
         Assert.Equal("steps", json.GetProperty("kind").GetString());
         Assert.Equal("0123456789abcdef", json.GetProperty("fingerprint").GetString());
@@ -79,7 +79,7 @@ public sealed class PlanReportTests
               d-0              0 B ->          ~2.0 MiB       0 -> 2,048 slots
             """, string.Join('\n', lines[3..6]));
         Assert.Contains(@"| d-0 | 0 B | \~2.0 MiB | 0 | 2,048 |", PlanMarkdown.Format(plan));
-        Assert.Contains("\"bytesAfter\": 953000", PlanDocument.From(plan).ToJson());
+        Assert.Contains("\"bytesAfter\":953000", JsonOf(plan));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class PlanReportTests
         Assert.StartsWith("  a-107 -> new-0 ", lines[1], StringComparison.Ordinal);
         Assert.Equal("  98 other moves  98 slots  4,753 keys  ~46.4 KiB  see the file", lines[^2]);
         Assert.Equal("fingerprint 0123456789abcdef", lines[^1]);
-        Assert.Contains("\"a-0\"", PlanDocument.From(plan).ToJson(), StringComparison.Ordinal);
+        Assert.Contains("\"a-0\"", JsonOf(plan), StringComparison.Ordinal);
         Assert.Contains("| a-0 |", PlanMarkdown.Format(plan), StringComparison.Ordinal);
     }
 
@@ -174,4 +174,7 @@ public sealed class PlanReportTests
     private static Member Member(string name, int shard) => new(name, shard, 0, "127.0.0.1", 7000 + shard);
 
     private static string Compact(JsonElement element) => JsonSerializer.Serialize(element);
+
+    private static string JsonOf(RebalanceResult result) =>
+        JsonSerializer.Serialize(PlanDocument.From(result), JsonSerializerOptions.Web);
 }
