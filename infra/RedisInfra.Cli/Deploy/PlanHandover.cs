@@ -19,7 +19,7 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
 {
     private const string OwnFile = "plan.json";
 
-    /// <summary>Tells the provider of the next preview where its plans go, or where they come from.</summary>
+    /// <summary>Tells the provider of the next preview where its plans go, and which plans it follows.</summary>
     /// <exception cref="DiagnosticException">The followed file can't be read, or is for something else.</exception>
     public void BeforePreview(StackRun run)
     {
@@ -32,7 +32,7 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
 
         var own = run.TemporaryFile(OwnFile);
         File.Delete(own);
-        run.SetVariable(SavedPlan.SaveVariable, Followed is null ? own : "");
+        run.SetVariable(SavedPlan.SaveVariable, own);
         run.SetVariable(SavedPlan.FollowVariable, Followed ?? "");
     }
 
@@ -53,9 +53,10 @@ internal sealed record PlanHandover(string? SaveTo = null, string? Followed = nu
         var own = run.TemporaryFile(OwnFile);
         var shown = File.Exists(own) ? SavedPlan.Read(own, File.ReadAllText) : SavedPlan.Empty(run.Stack.UrnPrefix);
         var text = (shown with { Configuration = DigestOfConfiguration(run), Steps = StepsOf(preview) }).ToJson();
-        Write(own, text);
-        run.SetVariable(SavedPlan.SaveVariable, "");
-        run.SetVariable(SavedPlan.FollowVariable, own);
+        // Pulumi may preview again, and then writes to the own file while it follows this copy.
+        var reviewed = run.TemporaryFile("reviewed.json");
+        Write(reviewed, text);
+        run.SetVariable(SavedPlan.FollowVariable, reviewed);
         if (SaveTo is null)
             return;
         Write(SaveTo, text);

@@ -3,7 +3,6 @@ using System.Runtime.InteropServices;
 using RedisInfra.Cli.Common;
 using RedisInfra.Cli.Common.Tools;
 using RedisInfra.Model.Errors;
-using RedisInfra.Model.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Cli.Engine;
@@ -17,8 +16,6 @@ namespace RedisInfra.Cli.Engine;
 /// <param name="Variables">The variables that the CLI gets in addition to the environment of this process.</param>
 internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary<string, string> Variables)
 {
-    private static readonly string s_runId = $"{Guid.NewGuid()}";
-
     private const int SigInt = 2;
 
     /// <summary>On a terminal, the keyboard's Ctrl-C reaches the CLI by itself.</summary>
@@ -83,7 +80,6 @@ internal sealed record PulumiCli(string Path, string Folder, IReadOnlyDictionary
         start.RedirectStandardInput = input is not null;
         // The CLI is a Go program with a small heap, and spends a fifth of its time collecting garbage by default.
         start.Environment.TryAdd("GOGC", "400");
-        start.Environment[RunId.Variable] = s_runId;
         foreach (var (name, value) in Variables)
             start.Environment[name] = value;
         // Start the CLI in its own session, so that a signal to the process group doesn't reach it twice. A second

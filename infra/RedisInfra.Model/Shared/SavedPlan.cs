@@ -14,7 +14,7 @@ namespace RedisInfra.Model.Shared;
 /// <param name="Plans">The plan of each resource that changes servers, in that resource's own format.</param>
 public sealed record SavedPlan(string Stack, ImmutableSortedDictionary<string, string> Plans)
 {
-    /// <summary>The environment variable with the file to which a preview adds its plans.</summary>
+    /// <summary>The environment variable with the file that a preview writes and its update reads.</summary>
     public const string SaveVariable = "REDISINFRA_SAVE_PLAN";
 
     /// <summary>The environment variable with the file whose plans previews and updates follow.</summary>

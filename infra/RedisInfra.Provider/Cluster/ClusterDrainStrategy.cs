@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using Pulumi;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Admin.Cluster.Migration;
 using RedisInfra.Admin.Cluster.Removal;
@@ -56,7 +55,6 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
 
     protected override async Task PreviewAsync(Change<ClusterInputs> change, CancellationToken cancellationToken)
     {
-        environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Id); // An earlier preview is outdated.
         await environment.TryAsync(
             Timeouts.Plan, deadline => AbsentMembers.RefuseResizeAsync(environment, change, deadline),
             _ => Task.CompletedTask, cancellationToken);
@@ -135,7 +133,7 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
         }
     }
 
-    private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(ClusterDrainStrategy), urn);
+    private static string PlanKey(ClusterInputs inputs) => $"{inputs.Id} masters";
 
     /// <summary>Null when no member leaves or changes its shard.</summary>
     private static RemovalRequest? RequestOf(Change<ClusterInputs> change)
@@ -162,12 +160,13 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
             environment, before, change.Inputs, Timeouts.Update, cancellationToken);
         var options = new DrainOptions
         {
-            ExpectedFingerprint = environment.Plans.Take(PlanKey(urn), before.Id),
+            ExpectedFingerprint = await environment.PlanFile.FindShownAsync(urn, PlanKey(before), cancellationToken),
             Report = message => log.Progress(urn, message),
             StepDone = step => log.Progress(urn, DrainFormatter.Step(step)),
             Moves = MoveLine.Options(log, change),
         };
-        request = request with { Target = ShownMoves.OfDrain(environment, urn, change.Inputs).Take() };
+        var target = await ShownMoves.OfDrain(environment, urn, change.Inputs).FindTargetAsync(cancellationToken);
+        request = request with { Target = target };
         var outcome = await new ClusterDrainer(session.Connections, request, options).RunAsync(cancellationToken);
         await log.InfoAsync(urn, Summary(outcome, request));
         if (!outcome.Unreached.IsEmpty)
@@ -186,7 +185,8 @@ internal sealed class ClusterDrainStrategy(ProviderEnvironment environment, Engi
                 var plan = await PlanAsync(session, request, cancellationToken);
                 change.RefuseWhatDoesNotFit(plan.Refusals);
                 await shown.KeepResultAsync(plan.Moves, cancellationToken);
-                environment.Plans.Keep(PlanKey(change.Urn), before.Id, plan.Fingerprint);
+                // The fingerprint of a followed plan doesn't count, so that the plan still runs after a failover.
+                await environment.PlanFile.SaveAsync(change.Urn, PlanKey(before), plan.Fingerprint, cancellationToken);
                 var lines = DrainFormatter.Lines(plan, request, ShownMoves.Hint);
                 if (plan.Refusals.IsEmpty)
                     await log.InfoAsync(change.Urn, EffectKind.Data, string.Join('\n', lines));

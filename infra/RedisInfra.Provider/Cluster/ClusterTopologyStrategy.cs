@@ -230,7 +230,7 @@ internal sealed class ClusterTopologyStrategy(ProviderEnvironment environment, E
         var shown = ShownMoves.OfTopology(environment, change.Urn, change.Inputs);
         var request = shown.RequestFor(desired, change.OldInputs?.Spec.Members ?? []);
         // The preview of a new cluster has no target, so any target is from a cluster that is gone.
-        if (shown.Take() is not { } target || change.IsNew)
+        if (await shown.FindTargetAsync(cancellationToken) is not { } target || change.IsNew)
             return request;
 
         var observed = await session.Connections.ObserveAsync(desired, cancellationToken);

@@ -7,10 +7,7 @@ using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Cluster;
 
-/// <summary>
-/// Hands the moves of slots that a preview has shown to the update: in the <see cref="PlanMemory"/> on one machine, and
-/// in the <see cref="PlanFile"/> between two.
-/// </summary>
+/// <summary>The moves of slots that a preview has shown, as an entry of the <see cref="PlanFile"/>.</summary>
 internal sealed class ShownMoves
 {
     /// <summary>Tells the reader of a shortened plan where the rest is.</summary>
@@ -19,33 +16,27 @@ internal sealed class ShownMoves
     /// <summary>Stands for a preview that couldn't say which slots move. The update then plans by itself.</summary>
     private const string Unknown = "unknown";
 
-    private readonly ProviderEnvironment _environment;
+    private readonly PlanFile _file;
     private readonly Urn _urn;
     private readonly string _where;
     private readonly SlotBalance _balance;
-    private readonly string _kind;
     private readonly string _key;
 
     private ShownMoves(ProviderEnvironment environment, Urn urn, ClusterInputs inputs, string resource)
     {
-        _environment = environment;
+        _file = environment.PlanFile;
         _urn = urn;
         _where = inputs.Where;
         _balance = inputs.Spec.Balance;
-        _kind = PlanMemory.KindOf(nameof(ShownMoves), urn);
         // A plan for another declaration is never found.
         _key = $"{inputs.Id} {resource}, {inputs.Spec.Desired.Shards.Length} shards, by {_balance}";
     }
 
     /// <summary>The target in the plan file that is followed; null if there is none.</summary>
-    public SlotTarget? Saved => Parse(_environment.PlanFile.Find(_urn, _key));
+    public SlotTarget? Saved => Parse(_file.FindFollowed(_urn, _key));
 
     /// <summary>Whether a plan file is followed whose preview had no work for this resource.</summary>
-    public bool AreRuledOut =>
-        _environment.PlanFile.Followed is not null && _environment.PlanFile.Find(_urn, _key) is null;
-
-    /// <summary>The target that the preview in this process has shown; null if there is none.</summary>
-    public SlotTarget? Previewed => Parse(_environment.Plans.FindShown(_kind, _key));
+    public bool AreRuledOut => _file.Followed is not null && _file.FindFollowed(_urn, _key) is null;
 
     public static ShownMoves OfDrain(ProviderEnvironment environment, Urn urn, ClusterInputs inputs) =>
         new(environment, urn, inputs, "drain");
@@ -67,8 +58,7 @@ internal sealed class ShownMoves
     public Task KeepAsync(SlotTarget? target, CancellationToken cancellationToken)
     {
         var text = (Saved ?? target)?.ToString() ?? Unknown;
-        _environment.Plans.Keep(_kind, _key, text);
-        return _environment.PlanFile.SaveAsync(_urn, _key, text, cancellationToken);
+        return _file.SaveAsync(_urn, _key, text, cancellationToken);
     }
 
     /// <summary>Stores the result of a preview.</summary>
@@ -88,14 +78,18 @@ internal sealed class ShownMoves
         static bool IsOutdated(Diagnostic refusal) => refusal.Is(ServerErrors.PlanOutdated);
     }
 
+    /// <summary>The target that this command's preview has shown; null if there is none.</summary>
+    public async Task<SlotTarget?> FindPreviewedAsync(CancellationToken cancellationToken) =>
+        Parse(await _file.FindShownAsync(_urn, _key, cancellationToken));
+
     /// <summary>
     /// The target for the update; null if it plans by itself. The ids of the masters are left out, because members
     /// without a volume have got new ids if the update has restarted them.
     /// </summary>
-    public SlotTarget? Take()
+    public async Task<SlotTarget?> FindTargetAsync(CancellationToken cancellationToken)
     {
-        var previewed = Parse(_environment.Plans.Take(_kind, _key));
-        return (Saved ?? previewed) is { } target ? target with { Masters = [] } : null;
+        var target = Saved ?? await FindPreviewedAsync(cancellationToken);
+        return target is null ? null : target with { Masters = [] };
     }
 
     private SlotTarget? Parse(string? text)

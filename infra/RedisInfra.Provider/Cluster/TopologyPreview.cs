@@ -30,7 +30,7 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
     /// </param>
     public async Task RunAsync(Urn urn, ClusterInputs inputs, ClusterInputs? old, CancellationToken cancellationToken)
     {
-        // This replaces the moves of an earlier preview, until the new ones are known.
+        // A saved plan without this entry would rule out all moves, also if the preview can't find them out.
         await ShownMoves.OfTopology(environment, urn, inputs).KeepAsync(target: null, cancellationToken);
         var unknown = old is not null ? "unknown until deployed"
             : $"unknown until deployed; when the members are new, {FormationFormatter.Plan(inputs.Spec.Desired)}";
@@ -98,7 +98,8 @@ internal sealed class TopologyPreview(ProviderEnvironment environment, EngineLog
         var owners = leaving.Select(member => member.Shard).ToHashSet();
         if (owners.Any(shard => shard >= inputs.Spec.Desired.Shards.Length))
         {
-            await shown.KeepAsync(ShownMoves.OfDrain(environment, urn, inputs).Previewed, cancellationToken);
+            var drained = await ShownMoves.OfDrain(environment, urn, inputs).FindPreviewedAsync(cancellationToken);
+            await shown.KeepAsync(drained, cancellationToken);
             await log.InfoAsync(urn, "nothing to do once the members that leave have given their slots away");
             return;
         }

@@ -1,4 +1,3 @@
-using Pulumi;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -25,7 +24,6 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
     {
         var inputs = change.Inputs;
         var old = change.OldInputs;
-        environment.Plans.Take(PlanKey(change.Urn), inputs.Id); // An earlier preview is outdated.
         await RefuseResizeAsync(change, cancellationToken);
         if (old is null || inputs.Spec.Leaving(old.Spec).IsEmpty)
             return;
@@ -40,11 +38,8 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
         await _work.PreviewAsync(change, inputs.Spec.Leaving(old.Spec), old.Spec,
             $"{FormatLeaving(old, inputs)} leave; the steps before that are unknown until deployed", Plan,
             cancellationToken);
-        if (shownMaster is null)
-            return;
-        var bound = await environment.PlanFile.BindAsync(
-            change.Urn, $"{old.Id} master", shownMaster, cancellationToken);
-        environment.Plans.Keep(PlanKey(change.Urn), old.Id, bound);
+        if (shownMaster is not null)
+            await environment.PlanFile.BindAsync(change.Urn, PlanKey(old), shownMaster, cancellationToken);
     }
 
     /// <summary>Does nothing for a new set, which has no earlier members that could leave.</summary>
@@ -68,14 +63,14 @@ internal sealed class SentinelDrainStrategy(ProviderEnvironment environment, Eng
             [.. old.Spec.AllPods], [.. change.Inputs.Spec.AllPods], cancellationToken);
     }
 
-    private string PlanKey(Urn urn) => PlanMemory.KindOf(nameof(SentinelDrainStrategy), urn);
+    private static string PlanKey(SentinelInputs inputs) => $"{inputs.Id} master";
 
     private async Task DrainAsync(
         Change<SentinelInputs> change, SentinelInputs old, CancellationToken cancellationToken)
     {
         var urn = change.Urn;
         var inputs = change.Inputs;
-        var shown = environment.Plans.Take(PlanKey(urn), old.Id);
+        var shown = await environment.PlanFile.FindShownAsync(urn, PlanKey(old), cancellationToken);
         SentinelSetPlan Plan(ObservedSet observed)
         {
             if (observed.Master is { } master)

@@ -6,9 +6,11 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Shared;
 
-/// <summary>Carries the plans of a preview to an update on any machine, in a <see cref="SavedPlan"/>.</summary>
-/// <param name="SaveTo">The file to which previews add their plans; null for none.</param>
-/// <param name="Followed">The file with the plans that must run; null for none.</param>
+/// <summary>Carries the plans of a preview to the update, which runs in another process.</summary>
+/// <param name="SaveTo">
+/// The <see cref="SavedPlan"/> that this command's preview writes and its update reads; null in tests that need none.
+/// </param>
+/// <param name="Followed">The file of an earlier preview, whose plans must run; null for none.</param>
 internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
 {
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromSeconds(10);
@@ -16,7 +18,7 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
 
     /// <summary>The plan that must run; null if no file is followed, or if the file has no such plan.</summary>
     /// <exception cref="DiagnosticException">The file can't be read, or is for another stack.</exception>
-    public string? Find(Urn urn, string key)
+    public string? FindFollowed(Urn urn, string key)
     {
         if (Followed is null)
             return null;
@@ -25,14 +27,21 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
         return saved.Plans.GetValueOrDefault(key);
     }
 
-    /// <summary>Saves a plan. Returns the plan that must run, which is the followed one if there is one.</summary>
-    /// <exception cref="DiagnosticException">A file can't be read or written, or is for another stack.</exception>
-    public async Task<string> BindAsync(Urn urn, string key, string plan, CancellationToken cancellationToken)
+    /// <summary>The plan that this command's preview has shown; null if it has shown none.</summary>
+    /// <exception cref="DiagnosticException">The file can't be read, or is for another stack.</exception>
+    public async Task<string?> FindShownAsync(Urn urn, string key, CancellationToken cancellationToken)
     {
-        plan = Find(urn, key) ?? plan;
-        await SaveAsync(urn, key, plan, cancellationToken);
-        return plan;
+        if (!File.Exists(SaveTo))
+            return null;
+        await using var file = await LockAsync(SaveTo, cancellationToken);
+        var saved = await ReadAsync(file, urn, cancellationToken);
+        return saved.Plans.GetValueOrDefault(key);
     }
+
+    /// <summary>Saves the plan that must run, which is the followed one if there is one.</summary>
+    /// <exception cref="DiagnosticException">A file can't be read or written, or is for another stack.</exception>
+    public Task BindAsync(Urn urn, string key, string plan, CancellationToken cancellationToken) =>
+        SaveAsync(urn, key, FindFollowed(urn, key) ?? plan, cancellationToken);
 
     /// <summary>Adds a plan to the file, under a lock, because resources are previewed side by side.</summary>
     /// <exception cref="DiagnosticException">The file can't be written, or is for another stack.</exception>
@@ -41,14 +50,20 @@ internal sealed record PlanFile(string? SaveTo = null, string? Followed = null)
         if (SaveTo is null)
             return;
         await using var file = await LockAsync(SaveTo, cancellationToken);
-        var text = await new StreamReader(file).ReadToEndAsync(cancellationToken);
-        var stack = SavedPlan.StackOf($"{urn}");
-        var saved = text.Length == 0 ? SavedPlan.Empty(stack) : SavedPlan.Read(SaveTo, _ => text);
-        saved.RequireStack(SaveTo, stack);
+        var saved = await ReadAsync(file, urn, cancellationToken);
 
         file.SetLength(0);
         await using var writer = new StreamWriter(file);
         await writer.WriteAsync((saved with { Plans = saved.Plans.SetItem(key, plan) }).ToJson());
+    }
+
+    private static async Task<SavedPlan> ReadAsync(FileStream file, Urn urn, CancellationToken cancellationToken)
+    {
+        var text = await new StreamReader(file).ReadToEndAsync(cancellationToken);
+        var stack = SavedPlan.StackOf($"{urn}");
+        var saved = text.Length == 0 ? SavedPlan.Empty(stack) : SavedPlan.Read(file.Name, _ => text);
+        saved.RequireStack(file.Name, stack);
+        return saved;
     }
 
     private static async Task<FileStream> LockAsync(string path, CancellationToken cancellationToken)

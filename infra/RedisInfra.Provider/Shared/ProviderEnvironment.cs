@@ -29,10 +29,7 @@ internal sealed record ProviderEnvironment(
     /// <summary>Whether updates hold the roles of a cluster's members in the background; false in most tests.</summary>
     public bool HoldsRoles { get; init; }
 
-    /// <summary>The fingerprints of what previews saw.</summary>
-    public PlanMemory Plans { get; init; } = new(Time);
-
-    /// <summary>The files in which plans travel from a preview to an update.</summary>
+    /// <summary>The file in which plans travel from a preview to an update.</summary>
     public PlanFile PlanFile { get; init; } = new();
 
     /// <summary>Whether an uneven fill causes no update, also with a balance by bytes.</summary>
@@ -100,8 +97,8 @@ internal sealed record ProviderEnvironment(
     public static ProviderEnvironment System(CancellationToken engineGone) =>
         new(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
         {
-            Plans = new(TimeProvider.System) { Run = Environment.GetEnvironmentVariable(RunId.Variable) ?? "" },
-            PlanFile = new(Variable(SavedPlan.SaveVariable), Variable(SavedPlan.FollowVariable)),
+            PlanFile = new(
+                Variable(SavedPlan.SaveVariable) ?? DefaultPlanPath.Prepare(), Variable(SavedPlan.FollowVariable)),
             IgnoresFill = Variable(FillSwitch.Variable) is not null,
             AcceptsAnyVersion = Variable(ProviderRelease.AnyVersionVariable) is not null,
             HoldsRoles = true,

@@ -1,4 +1,3 @@
-using Pulumi;
 using RedisInfra.Admin.Twemproxy.Moving;
 using RedisInfra.Admin.Twemproxy.Serving;
 using RedisInfra.Model.Rollout;
@@ -42,15 +41,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         using var deadline = new CancellationTokenSource(change.TimeoutOr(s_timeout), environment.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(
             cancellationToken, environment.EngineGone, deadline.Token);
-        var previewed = environment.Plans.Take(PlanKey(urn), inputs.Spec.Name);
-        // A new Topology has no preview, so any fingerprint is from a pool that is gone.
-        var isOfAnotherPool = change.IsNew && !isDrain;
         var done = await session.Serving.RunAsync(view, session.Proxies, new RingMoveOptions
         {
             Mode = ModeOf(inputs),
             Consent = ConsentOf(inputs),
             Replicas = ReplicaCounts(inputs, change.OldInputs),
-            ExpectedFingerprint = isOfAnotherPool ? null : previewed,
+            ExpectedFingerprint = await FindShownAsync(change, isDrain, cancellationToken),
             Report = line => log.Progress(urn, line),
             Progress = ProgressPace.Throttle<RingMoveProgress>(progress => log.Progress(urn, $"{progress}")),
         }, linked.Token);
@@ -61,11 +57,11 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     /// <summary>
     /// For a view without steps: throws if the preview showed a move, and the keys of that move haven't moved.
     /// </summary>
-    public Task RefuseSkippedMoveAsync(
+    public async Task RefuseSkippedMoveAsync(
         Change<RingInputs> change, RingSession session, RingView view, CancellationToken cancellationToken)
     {
-        var previewed = environment.Plans.Take(PlanKey(change.Urn), change.Inputs.Spec.Name);
-        return session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
+        var previewed = await FindShownAsync(change, isDrain, cancellationToken);
+        await session.Serving.RefuseOtherThanShownAsync(view, previewed, cancellationToken);
     }
 
     /// <summary>
@@ -94,7 +90,6 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var urn = change.Urn;
         var inputs = change.Inputs;
         var old = change.OldInputs;
-        environment.Plans.Take(PlanKey(urn), inputs.Spec.Name); // An earlier preview is outdated.
         return environment.TryAsync(
             Timeouts.Plan,
             async cancellationToken =>
@@ -114,7 +109,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
                     await log.WarnAsync(urn, EffectKind.Data, refused.Message);
                 }
 
-                if (view is not null && MakesMove(urn, inputs, view))
+                if (view is not null && await MakesMoveAsync(change, view, cancellationToken))
                     await ReportStepsAsync(change, session, view, cancellationToken);
             },
             why => old is null ? Task.CompletedTask : log.UncheckedAsync(urn, new Unchecked("its shards", why)),
@@ -125,12 +120,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
     /// The Drain makes a move that can begin now. The Topology makes a move that needs new shards, and any move if the
     /// Drain isn't updated: after an interrupted scale-out, the Drain's state already has the new shards.
     /// </summary>
-    private bool MakesMove(Urn urn, RingInputs inputs, RingView view)
+    private async Task<bool> MakesMoveAsync(
+        Change<RingInputs> change, RingView view, CancellationToken cancellationToken)
     {
         if (isDrain)
             return view.CanBegin;
-        var drainKey = PlanMemory.KindOf(nameof(RingDrainStrategy), urn);
-        return !view.CanBegin || !environment.Plans.WasShown(drainKey, inputs.Spec.Name);
+        return !view.CanBegin || await FindShownAsync(change, ofDrain: true, cancellationToken) is null;
     }
 
     private async Task ReportStepsAsync(
@@ -139,11 +134,7 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
         var urn = change.Urn;
         var inputs = change.Inputs;
         if (!view.Steps.IsEmpty)
-        {
-            var key = $"{inputs.Id} ring {(isDrain ? "drain" : "topology")}";
-            var fingerprint = await environment.PlanFile.BindAsync(urn, key, view.Fingerprint, cancellationToken);
-            environment.Plans.Keep(PlanKey(urn), inputs.Spec.Name, fingerprint);
-        }
+            await environment.PlanFile.BindAsync(urn, PlanKey(inputs, isDrain), view.Fingerprint, cancellationToken);
 
         foreach (var step in view.Steps.Where(step => step is not RingChangeStep.Serve))
         {
@@ -187,8 +178,12 @@ internal sealed class RingWork(ProviderEnvironment environment, EngineLog log, b
             .GroupBy(shard => shard.Key, shard => shard.Value.Length - 1)
             .ToDictionary(counts => counts.Key, counts => counts.Min());
 
-    private string PlanKey(Urn urn) =>
-        PlanMemory.KindOf(isDrain ? nameof(RingDrainStrategy) : nameof(RingTopologyStrategy), urn);
+    private Task<string?> FindShownAsync(
+        Change<RingInputs> change, bool ofDrain, CancellationToken cancellationToken) =>
+        environment.PlanFile.FindShownAsync(change.Urn, PlanKey(change.Inputs, ofDrain), cancellationToken);
+
+    private static string PlanKey(RingInputs inputs, bool ofDrain) =>
+        $"{inputs.Id} ring {(ofDrain ? "drain" : "topology")}";
 
     private static string Describe(RingInputs inputs, RingChangeStep step, RingReview review)
     {

@@ -25,6 +25,9 @@ public sealed partial class ScaleTests : IAsyncLifetime
     private RedisServers _servers = null!;
     private RedisInfraProvider _provider = null!;
 
+    /// <summary>The plan file of one command, which ends with its update.</summary>
+    private string CommandPlanPath => Path.Combine(_plans, "command.json");
+
     public async Task InitializeAsync()
     {
         _servers = await RedisServers.StartAsync(4, 2,
@@ -181,9 +184,7 @@ public sealed partial class ScaleTests : IAsyncLifetime
     private RedisInfraProvider Provider(CancellationToken engineGone, PlanFile? file = null) => new(
         _engine, new ProviderEnvironment(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
         {
-            // A plan that travels as a file gets no help from the memory of the machine.
-            Plans = new PlanMemory(TimeProvider.System, _plans) { Run = file is null ? "" : $"{Guid.NewGuid()}" },
-            PlanFile = file ?? new(),
+            PlanFile = new(file?.SaveTo ?? CommandPlanPath, file?.Followed),
         });
 
     /// <summary>"4,096 slots with 499 keys", which the plan, the drain and the topology all say.</summary>
@@ -196,8 +197,15 @@ public sealed partial class ScaleTests : IAsyncLifetime
     private async Task UpAsync(
         ImmutableDictionary<string, PropertyValue>? old, ImmutableDictionary<string, PropertyValue> inputs)
     {
-        await StepAsync(Drain, old, inputs, preview: false);
-        await StepAsync(Topology, old, inputs, preview: false);
+        try
+        {
+            await StepAsync(Drain, old, inputs, preview: false);
+            await StepAsync(Topology, old, inputs, preview: false);
+        }
+        finally
+        {
+            File.Delete(CommandPlanPath);
+        }
     }
 
     /// <summary>What is noted of the drain, whose members are the topology's.</summary>

@@ -20,7 +20,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
     public SentinelTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
         TimeProvider.System, KubernetesPods.OpenAsync, CancellationToken.None)
     {
-        Plans = new PlanMemory(TimeProvider.System, Path.Combine(_set.Folder, "plans")),
+        PlanFile = new(Path.Combine(_set.Folder, "plan.json")),
     });
 
     public Task InitializeAsync() => _set.StartAsync(3, 3, _deadline.Token);

@@ -8,21 +8,15 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Tests.Cluster;
 
 /// <summary>What a cluster's Drain does without any server: checks, names, and previews that reach nobody.</summary>
-public sealed class ClusterDrainTests : IDisposable
+public sealed class ClusterDrainTests
 {
     private static readonly Urn s_urn = TopologyBags.Drain;
-    private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly FakePods _pods = new("data-cache-0-0", "data-cache-3-0", "data-cache-3-1");
     private readonly RedisInfraProvider _provider;
 
     public ClusterDrainTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
-    {
-        Plans = new PlanMemory(TimeProvider.System, _plans),
-    });
-
-    public void Dispose() => Directory.Delete(_plans, recursive: true);
+        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
 
     [Theory]
     [InlineData(3, 1, 4, 1)]

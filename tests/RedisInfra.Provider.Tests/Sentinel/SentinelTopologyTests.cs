@@ -7,22 +7,16 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Tests.Sentinel;
 
 /// <summary>The Drain and the Topology of a set as an engine meets them, without any server.</summary>
-public sealed class SentinelTopologyTests : IDisposable
+public sealed class SentinelTopologyTests
 {
     private static readonly Urn s_topology = TopologyBags.Topology;
     private static readonly Urn s_drain = TopologyBags.Drain;
-    private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
     public SentinelTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
         TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None)
-    {
-        Plans = new PlanMemory(TimeProvider.System, _plans),
-    });
-
-    public void Dispose() => Directory.Delete(_plans, recursive: true);
+        CancellationToken.None));
 
     [Fact]
     public async Task Check_Good_SaysNothing()

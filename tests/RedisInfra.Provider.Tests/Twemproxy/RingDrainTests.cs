@@ -9,21 +9,15 @@ using RedisInfra.Provider.Shared;
 namespace RedisInfra.Provider.Tests.Twemproxy;
 
 /// <summary>What a preview says when the ring of a twemproxy pool changes.</summary>
-public sealed class RingDrainTests : IDisposable
+public sealed class RingDrainTests
 {
     private static readonly Urn s_urn = TopologyBags.Drain;
-    private readonly string _plans = Directory.CreateTempSubdirectory("redisinfra-plans-").FullName;
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
     public RingDrainTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
         TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None)
-    {
-        Plans = new PlanMemory(TimeProvider.System, _plans),
-    });
-
-    public void Dispose() => Directory.Delete(_plans, recursive: true);
+        CancellationToken.None));
 
     [Fact]
     public async Task Check_FirstOrUnchanged_SaysNothing()
