@@ -34,22 +34,16 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
     private readonly RoleHolds _holds;
     private readonly bool _acceptsAnyVersion;
 
-    /// <param name="engine">Receives the messages.</param>
-    /// <param name="environment">The provider's environment.</param>
-    /// <param name="readFacts">Asks the cluster for a preflight; through the Kubernetes API when null.</param>
-    /// <param name="openVolumes">Opens the cluster's PVCs; the Kubernetes API when null.</param>
-    public RedisInfraProvider(
-        IEngine engine, ProviderEnvironment environment, ReadFacts? readFacts = null, OpenVolumes? openVolumes = null)
+    public RedisInfraProvider(IEngine engine, ProviderEnvironment environment)
     {
         var log = new EngineLog(engine);
         var pins = new ClusterPins();
+        _guard = new IdentityGuard(environment, log, pins);
         environment = pins.Pinned(environment);
-        readFacts ??= PreflightReader.ReadAsync;
-        openVolumes ??= PvcClient.OpenAsync;
         var copies = new GeneratedValues(environment);
         IResource[] resources =
         [
-            new PreflightResource(environment, log, readFacts),
+            new PreflightResource(environment, log),
             new ClusterIdentityCheckResource(environment),
             new NfsCheckResource(environment, log),
             new HealthCheckResource(environment, log),
@@ -74,11 +68,9 @@ internal sealed class RedisInfraProvider : Pulumi.Experimental.Provider.Provider
                 new RingTopologyStrategy(environment, log), new ZookeeperTopologyStrategy(environment, log)),
             new DataCheckResource(environment, log),
             new RolloutResource(environment, log),
-            new VolumesResource(
-                environment, log, (settings, deadline) => openVolumes(pins.Pinned(settings), deadline)),
+            new VolumesResource(environment, log),
         ];
         _drift = new DriftCheck(environment, log);
-        _guard = new IdentityGuard(environment, log, pins, readFacts);
         _holds = new RoleHolds(environment);
         _acceptsAnyVersion = environment.AcceptsAnyVersion;
         _resources = resources.Select(StoppableResource.Wrap).ToDictionary(resource => resource.Schema.Token);

@@ -1,9 +1,8 @@
 namespace RedisInfra.Provider.Tests;
 
-/// <summary>Counts the calls that reach the fakes, as if each took one round trip. It uses no clock.</summary>
+/// <summary>Counts the calls that reach a fake cluster, as if each took one round trip. It uses no clock.</summary>
 internal sealed class CallMeter
 {
-    private static readonly AsyncLocal<CallMeter?> s_current = new();
     private int _open;
 
     /// <summary>The calls that list objects.</summary>
@@ -15,22 +14,21 @@ internal sealed class CallMeter
     public int MostAtOnce { get; private set; }
 
     /// <summary>Runs the work as if on one thread, so that calls end in the order in which they began.</summary>
-    public static async Task<CallMeter> OfAsync(Func<Task> work)
+    public static async Task<CallMeter> OfAsync(FakeKubernetes cluster, Func<Task> work)
     {
-        var meter = s_current.Value = new CallMeter();
+        var meter = new CallMeter();
+        cluster.Delay = meter.CountAsync;
         await await new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler).StartNew(work);
         return meter;
     }
 
-    public static async Task CountAsync(bool isList = false)
+    private async Task CountAsync(FakeKubernetes.Request request)
     {
-        if (s_current.Value is not { } meter)
-            return;
-        var depth = meter.Depth + 1;
-        meter.Lists += isList ? 1 : 0;
-        meter.MostAtOnce = Math.Max(meter.MostAtOnce, ++meter._open);
+        var depth = Depth + 1;
+        Lists += request.Verb == "list" ? 1 : 0;
+        MostAtOnce = Math.Max(MostAtOnce, ++_open);
         await Task.Yield();
-        meter._open--;
-        meter.Depth = Math.Max(meter.Depth, depth);
+        _open--;
+        Depth = Math.Max(Depth, depth);
     }
 }

@@ -62,7 +62,7 @@ internal sealed record PodLocation(string Namespace, string? Context, string? Ku
         deadline.CancelAfter(timeout);
         try
         {
-            return await agent.CallAsync(client, Namespace, call, deadline.Token);
+            return await client.CallAsync(agent, call, deadline.Token);
         }
         catch (Exception exception) when (exception is KubeException or IOException
             || (exception is OperationCanceledException && !cancellationToken.IsCancellationRequested))

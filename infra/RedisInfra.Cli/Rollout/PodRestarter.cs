@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Health.Observed;
@@ -11,18 +12,14 @@ using RedisInfra.Redis.Diagnostics;
 namespace RedisInfra.Cli.Rollout;
 
 /// <summary>Deletes pods through the <see cref="PodDeleter"/> that updates use, without a consent to a loss.</summary>
-internal sealed class PodRestarter(
-    ProviderEnvironment environment, KubernetesSettings settings, IKubernetesObjects objects, IKubernetesPods pods)
-    : IAsyncDisposable
+internal sealed class PodRestarter(ProviderEnvironment environment, KubernetesSettings settings, IKubeClient client)
 {
-    private readonly PodDeleter _deleter = new(environment, objects, pods);
+    private readonly PodDeleter _deleter = new(environment, client);
 
     public static async Task<PodRestarter> OpenAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
         var environment = ProviderEnvironment.System(CancellationToken.None);
-        return new(
-            environment, settings, await environment.OpenObjects(settings, cancellationToken),
-            await environment.OpenKubernetes(settings, cancellationToken));
+        return new(environment, settings, await environment.OpenKubernetes(settings, cancellationToken));
     }
 
     /// <summary>Deletes the pod, unless that would lose data or apply a change.</summary>
@@ -31,12 +28,12 @@ internal sealed class PodRestarter(
     public async Task<Diagnostic?> TryDeleteAsync(
         ObservedPod observed, bool isDryRun, CancellationToken cancellationToken)
     {
-        var pod = await objects.GetAsync<V1Pod>(settings.Namespace, observed.Name, cancellationToken);
+        var pod = await client.GetAsync<V1Pod>(settings.Namespace, observed.Name, cancellationToken);
         if (pod is null || pod.Uid() != observed.Uid)
             return null; // Somebody else has just deleted the pod.
 
         var set = StuckPods.SetOf(pod) is { } name
-            ? await objects.GetAsync<V1StatefulSet>(settings.Namespace, name, cancellationToken)
+            ? await client.GetAsync<V1StatefulSet>(settings.Namespace, name, cancellationToken)
             : null;
         if (set is not null && StuckPods.IsOutdated(pod, set))
             return RolloutErrors.RestartAppliesChange.At(observed.Name);
@@ -44,7 +41,7 @@ internal sealed class PodRestarter(
         if (!observed.IsDataServer)
         {
             if (!isDryRun)
-                await objects.DeletePodAsync(observed.Name, observed.Uid, cancellationToken);
+                await client.DeletePodAsync(observed.Name, observed.Uid, cancellationToken);
             return null;
         }
 
@@ -55,11 +52,5 @@ internal sealed class PodRestarter(
     }
 
     public Task<MemberPlaces> ReadPlacesAsync(IEnumerable<string> members, CancellationToken cancellationToken) =>
-        MemberPlaces.ReadAsync(objects, settings, members, cancellationToken);
-
-    public async ValueTask DisposeAsync()
-    {
-        await objects.DisposeAsync();
-        await pods.DisposeAsync();
-    }
+        MemberPlaces.ReadAsync(client, settings, members, cancellationToken);
 }

@@ -34,7 +34,7 @@ internal sealed class RestartCommand(IAnsiConsole console)
 
         async Task RestartAsync(LiveDeployment deployment)
         {
-            await using var restarter = await PodRestarter.OpenAsync(deployment.Settings, cancellationToken);
+            var restarter = await PodRestarter.OpenAsync(deployment.Settings, cancellationToken);
             var run = new RestartRun(console, deployment, restarter, approval);
             await run.RunAsync(parsed.GetValue(_pods) ?? [], cancellationToken);
         }

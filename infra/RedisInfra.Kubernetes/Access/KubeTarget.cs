@@ -12,7 +12,7 @@ namespace RedisInfra.Kubernetes;
 public sealed record KubeTarget(string? Kubeconfig = null, string? Context = null, string? Namespace = null)
 {
     /// <summary>
-    /// The identity that the cluster must have (<see cref="KubeClient.IdentityAsync"/>). Connecting fails if the
+    /// The identity that the cluster must have (<see cref="IKubeClient.IdentityAsync"/>). Connecting fails if the
     /// cluster has another identity. Null accepts any cluster.
     /// </summary>
     public string? Identity { get; init; }

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using RedisInfra.Model.Errors;
-using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Kubernetes;
 
@@ -25,8 +23,6 @@ public sealed partial class KubeClient
         return await WithDeadlineAsync(response.Content.ReadAsStringAsync, cancellationToken);
     }
 
-    /// <summary>Asks the server whether a request is allowed (SelfSubjectAccessReview).</summary>
-    /// <exception cref="KubeException">The server refused to answer.</exception>
     public async Task<AccessAnswer> CanIAsync(AccessQuestion question, CancellationToken cancellationToken)
     {
         var attributes = new JsonObject
@@ -49,25 +45,5 @@ public sealed partial class KubeClient
             isIdempotent: true, cancellationToken);
         return new AccessAnswer(
             (bool?)review["status"]?["allowed"] ?? false, (string?)review["status"]?["reason"] ?? "");
-    }
-
-    /// <summary>
-    /// The requests in <paramref name="questions"/> that aren't allowed, as findings (RI4007); empty when all are.
-    /// </summary>
-    /// <exception cref="KubeException">The server refused to answer.</exception>
-    public async Task<IReadOnlyList<Diagnostic>> CheckPermissionsAsync(
-        IReadOnlyList<AccessQuestion> questions, CancellationToken cancellationToken)
-    {
-        var answers = await Task.WhenAll(questions.Select(question => CanIAsync(question, cancellationToken)));
-        return [.. questions.Zip(answers)
-            .Where(pair => !pair.Second.IsAllowed).Select(pair => Missing(pair.First))];
-    }
-
-    private Diagnostic Missing(AccessQuestion question)
-    {
-        var subresource = question.Subresource is null ? "" : "/" + question.Subresource;
-        return KubernetesErrors.MissingPermission.At(
-            $"namespace \"{question.Namespace ?? Context.Namespace}\"",
-            $"The user of context \"{Context.Name}\" may not {question.Verb} {question.Resource}{subresource}.");
     }
 }

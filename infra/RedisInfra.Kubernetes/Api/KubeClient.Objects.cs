@@ -15,10 +15,6 @@ public sealed partial class KubeClient
     private const string AcceptMetadata =
         "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1, application/json";
 
-    /// <summary>An object; null when it doesn't exist.</summary>
-    /// <param name="apiVersion">Group and version, for example <c>apps/v1</c>.</param>
-    /// <param name="namespace">Its namespace; null: the client's own (ignored for cluster-wide kinds).</param>
-    /// <exception cref="KubeException">The server refused.</exception>
     public async Task<JsonObject?> GetAsync(
         string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken)
     {
@@ -26,11 +22,6 @@ public sealed partial class KubeClient
         return await TryGetPathAsync(resource.Path(ResolveNamespace(@namespace), name), cancellationToken);
     }
 
-    /// <summary>
-    /// An object with only its field <c>metadata</c>; null when it doesn't exist. This needs the same RBAC permission
-    /// as reading the whole object.
-    /// </summary>
-    /// <exception cref="KubeException">The server refused.</exception>
     public async Task<JsonObject?> GetMetadataAsync(
         string apiVersion, string kind, string? @namespace, string name, CancellationToken cancellationToken)
     {
@@ -47,11 +38,6 @@ public sealed partial class KubeClient
         }
     }
 
-    /// <summary>The selected objects of a kind, read page by page.</summary>
-    /// <param name="apiVersion">Group and version.</param>
-    /// <param name="namespace">Their namespace; null: the client's own; "": all.</param>
-    /// <param name="selector">Selects the objects; null: all.</param>
-    /// <exception cref="KubeException">The server refused.</exception>
     public async Task<KubeList> ListAsync(
         string apiVersion, string kind, string? @namespace, KubeSelector? selector, CancellationToken cancellationToken)
     {
@@ -59,12 +45,6 @@ public sealed partial class KubeClient
         return await ListAsync(resource, ResolveNamespace(@namespace), selector, PageSize, cancellationToken);
     }
 
-    /// <summary>
-    /// Creates an object, or changes it to <paramref name="desired"/>, by server-side apply: in its own namespace or
-    /// the client's.
-    /// </summary>
-    /// <returns>The object after the change.</returns>
-    /// <exception cref="KubeException">The server refused, for example because others own a field.</exception>
     public async Task<JsonObject> ApplyAsync(
         JsonObject desired, ApplyOptions? options, CancellationToken cancellationToken)
     {
@@ -79,9 +59,6 @@ public sealed partial class KubeClient
             isIdempotent: true, cancellationToken, "application/apply-patch+yaml", options.Warned); // JSON is YAML
     }
 
-    /// <summary>Changes the parts of an object that <paramref name="patch"/> names (a merge patch).</summary>
-    /// <returns>The object after the change.</returns>
-    /// <exception cref="KubeException">The server refused.</exception>
     public async Task<JsonObject> PatchAsync(
         string apiVersion, string kind, string? @namespace, string name, JsonObject patch, ApplyOptions? options,
         CancellationToken cancellationToken)
@@ -94,9 +71,6 @@ public sealed partial class KubeClient
             cancellationToken, "application/merge-patch+json", options.Warned);
     }
 
-    /// <summary>Requests an object's deletion; finalizers and graceful stops continue afterwards.</summary>
-    /// <returns>False when it didn't exist.</returns>
-    /// <exception cref="KubeException">The server refused, or a precondition doesn't hold (Conflict).</exception>
     public async Task<bool> DeleteAsync(
         string apiVersion, string kind, string? @namespace, string name, DeleteOptions? options,
         CancellationToken cancellationToken)
@@ -115,9 +89,6 @@ public sealed partial class KubeClient
         }
     }
 
-    /// <summary>Deletes a pod of the client's namespace, if its PodDisruptionBudget allows that now.</summary>
-    /// <returns>False when the budget doesn't, or when the pod is gone.</returns>
-    /// <exception cref="KubeException">The server refused for another reason.</exception>
     public async Task<bool> TryEvictAsync(string pod, string uid, CancellationToken cancellationToken)
     {
         var eviction = new JsonObject

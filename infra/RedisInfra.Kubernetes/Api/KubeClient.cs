@@ -14,7 +14,7 @@ namespace RedisInfra.Kubernetes;
 /// A client of the Kubernetes API. It sends JSON, and reads JSON or typed models. Idempotent requests are repeated
 /// after a lost connection or a temporary error of the server. Safe for concurrent use.
 /// </summary>
-public sealed partial class KubeClient : IAsyncDisposable
+public sealed partial class KubeClient : IKubeClient, IAsyncDisposable
 {
     private static readonly TimeSpan s_checkTimeout = TimeSpan.FromSeconds(30);
 
@@ -45,19 +45,12 @@ public sealed partial class KubeClient : IAsyncDisposable
         Outages = new NodeOutages(this);
     }
 
-    /// <summary>The pods that are absent because of their nodes.</summary>
     public NodeOutages Outages { get; }
 
-    /// <summary>The cluster and the namespace of this client.</summary>
     public KubeContext Context { get; }
 
-    /// <summary>The clock of this client's deadlines and pauses.</summary>
     public TimeProvider Time => _time;
 
-    /// <summary>
-    /// How far the API server's clock is ahead of <see cref="Time"/>; negative if it is behind. It is zero if the
-    /// clocks differ by at most 30 s, or if the server sends no Date header.
-    /// </summary>
     public TimeSpan ClockOffset { get; private set; }
 
     /// <summary>Logs in to the cluster of <paramref name="target"/> and checks that it answers.</summary>
@@ -82,8 +75,6 @@ public sealed partial class KubeClient : IAsyncDisposable
         }
     }
 
-    /// <summary>Reads the cluster's identity, which is specific to the client's namespace.</summary>
-    /// <exception cref="KubeException">The server refused.</exception>
     public async Task<ClusterIdentity> IdentityAsync(CancellationToken cancellationToken)
     {
         var account = await TryGetPathAsync(
@@ -94,13 +85,10 @@ public sealed partial class KubeClient : IAsyncDisposable
         return identity;
     }
 
-    /// <summary>The server's version: gitVersion, major, minor, platform, …</summary>
     public async Task<JsonObject> GetVersionAsync(CancellationToken cancellationToken) =>
         await TryGetPathAsync("version", cancellationToken)
         ?? throw new KubeException(HttpStatusCode.NotFound, "NotFound", $"{Context.Server} has no version");
 
-    /// <summary>The DNS domain that a kubelet gives to its pods; "" when it has none, or there is no kubelet.</summary>
-    /// <exception cref="KubeException">The server refused: this needs the permission to get nodes/proxy.</exception>
     public async Task<string> ClusterDomainAsync(CancellationToken cancellationToken)
     {
         var nodes = await ListAsync("v1", "Node", "", null, cancellationToken);
@@ -110,7 +98,6 @@ public sealed partial class KubeClient : IAsyncDisposable
         return ((string?)found?["kubeletconfig"]?["clusterDomain"] ?? "").TrimEnd('.');
     }
 
-    /// <summary>The resource for a kind in exactly this version; null when the cluster doesn't serve it.</summary>
     public Task<KubeResource?> FindResourceAsync(string apiVersion, string kind, CancellationToken cancellationToken) =>
         _discovery.FindAsync(apiVersion, kind, cancellationToken);
 
@@ -120,7 +107,6 @@ public sealed partial class KubeClient : IAsyncDisposable
         await FindResourceAsync(apiVersion, kind, cancellationToken) ?? throw KubeErrors.NotServed(
             apiVersion, kind, await ServedVersionsAsync(apiVersion, kind, cancellationToken));
 
-    /// <summary>The versions of <paramref name="apiVersion"/>'s group in which the cluster serves the kind.</summary>
     public Task<IReadOnlyList<string>> ServedVersionsAsync(
         string apiVersion, string kind, CancellationToken cancellationToken) => _discovery.ServedVersionsAsync(
             apiVersion.Contains('/') ? apiVersion[..apiVersion.IndexOf('/')] : "", kind, cancellationToken);

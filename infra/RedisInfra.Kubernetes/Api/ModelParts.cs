@@ -1,5 +1,7 @@
 using System.Text;
 using k8s.Models;
+using RedisInfra.Kubernetes.Readiness;
+using RedisInfra.Model.Pods;
 
 namespace RedisInfra.Kubernetes;
 
@@ -26,6 +28,21 @@ public static class ModelParts
 
     /// <summary>Whether the pod's containers have ended and won't be started again.</summary>
     public static bool HasEnded(this V1Pod pod) => pod.Status?.Phase is "Succeeded" or "Failed";
+
+    /// <summary>The name of the container that runs the server; "" if no container has the name of a server.</summary>
+    public static string ServerContainer(this V1Pod pod) =>
+        ServerContainers.Among(pod.Containers().Select(container => container.Name));
+
+    /// <summary>If no container has the name of a server, any container may run the server.</summary>
+    public static bool IsServerRunning(this V1Pod pod)
+    {
+        var server = pod.ServerContainer();
+        return (pod.Status?.ContainerStatuses ?? [])
+            .Where(status => server == "" || status.Name == server)
+            .Any(status => status.State?.Running is not null);
+    }
+
+    public static bool IsServerReady(this V1Pod pod) => pod.ServerContainer() != "" && PodDiagnosis.IsReady(pod);
 
     /// <summary>Whether the pod's name begins like the names that this workload gives to its pods.</summary>
     public static bool IsNamedAfter(this V1Pod pod, string workload) =>

@@ -27,9 +27,9 @@ public sealed class NodeOutages
 
     /// <summary>Failures are kept by pod, so that one slow pod doesn't cut off the other pods of its node.</summary>
     private readonly ConcurrentDictionary<(string Namespace, string Pod), (AbsentPod Pod, long At)> _failures = new();
-    private readonly KubeClient _client;
+    private readonly IKubeClient _client;
 
-    internal NodeOutages(KubeClient client) => _client = client;
+    internal NodeOutages(IKubeClient client) => _client = client;
 
     /// <summary>The absent pods among the pods that a label selector matches.</summary>
     /// <exception cref="KubeException">The pods can't be listed. The permission to read Nodes is optional.</exception>

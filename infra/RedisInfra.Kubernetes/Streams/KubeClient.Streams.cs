@@ -6,11 +6,6 @@ namespace RedisInfra.Kubernetes;
 
 public sealed partial class KubeClient
 {
-    /// <summary>A connection to a port of a pod. Any number may be open at once. It has no half-close.</summary>
-    /// <param name="namespace">The pod's namespace; null: the client's own.</param>
-    /// <param name="cancellationToken">Ends the attempt to connect.</param>
-    /// <exception cref="KubeException">The server refused: no such pod, not running, no permission.</exception>
-    /// <exception cref="IOException">On reads: nothing listens on the port, or the connection was lost.</exception>
     public Task<Stream> PortForwardAsync(
         string pod, int port, string? @namespace = null, CancellationToken cancellationToken = default)
     {
@@ -62,7 +57,7 @@ public sealed partial class KubeClient
     {
         try
         {
-            return await GetAsync<V1Pod>(@namespace, pod, cancellationToken);
+            return await this.GetAsync<V1Pod>(@namespace, pod, cancellationToken);
         }
         catch (KubeException)
         {

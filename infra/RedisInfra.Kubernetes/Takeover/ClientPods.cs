@@ -15,7 +15,7 @@ public static class ClientPods
     /// <summary>Reads the pods of all namespaces, or of the source's namespace if RBAC allows no more.</summary>
     /// <exception cref="KubeException">The server refused for another reason.</exception>
     public static async Task<ClientCensus> CensusAsync(
-        this KubeClient client, PodDirectory directory, IReadOnlyList<Alias> aliases, ClientAdmission? admission,
+        this IKubeClient client, PodDirectory directory, IReadOnlyList<Alias> aliases, ClientAdmission? admission,
         CancellationToken cancellationToken)
     {
         var allPods = await TryListAsync<V1Pod>(client, cancellationToken);
@@ -52,7 +52,8 @@ public static class ClientPods
     }
 
     /// <summary>Null without the RBAC permission.</summary>
-    private static async Task<IReadOnlyList<T>?> TryListAsync<T>(KubeClient client, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<T>?> TryListAsync<T>(
+        IKubeClient client, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
         try

@@ -16,7 +16,7 @@ public static partial class HelmSecrets
 {
     /// <summary>Reads a release. If that fails, the result says why.</summary>
     public static async Task<HelmRelease> ReadReleaseAsync(
-        this KubeClient client, string @namespace, string name, CancellationToken cancellationToken)
+        this IKubeClient client, string @namespace, string name, CancellationToken cancellationToken)
     {
         try
         {
@@ -31,7 +31,7 @@ public static partial class HelmSecrets
 
     /// <summary>Reads the releases of the workloads that a takeover has recorded.</summary>
     public static async Task<IReadOnlyList<ReleaseContents>> ReadReleasesAsync(
-        this KubeClient client, string @namespace, IReadOnlyList<OldWorkload> workloads,
+        this IKubeClient client, string @namespace, IReadOnlyList<OldWorkload> workloads,
         CancellationToken cancellationToken)
     {
         var servers = workloads.Select(workload => new ObjectName(workload.Kind, workload.Name)).ToList();
@@ -58,7 +58,7 @@ public static partial class HelmSecrets
 
     /// <summary>The workload is read first, because its release may be in another namespace.</summary>
     private static async Task<HelmRelease> ReadReleaseOfAsync(
-        KubeClient client, string @namespace, OldWorkload workload, CancellationToken cancellationToken)
+        IKubeClient client, string @namespace, OldWorkload workload, CancellationToken cancellationToken)
     {
         try
         {

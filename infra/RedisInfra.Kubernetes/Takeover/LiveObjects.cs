@@ -25,7 +25,7 @@ public static class LiveObjects
     /// <summary>Lists the objects of those kinds that the cluster has, without pods that have ended.</summary>
     /// <exception cref="KubeException">The server refused.</exception>
     public static async Task<IReadOnlyList<LiveObject>> ListLiveAsync(
-        this KubeClient client, string @namespace, IEnumerable<(string ApiVersion, string Kind)> kinds,
+        this IKubeClient client, string @namespace, IEnumerable<(string ApiVersion, string Kind)> kinds,
         CancellationToken cancellationToken)
     {
         List<LiveObject> objects = [];

@@ -12,7 +12,7 @@ public static class SourceNamespace
     /// <summary>Reads the pods and Services of a namespace.</summary>
     /// <exception cref="KubeException">The server refused.</exception>
     public static async Task<PodDirectory> DirectoryAsync(
-        this KubeClient client, string @namespace, CancellationToken cancellationToken)
+        this IKubeClient client, string @namespace, CancellationToken cancellationToken)
     {
         var pods = client.ListAsync<V1Pod>(@namespace, null, cancellationToken);
         var services = client.ListAsync("v1", "Service", @namespace, null, cancellationToken);
@@ -23,7 +23,7 @@ public static class SourceNamespace
     /// <summary>Reads the entries of a Secret.</summary>
     /// <exception cref="IOException">The Secret doesn't exist.</exception>
     public static async Task<IReadOnlyDictionary<string, string>> SecretAsync(
-        this KubeClient client, string @namespace, string name, CancellationToken cancellationToken)
+        this IKubeClient client, string @namespace, string name, CancellationToken cancellationToken)
     {
         var secret = await client.GetAsync<V1Secret>(@namespace, name, cancellationToken);
         return secret?.Strings() ?? throw new IOException($"the Secret {@namespace}/{name} doesn't exist");

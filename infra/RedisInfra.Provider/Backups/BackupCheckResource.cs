@@ -41,8 +41,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         DeclaredBackups inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var stuck = await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken);
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var key = await BackupKeyCheck.ReadAsync(objects, inputs, recorded: null, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var key = await BackupKeyCheck.ReadAsync(client, inputs, recorded: null, cancellationToken);
         var hasKeyChanged = key.Refusal(inputs.Settings.Place) is not null;
         yield return stuck.Count > 0 || hasKeyChanged ? Drift.Work : Drift.None;
     }
@@ -56,16 +56,16 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
             Timeouts.Preview,
             async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
+                var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
                 // Missing objects are only a warning, because this update may create them.
                 var needs = change.Inputs.Spec.Needs;
-                foreach (var missing in await objects.MissingAsync(change.Inputs.Job, needs, cancellationToken))
+                foreach (var missing in await client.MissingAsync(change.Inputs.Job, needs, cancellationToken))
                     await log.WarnAsync(change.Urn, $"{missing with { Severity = Severity.Warning }}");
                 var settings = change.Inputs.Settings with
                 {
-                    RequiredFingerprint = await PreviewKeyAsync(objects, change, cancellationToken),
+                    RequiredFingerprint = await PreviewKeyAsync(client, change, cancellationToken),
                 };
-                if (await PlanAsync(objects, change, settings, cancellationToken) is { } needed)
+                if (await PlanAsync(client, change, settings, cancellationToken) is { } needed)
                 {
                     await log.InfoAsync(
                         change.Urn, EffectKind.Backup, $"a backup is taken first, because {needed.Why}");
@@ -84,18 +84,18 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         cancellationToken = linked.Token;
         var inputs = change.Inputs;
         Action<string> report = text => log.Progress(change.Urn, text);
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await JobSizeReview.ShowAsync(log, change);
-        await DeleteStuckJobsAsync(objects, change, cancellationToken);
+        await DeleteStuckJobsAsync(client, change, cancellationToken);
 
-        var key = await ReadKeyAsync(objects, change, cancellationToken);
+        var key = await ReadKeyAsync(client, change, cancellationToken);
         if (key.Refusal(inputs.Settings.Place) is { } refusal)
             throw new DiagnosticException(refusal);
-        var owner = await environment.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
+        var owner = await client.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
         var settings = inputs.Settings with { RequiredFingerprint = key.Next, ClusterIdentity = owner.Cluster };
         if (change.OldInputs is null || !inputs.HasSameStorageAs(change.OldInputs))
         {
-            if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
+            if (await client.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
                 throw new DiagnosticException(missing);
             var check = inputs.Job.With(settings with { RequiredFingerprint = key.Required });
             var remedy = $"{Untouched}. Correct the cause, and run up again.";
@@ -105,8 +105,8 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         }
 
         if (change.OldInputs?.Settings.Place is { } old && old != inputs.Settings.Place)
-            await ReleasePvcAsync(objects, inputs.Job, cancellationToken);
-        if (await PlanAsync(objects, change, settings, cancellationToken) is { } backup)
+            await ReleasePvcAsync(client, inputs.Job, cancellationToken);
+        if (await PlanAsync(client, change, settings, cancellationToken) is { } backup)
         {
             var remedy = $"{Untouched}. A backup is needed because {backup.Why}. Run up again, or set "
                 + "backups.beforeChanges to false to go on without one.";
@@ -139,7 +139,7 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
         {
             try
             {
-                return await objects.RunAsync(job, command, report, cancellationToken);
+                return await client.RunAsync(job, command, report, cancellationToken);
             }
             catch (DiagnosticException failure)
             {
@@ -156,12 +156,12 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     }
 
     private async Task DeleteStuckJobsAsync(
-        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
+        IKubeClient client, Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         if (await StuckBackupJobs.FindAsync(environment, inputs, cancellationToken) is [_, ..] stuck)
         {
-            await StuckBackupJobs.DeleteAsync(objects, inputs.Job.Namespace, stuck, cancellationToken);
+            await StuckBackupJobs.DeleteAsync(client, inputs.Job.Namespace, stuck, cancellationToken);
             var warning = stuck.Warning(
                 $"CronJob {inputs.Job.Name}", "The Jobs of these pods were deleted, so that backups start again.");
             await log.WarnAsync(change.Urn, warning.ToString());
@@ -169,15 +169,15 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     }
 
     private static Task<BackupKeyCheck> ReadKeyAsync(
-        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
-        BackupKeyCheck.ReadAsync(objects, change.Inputs, change.OldOutputs.Text(FingerprintOutput), cancellationToken);
+        IKubeClient client, Change<DeclaredBackups> change, CancellationToken cancellationToken) =>
+        BackupKeyCheck.ReadAsync(client, change.Inputs, change.OldOutputs.Text(FingerprintOutput), cancellationToken);
 
     /// <summary>Refuses a changed key.</summary>
     /// <returns>The key that the Jobs will require; null if that isn't known yet.</returns>
     private async Task<string?> PreviewKeyAsync(
-        IKubernetesObjects objects, Change<DeclaredBackups> change, CancellationToken cancellationToken)
+        IKubeClient client, Change<DeclaredBackups> change, CancellationToken cancellationToken)
     {
-        var key = await ReadKeyAsync(objects, change, cancellationToken);
+        var key = await ReadKeyAsync(client, change, cancellationToken);
         if (key.Refusal(change.Inputs.Settings.Place) is { } refusal)
         {
             if (!key.IsSecretBehind)
@@ -192,20 +192,20 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     }
 
     /// <summary>The backup Job that must run before the change, and the reason; null if no backup is needed.</summary>
-    /// <param name="objects">The Kubernetes cluster.</param>
+    /// <param name="client">The Kubernetes cluster.</param>
     /// <param name="change">The update.</param>
     /// <param name="settings">The declared settings, with the required key and the cluster's identity.</param>
     /// <param name="cancellationToken">Cancels the reads.</param>
     private async Task<NeededBackup?> PlanAsync(
-        IKubernetesObjects objects, Change<DeclaredBackups> change, BackupSettings settings,
+        IKubeClient client, Change<DeclaredBackups> change, BackupSettings settings,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var declared = inputs.Job.With(settings);
         if (!inputs.Spec.BeforeChanges)
             return null;
-        var pods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        var deployed = await objects.FindJobOfCronJobAsync(declared.Namespace, declared.Name, cancellationToken);
+        var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        var deployed = await client.FindJobOfCronJobAsync(declared.Namespace, declared.Name, cancellationToken);
         if (deployed?.ReadSettings() is { } running)
         {
             var risks = settings.RisksAfter(running);
@@ -213,10 +213,10 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
                 return null;
 
             // Other resources refuse to change the data of stopped servers, so only a consent or a key is new.
-            if (await StoppedBackups.AreStoppedAsync(objects, declared, inputs.Spec.Pods, cancellationToken))
+            if (await StoppedBackups.AreStoppedAsync(client, declared, inputs.Spec.Pods, cancellationToken))
                 return null;
             var before = settings.Before(running) with { Size = inputs.Spec.SizeBefore(running) };
-            var now = environment.Time.GetUtcNow() + objects.ClockOffset;
+            var now = environment.Time.GetUtcNow() + client.ClockOffset;
             var movesKeys = settings.MovesKeysAfter(running);
             var mayBeRepair = !movesKeys && !settings.ChangesKeyAfter(running)
                 && pods.Any(pod => !PodDiagnosis.IsReady(pod) || PodDiagnosis.IsCrashing(pod, now));
@@ -238,12 +238,12 @@ internal sealed class BackupCheckResource(ProviderEnvironment environment, Engin
     /// pod refers to it, even a pod that has ended.
     /// </summary>
     private static async Task ReleasePvcAsync(
-        IKubernetesObjects objects, BackupJob job, CancellationToken cancellationToken)
+        IKubeClient client, BackupJob job, CancellationToken cancellationToken)
     {
-        foreach (var pod in await objects.ListAsync<V1Pod>(job.PodSelector, cancellationToken))
+        foreach (var pod in await client.ListAsync<V1Pod>(job.PodSelector, cancellationToken))
         {
             if (pod.HasEnded())
-                await objects.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
+                await client.DeleteAsync(new("v1", "Pod", job.Namespace, pod.Name(), ""), cancellationToken);
         }
     }
 

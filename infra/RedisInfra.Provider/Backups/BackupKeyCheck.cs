@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Model.Backups;
 using RedisInfra.Model.Backups.Format;
@@ -24,24 +25,24 @@ internal sealed record BackupKeyCheck(string? Found, string? Declared, string? U
     /// <summary>Whether a new fingerprint is declared, and the Secret still has the previous key.</summary>
     public bool IsSecretBehind => Found == Used && Found != Required;
 
-    /// <param name="objects">The Kubernetes cluster.</param>
+    /// <param name="client">The Kubernetes cluster.</param>
     /// <param name="backups">The declared backups.</param>
     /// <param name="recorded">
     /// The required key in the state. It only counts without a CronJob, because an update that failed may have left it.
     /// </param>
     /// <param name="cancellationToken">Cancels the reads.</param>
     public static async Task<BackupKeyCheck> ReadAsync(
-        IKubernetesObjects objects, DeclaredBackups backups, string? recorded, CancellationToken cancellationToken)
+        IKubeClient client, DeclaredBackups backups, string? recorded, CancellationToken cancellationToken)
     {
         var job = backups.Job;
         var found = BackupKey.None;
         if (KeySecrets.NameIn(job) is { } name)
         {
-            var secret = await objects.GetAsync(new("v1", "Secret", job.Namespace, name, ""), cancellationToken);
+            var secret = await client.GetAsync(new("v1", "Secret", job.Namespace, name, ""), cancellationToken);
             found = KeySecrets.FingerprintOf(secret);
         }
 
-        var deployed = await objects.FindJobOfCronJobAsync(job.Namespace, job.Name, cancellationToken);
+        var deployed = await client.FindJobOfCronJobAsync(job.Namespace, job.Name, cancellationToken);
         return new(found, backups.Spec.KeyFingerprint, deployed?.ReadSettings()?.RequiredFingerprint ?? recorded);
     }
 

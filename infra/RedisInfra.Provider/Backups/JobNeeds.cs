@@ -13,13 +13,13 @@ internal static class JobNeeds
 {
     /// <summary>Returns a finding for each object or entry that is missing.</summary>
     public static async Task<List<Diagnostic>> MissingAsync(
-        this IKubernetesObjects objects, BackupJob job, IEnumerable<JobNeed> needs, CancellationToken cancellationToken)
+        this IKubeClient client, BackupJob job, IEnumerable<JobNeed> needs, CancellationToken cancellationToken)
     {
         List<Diagnostic> missing = [];
         foreach (var need in needs)
         {
             var objectRef = new KubeObjectRef("v1", need.Kind, job.Namespace, need.Name, "");
-            var found = await objects.GetAsync(objectRef, cancellationToken);
+            var found = await client.GetAsync(objectRef, cancellationToken);
             if (found is null)
                 missing.Add(Missing(objectRef, $"{job.Name} needs this object, which doesn't exist."));
             else if (need.Key is { } key && !HasEntry(found, key))

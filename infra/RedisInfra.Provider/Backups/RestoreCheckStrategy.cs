@@ -39,9 +39,9 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             s_previewTimeout,
             async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
-                var old = await change.Inputs.ReadRecordAsync(objects, cancellationToken);
-                var record = await PlanAsync(objects, change, old, cancellationToken);
+                var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
+                var old = await change.Inputs.ReadRecordAsync(client, cancellationToken);
+                var record = await PlanAsync(client, change, old, cancellationToken);
                 JobSizeReview.RefuseSmallLimits(change.Inputs, record);
                 await ReportAsync(change.Urn, record);
                 await JobSizeReview.ReviewAsync(log, change.Urn, change.Inputs, record);
@@ -53,24 +53,24 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         cancellationToken = linked.Token;
         var inputs = change.Inputs;
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var oldRecord = await inputs.ReadRecordAsync(objects, cancellationToken);
-        var record = await PlanAsync(objects, change, oldRecord, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var oldRecord = await inputs.ReadRecordAsync(client, cancellationToken);
+        var record = await PlanAsync(client, change, oldRecord, cancellationToken);
         JobSizeReview.RefuseSmallLimits(inputs, record);
         var haveSettingsChanged = change.OldInputs is { } old
             && BackupJson.Line(old.Settings) != BackupJson.Line(inputs.Settings);
         if (!record.HasBegun())
         {
             // Delete the Job of an earlier restore, so that its success isn't mistaken for the success of this restore.
-            await objects.DeleteAsync(inputs.JobRef, cancellationToken);
-            await inputs.WriteAsync(objects, record, cancellationToken);
+            await client.DeleteAsync(inputs.JobRef, cancellationToken);
+            await inputs.WriteAsync(client, record, cancellationToken);
         }
         else if (haveSettingsChanged
-            && await objects.GetAsync(inputs.JobRef, cancellationToken) is { } job
+            && await client.GetAsync(inputs.JobRef, cancellationToken) is { } job
             && !BackupJob.HasSucceeded(job.As<V1Job>()))
         {
             // Stop the Job: it must not write keys while the servers are being changed.
-            await objects.DeleteAsync(inputs.JobRef, cancellationToken);
+            await client.DeleteAsync(inputs.JobRef, cancellationToken);
         }
 
         await ReportAsync(change.Urn, record);
@@ -80,16 +80,16 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     protected override Task RemoveAsync(Urn urn, RestoreInputs inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
-            async objects =>
+            async client =>
             {
-                var record = await inputs.ReadRecordAsync(objects, cancellationToken);
-                var job = await objects.GetAsync(inputs.JobRef, cancellationToken);
+                var record = await inputs.ReadRecordAsync(client, cancellationToken);
+                var job = await client.GetAsync(inputs.JobRef, cancellationToken);
                 var hasSucceeded = job is not null && BackupJob.HasSucceeded(job.As<V1Job>());
                 // Delete the Job first, so that it can't begin to write after the servers were queried.
-                await objects.DeleteAsync(inputs.JobRef, cancellationToken);
+                await client.DeleteAsync(inputs.JobRef, cancellationToken);
                 if (record?.Unfinished() is not null && !hasSucceeded)
                     await WarnOfMissingKeysAsync(urn, inputs, record, cancellationToken);
-                await objects.DeleteAsync(inputs.RecordRef, cancellationToken);
+                await client.DeleteAsync(inputs.RecordRef, cancellationToken);
             },
             why => log.UncheckedAsync(urn, new Unchecked("what is left of the restore", why)), cancellationToken);
 
@@ -120,23 +120,23 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     /// again.
     /// </summary>
     private async Task<RestoreRecord> PlanAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        IKubeClient client, Change<RestoreInputs> change, RestoreRecord? old,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var same = old?.Request == inputs.Request ? old : null;
         if (same is not null && same.HasBegun())
             return same;
-        if (await MayHaveFinishedAsync(objects, change, old, cancellationToken))
+        if (await MayHaveFinishedAsync(client, change, old, cancellationToken))
             return new(inputs.Request, new(inputs.Request, TimeSpan.Zero, ServerMemory: 0), RestoreStage.Lost);
         var scope = inputs.Settings.Restore!.Scope;
         if (scope.Check(inputs.Settings).ToList() is [_, ..] unknown)
             throw new DiagnosticException(unknown);
         if (!scope.IsPartial())
-            await RefuseKeysAsync(objects, change, old, cancellationToken);
+            await RefuseKeysAsync(client, change, old, cancellationToken);
 
         var job = same is { Stage: RestoreStage.Planned } ? inputs.JobFor(same.Plan) : inputs.Job;
-        var plan = await RunPlanAsync(objects, change, job, cancellationToken);
+        var plan = await RunPlanAsync(client, change, job, cancellationToken);
         return new(inputs.Request, plan with { Run = $"{Guid.NewGuid():N}" }, RestoreStage.Planned)
         {
             Interrupted = old?.Unfinished(),
@@ -148,7 +148,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     /// server has keys, as after the loss of the namespace.
     /// </summary>
     private async Task<bool> MayHaveFinishedAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        IKubeClient client, Change<RestoreInputs> change, RestoreRecord? old,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
@@ -157,7 +157,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         if (!isRecordLost)
             return false;
         // A finished restore leaves no Job.
-        if (await objects.GetAsync(inputs.JobRef, cancellationToken) is not null)
+        if (await client.GetAsync(inputs.JobRef, cancellationToken) is not null)
             return false;
         if (inputs.Settings.Restore!.Scope.IsPartial())
             return true;
@@ -167,21 +167,21 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     }
 
     private async Task<RestorePlan> RunPlanAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, BackupJob job, CancellationToken cancellationToken)
+        IKubeClient client, Change<RestoreInputs> change, BackupJob job, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         // The backup storage can't be reached without these objects. A preview only warns, because up may create them.
-        if (await objects.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
+        if (await client.MissingAsync(inputs.Job, inputs.Spec.Needs, cancellationToken) is [_, ..] missing)
             throw new UnreachableException(missing);
 
         // In a preview, the ServiceAccount and the agent's Secret may not exist yet, so the Job must run without them.
         job = job with { AgentFiles = ContentSecret.Encode(AgentProgram.Files) };
-        if (await objects.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
+        if (await client.GetAsync(inputs.RecordRef with { Kind = "ServiceAccount" }, cancellationToken) is null)
             job = job.WithoutAccount();
         try
         {
             Action<string> report = text => log.Progress(change.Urn, text);
-            var output = (await objects.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken)).Reason;
+            var output = (await client.RunAsync(job, BackupLayout.PlanCommand, report, cancellationToken)).Reason;
             return BackupJson.Read<RestorePlan>(output) ?? throw new IOException($"its Job printed no plan: {output}");
         }
         catch (DiagnosticException failure)
@@ -196,7 +196,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
     /// checks all servers again before it writes.
     /// </summary>
     private async Task RefuseKeysAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord? old,
+        IKubeClient client, Change<RestoreInputs> change, RestoreRecord? old,
         CancellationToken cancellationToken)
     {
         var (reports, unreachable) = await QueryServersAsync(change.Inputs, cancellationToken);
@@ -213,17 +213,17 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
             var refusal = OccupiedServers.Refusal(change.Inputs.Id, Amounts.List(serversWithKeys));
             throw new DiagnosticException(old?.Unfinished() is { } unfinished
                 ? OccupiedServers.AfterUnfinished([refusal], change.Inputs.Id, unfinished)
-                : [refusal, .. await CompareAsync(objects, change, reports, cancellationToken)]);
+                : [refusal, .. await CompareAsync(client, change, reports, cancellationToken)]);
         }
 
         await log.UncheckedAsync(change.Urn, Unchecked.Create("the keys", unreachable));
         if (reports.Count == 0 && unreachable.Count == 0)
-            await WarnOfKeptPvcsAsync(objects, change, cancellationToken);
+            await WarnOfKeptPvcsAsync(client, change, cancellationToken);
     }
 
     /// <summary>Lets the Job compare the servers with the backup, and returns all that it finds.</summary>
     private async Task<IEnumerable<Diagnostic>> CompareAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, List<(string Pod, ServerReport Report)> reports,
+        IKubeClient client, Change<RestoreInputs> change, List<(string Pod, ServerReport Report)> reports,
         CancellationToken cancellationToken)
     {
         var settings = change.Inputs.Settings;
@@ -232,7 +232,7 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
         var job = change.Inputs.Job.With(settings with { Restore = settings.Restore! with { Occupied = found } });
         try
         {
-            await RunPlanAsync(objects, change, job, cancellationToken);
+            await RunPlanAsync(client, change, job, cancellationToken);
             return [];
         }
         catch (DiagnosticException failure) when (failure is not UnreachableException)
@@ -248,10 +248,10 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     /// <summary>Servers that don't exist yet can't be asked, but they will load the files of a kept PVC.</summary>
     private async Task WarnOfKeptPvcsAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, CancellationToken cancellationToken)
+        IKubeClient client, Change<RestoreInputs> change, CancellationToken cancellationToken)
     {
         var spec = change.Inputs.Spec;
-        var pvcs = await objects.ListAsync("v1", "PersistentVolumeClaim", spec.Pvcs ?? spec.Pods, cancellationToken);
+        var pvcs = await client.ListAsync("v1", "PersistentVolumeClaim", spec.Pvcs ?? spec.Pods, cancellationToken);
         if (pvcs.Count == 0)
             return;
         await log.WarnAsync(
@@ -262,25 +262,26 @@ internal sealed class RestoreCheckStrategy(ProviderEnvironment environment, Engi
 
     private async Task<ServerAnswers> QueryServersAsync(RestoreInputs inputs, CancellationToken cancellationToken)
     {
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var answers = new ServerAnswers([], []);
-        foreach (var pod in (await pods.PodsAsync(inputs.Spec.Pods, cancellationToken)).Where(pod => !pod.HasEnded))
+        var pods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        foreach (var pod in pods.Where(pod => !pod.HasEnded()))
         {
             var report = await environment.AskAsync(
                 Timeouts.Read,
                 async deadline =>
                 {
-                    var reply = await pods.CallAsync(pod.Agent, new AgentCall.Describe(), deadline);
+                    var reply = await client.AskAgentAsync(pod, new AgentCall.Describe(), deadline);
                     return reply.Server ?? throw new IOException(reply.Message);
                 },
                 why =>
                 {
-                    answers.Unreachable.Add((pod.Name, why.Text));
+                    answers.Unreachable.Add((pod.Name(), why.Text));
                     return Task.CompletedTask;
                 },
                 cancellationToken);
             if (report is not null)
-                answers.Reports.Add((pod.Name, report));
+                answers.Reports.Add((pod.Name(), report));
         }
 
         return answers;

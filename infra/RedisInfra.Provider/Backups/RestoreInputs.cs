@@ -47,25 +47,25 @@ internal sealed class RestoreInputs(Inputs<RestoreSpec> inputs)
 
     /// <summary>The stored record, which may belong to another restore request; null if there is none.</summary>
     public async Task<RestoreRecord?> ReadRecordAsync(
-        IKubernetesObjects objects, CancellationToken cancellationToken) =>
-        RestoreRecord.From(await objects.GetAsync(RecordRef, cancellationToken));
+        IKubeClient client, CancellationToken cancellationToken) =>
+        RestoreRecord.From(await client.GetAsync(RecordRef, cancellationToken));
 
-    public Task WriteAsync(IKubernetesObjects objects, RestoreRecord record, CancellationToken cancellationToken)
+    public Task WriteAsync(IKubeClient client, RestoreRecord record, CancellationToken cancellationToken)
     {
         var neededBackup = record.Stage == RestoreStage.Finished ? null : record.Plan.Id;
         var data = ObjectFacts.SecretData(
             KeyValuePair.Create(RestoreRecord.Entry, BackupJson.Write(record)),
             KeyValuePair.Create(RestoredBackup.Entry, neededBackup ?? ""),
             KeyValuePair.Create(UnfinishedRestore.Entry, record.Unfinished() ?? ""));
-        return objects.ApplyAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), cancellationToken);
+        return client.WriteAsync(RecordRef.With(Job.Labels.DeepClone(), "data", data), Kubernetes, cancellationToken);
     }
 
     /// <summary>Both the DataImportCheck and the DataImport need an update until the restore is finished.</summary>
     public async IAsyncEnumerable<Drift> WatchAsync(
         ProviderEnvironment environment, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(Kubernetes, cancellationToken);
-        var record = await ReadRecordAsync(objects, cancellationToken);
+        var client = await environment.OpenKubernetes(Kubernetes, cancellationToken);
+        var record = await ReadRecordAsync(client, cancellationToken);
         yield return record is { Stage: RestoreStage.Finished } && record.Request == Request ? Drift.None : Drift.Work;
     }
 }

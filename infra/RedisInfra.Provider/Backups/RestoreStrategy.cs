@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Backups.Restores;
 using RedisInfra.Model.Errors;
@@ -24,8 +25,8 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
         cancellationToken = linked.Token;
         var inputs = change.Inputs;
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var record = await inputs.ReadRecordAsync(objects, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var record = await inputs.ReadRecordAsync(client, cancellationToken);
         if (record is null or { Stage: RestoreStage.NeedsPlan } || record.Request != inputs.Request)
         {
             throw new DiagnosticException(BackupErrors.RestoreStopped.At(
@@ -35,34 +36,34 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
 
         if (record.Stage == RestoreStage.Lost)
         {
-            await ReplaceLostRecordAsync(objects, change, record, cancellationToken);
+            await ReplaceLostRecordAsync(client, change, record, cancellationToken);
         }
         else if (record.NeedsJob())
         {
-            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Begun }, cancellationToken);
-            var result = await CopyAsync(objects, change, record, cancellationToken);
-            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Finished }, cancellationToken);
+            await inputs.WriteAsync(client, record with { Stage = RestoreStage.Begun }, cancellationToken);
+            var result = await CopyAsync(client, change, record, cancellationToken);
+            await inputs.WriteAsync(client, record with { Stage = RestoreStage.Finished }, cancellationToken);
             await log.InfoAsync(change.Urn, result);
         }
 
-        await objects.DeleteAsync(inputs.JobRef, cancellationToken);
+        await client.DeleteAsync(inputs.JobRef, cancellationToken);
     }
 
     /// <summary>The Pulumi state only has this resource with the same request if the restore has finished.</summary>
     private static async Task ReplaceLostRecordAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record,
+        IKubeClient client, Change<RestoreInputs> change, RestoreRecord record,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         if (change.OldInputs?.Request == inputs.Request)
         {
-            await inputs.WriteAsync(objects, record with { Stage = RestoreStage.Finished }, cancellationToken);
+            await inputs.WriteAsync(client, record with { Stage = RestoreStage.Finished }, cancellationToken);
             return;
         }
 
         // The summary of an interrupted restore stops backups.
         var unfinished = record with { Stage = RestoreStage.NeedsPlan, Interrupted = inputs.Request };
-        await inputs.WriteAsync(objects, unfinished, cancellationToken);
+        await inputs.WriteAsync(client, unfinished, cancellationToken);
         throw new DiagnosticException(BackupErrors.RestoreUnfinished.At(
             inputs.Id, "The record of the restore was deleted before an update saw it finish, so keys may be missing.",
             remedy: "Run up again, which starts the restore again or says why it can't. To give the restore up, "
@@ -70,14 +71,14 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
     }
 
     private async Task<string> CopyAsync(
-        IKubernetesObjects objects, Change<RestoreInputs> change, RestoreRecord record,
+        IKubeClient client, Change<RestoreInputs> change, RestoreRecord record,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var job = inputs.RestoreJobFor(record.Plan);
         try
         {
-            var result = await objects.RunAsync(
+            var result = await client.RunAsync(
                 job with { IsKept = true }, BackupLayout.RestoreCommand,
                 text => log.Progress(change.Urn, text), cancellationToken);
             return result.Reason;
@@ -85,7 +86,7 @@ internal sealed class RestoreStrategy(ProviderEnvironment environment, EngineLog
         catch (DiagnosticException failure)
         {
             if (RecordAfter(failure, record) is { } changed)
-                await inputs.WriteAsync(objects, changed, cancellationToken);
+                await inputs.WriteAsync(client, changed, cancellationToken);
             if (failure.Has(BackupErrors.ServersHaveKeys) && record.Unfinished() is { } unfinished)
                 throw failure.With(OccupiedServers.AfterUnfinished(failure.Diagnostics, inputs.Id, unfinished));
             throw job.AddAdvice(failure, "The Job stays until the next up, which continues the restore.");

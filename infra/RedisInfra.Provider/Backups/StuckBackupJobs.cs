@@ -25,8 +25,8 @@ internal static class StuckBackupJobs
         {
             if (pod.Job is not { } name)
                 continue;
-            await using var objects = await environment.OpenObjects(backups.Kubernetes, cancellationToken);
-            var job = await objects.GetAsync<V1Job>(declared.Namespace, name, cancellationToken);
+            var client = await environment.OpenKubernetes(backups.Kubernetes, cancellationToken);
+            var job = await client.GetAsync<V1Job>(declared.Namespace, name, cancellationToken);
             if (job is not null && IsStuck(job, declared.Name))
                 stuck.Add(pod);
         }
@@ -36,11 +36,11 @@ internal static class StuckBackupJobs
 
     /// <summary>Deletes the Jobs. Their pods stay until their nodes confirm that the pods have stopped.</summary>
     public static async Task DeleteAsync(
-        IKubernetesObjects objects, string @namespace, IEnumerable<AbsentPod> stuck,
+        IKubeClient client, string @namespace, IEnumerable<AbsentPod> stuck,
         CancellationToken cancellationToken)
     {
         foreach (var name in stuck.Select(pod => pod.Job).OfType<string>().Distinct())
-            await objects.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name, ""), cancellationToken);
+            await client.DeleteAsync(new(BackupJob.ApiVersion, "Job", @namespace, name, ""), cancellationToken);
     }
 
     /// <summary>Whether a Job of that CronJob, of its test or of its check for held backups fails to finish.</summary>

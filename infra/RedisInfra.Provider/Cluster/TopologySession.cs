@@ -1,4 +1,5 @@
 using RedisInfra.Admin.Servers;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Provider.Shared;
 
@@ -8,12 +9,12 @@ namespace RedisInfra.Provider.Cluster;
 internal sealed class TopologySession : IAsyncDisposable
 {
     private readonly ClusterInputs _inputs;
-    private readonly IKubernetesPods? _pods;
+    private readonly IKubeClient? _client;
 
-    private TopologySession(ClusterInputs inputs, IKubernetesPods? pods, ClusterConnections connections)
+    private TopologySession(ClusterInputs inputs, IKubeClient? client, ClusterConnections connections)
     {
         _inputs = inputs;
-        _pods = pods;
+        _client = client;
         Connections = connections;
     }
 
@@ -22,9 +23,9 @@ internal sealed class TopologySession : IAsyncDisposable
     public static async Task<TopologySession> OpenAsync(
         ProviderEnvironment environment, ClusterInputs inputs, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var (connector, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
+        var (connector, client) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
-        return new TopologySession(inputs, pods, new ClusterConnections(connector, access, environment.Time));
+        return new TopologySession(inputs, client, new ClusterConnections(connector, access, environment.Time));
     }
 
     /// <summary>
@@ -57,16 +58,11 @@ internal sealed class TopologySession : IAsyncDisposable
     /// <summary>Whether Kubernetes says that none of the members' pods exists.</summary>
     public async Task<bool> ArePodsGoneAsync(CancellationToken cancellationToken)
     {
-        if (_pods is null)
+        if (_client is null)
             return false;
-        var ips = await _pods.PodIpsAsync(cancellationToken);
+        var ips = await _client.PodIpsAsync(cancellationToken);
         return !_inputs.Spec.Desired.Members.Any(member => ips.ContainsKey(member.Name));
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await Connections.DisposeAsync();
-        if (_pods is not null)
-            await _pods.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => Connections.DisposeAsync();
 }

@@ -17,8 +17,8 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
     /// <summary>Only reads the Kubernetes objects, which is enough to know what <c>up</c> has to revert.</summary>
     public async Task<Observation> ObserveObjectsAsync(Declaration declaration, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var reader = new ObjectReader(objects, settings.Namespace, environment.Time);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        var reader = new ObjectReader(client, settings.Namespace, environment.Time);
         return await reader.ReadAsync(declaration, cancellationToken);
     }
 
@@ -38,14 +38,13 @@ internal sealed class DeploymentObserver(ProviderEnvironment environment, Kubern
         Declaration declaration, IEnumerable<TopologyLogin> topologies, bool findsDrift,
         CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var reader = new ObjectReader(objects, settings.Namespace, environment.Time);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        var reader = new ObjectReader(client, settings.Namespace, environment.Time);
         var observation = await reader.ReadAsync(declaration, cancellationToken);
         if (!observation.Knows(Kinds.Pod) || declaration.IsStopped)
             return observation;
 
-        await using var tunnels = await environment.OpenKubernetes(settings, cancellationToken);
-        var connector = new NodeAwareConnector(new PodConnector(tunnels), observation, environment.Time);
+        var connector = new NodeAwareConnector(new PodConnector(client), observation, environment.Time);
         var servers = new ServerReader(connector, reader, environment.Time);
         var roster = new PodRoster(declaration, observation.Pods);
         var own = roster.All.Select(pod => pod.Name).ToHashSet();

@@ -1,4 +1,6 @@
+using k8s.Models;
 using Pulumi;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Backups.Jobs;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -98,25 +100,25 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
     private async Task<string> TakeAsync(
         Urn urn, KubernetesSettings kubernetes, FinalBackup backup, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(kubernetes, cancellationToken);
-        var deployed = await objects.FindJobOfCronJobAsync(kubernetes.Namespace, backup.CronJob, cancellationToken);
+        var client = await environment.OpenKubernetes(kubernetes, cancellationToken);
+        var deployed = await client.FindJobOfCronJobAsync(kubernetes.Namespace, backup.CronJob, cancellationToken);
         // A Job without an owner is deleted when it ends, so its pod doesn't hold on to the PVC of an NFS export.
         var job = deployed is null ? null : deployed with { Owner = null };
         if (job?.ReadSettings() is not { } settings)
             throw new IOException($"CronJob {backup.CronJob} is missing, or was edited");
 
-        await using var pods = await environment.OpenKubernetes(kubernetes, cancellationToken);
-        var running = (await pods.PodsAsync(backup.Pods, cancellationToken)).Where(pod => pod.IsRunning).ToList();
+        var pods = await client.ListAsync<V1Pod>(backup.Pods, cancellationToken);
+        var running = pods.Where(pod => pod.IsServerRunning()).ToList();
         // The Job would wait for the servers for minutes.
-        if (await StoppedBackups.AreStoppedAsync(objects, job, backup.Pods, cancellationToken))
+        if (await StoppedBackups.AreStoppedAsync(client, job, backup.Pods, cancellationToken))
             throw new DiagnosticException(StopErrors.Stopped.At(backup.Name));
         if (running.Count == 0)
             throw new IOException("none of the servers is running");
         // A backup of empty servers would save nothing, and would become the latest backup.
-        if (running.Count >= settings.Servers.Count && await AreEmptyAsync(pods, running, cancellationToken))
+        if (running.Count >= settings.Servers.Count && await AreEmptyAsync(client, running, cancellationToken))
             return $"no backup of {backup.Name} is taken, because all its servers are empty";
 
-        var result = await objects.RunAsync(
+        var result = await client.RunAsync(
             job, BackupLayout.RunCommand, text => log.Progress(urn, text), cancellationToken);
         foreach (var finding in result.Diagnostics)
             await log.WarnAsync(urn, $"{finding}");
@@ -125,12 +127,12 @@ internal sealed class FinalBackups(ProviderEnvironment environment, EngineLog lo
 
     /// <summary>A server that doesn't answer may have data.</summary>
     private async Task<bool> AreEmptyAsync(
-        IKubernetesPods pods, List<PodState> servers, CancellationToken cancellationToken)
+        IKubeClient client, List<V1Pod> servers, CancellationToken cancellationToken)
     {
         foreach (var server in servers)
         {
             var reply = await environment.AskAsync(
-                Timeouts.Read, deadline => pods.CallAsync(server.Agent, new AgentCall.Describe(), deadline),
+                Timeouts.Read, deadline => client.AskAgentAsync(server, new AgentCall.Describe(), deadline),
                 _ => Task.CompletedTask, cancellationToken);
             if (reply?.Server is not { } report || InfoText.Parse(report.Info).Contents.HasData)
                 return false;

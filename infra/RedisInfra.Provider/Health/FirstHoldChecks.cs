@@ -30,10 +30,10 @@ internal sealed class FirstHoldChecks(ProviderEnvironment environment, EngineLog
     private async Task RunJobAsync(
         Urn urn, KubernetesSettings kubernetes, string cronJob, string command, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(kubernetes, cancellationToken);
-        var job = await objects.FindJobOfCronJobAsync(kubernetes.Namespace, cronJob, cancellationToken)
+        var client = await environment.OpenKubernetes(kubernetes, cancellationToken);
+        var job = await client.FindJobOfCronJobAsync(kubernetes.Namespace, cronJob, cancellationToken)
             ?? throw new IOException($"CronJob {cronJob} is missing");
-        await objects.RunAsync(job, command, text => log.Progress(urn, text), cancellationToken);
+        await client.RunAsync(job, command, text => log.Progress(urn, text), cancellationToken);
     }
 
     private Task WarnUncheckedAsync(Urn urn, string cronJob, FailureReason why) => log.UncheckedAsync(

@@ -39,8 +39,8 @@ internal sealed class FootprintReport(ProviderEnvironment environment, EngineLog
 
         async Task<KeptPvc[]> ListAsync(CancellationToken deadline)
         {
-            await using var objects = await environment.OpenObjects(settings, deadline);
-            var pvcs = await objects.ListAsync<V1PersistentVolumeClaim>(null, deadline);
+            var client = await environment.OpenKubernetes(settings, deadline);
+            var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(null, deadline);
             return [.. recorded.IntersectBy(pvcs.Select(pvc => pvc.Name()), kept => kept.Name)];
         }
     }

@@ -116,12 +116,12 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
     private async Task WaitForPodsToEndAsync(Change<Inputs<Declaration>> change, CancellationToken cancellationToken)
     {
         var wait = new Wait("the pods to end", change.TimeoutOr(s_stopTimeout), s_pollInterval, environment.Time);
-        await using var objects = await environment.OpenObjects(change.Inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
         do
         {
-            var pods = await objects.ListAsync<V1Pod>(null, cancellationToken);
+            var pods = await client.ListAsync<V1Pod>(null, cancellationToken);
             var roster = new PodRoster(change.Inputs.Spec, [.. pods.Select(ObservedModels.FromPod)]);
-            var sets = await objects.ListAsync<V1StatefulSet>(null, cancellationToken);
+            var sets = await client.ListAsync<V1StatefulSet>(null, cancellationToken);
             var stoppedSets = sets.Where(set => set.Size() == 0).Select(set => set.Name()).ToHashSet();
             var ending = roster.All.Count(pod => pod.IsTerminating || stoppedSets.Contains(pod.Workload ?? ""));
             if (ending == 0)
@@ -146,8 +146,8 @@ internal sealed class HealthCheckResource(ProviderEnvironment environment, Engin
         if (inputs.Kubernetes.Deployment is not { } deployment)
             return;
         var mark = inputs.Kubernetes.AddressOf("ConfigMap", "mark");
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var existing = await objects.GetAsync(mark, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var existing = await client.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Annotations.Find(ProtectedAnnotation.Key) is null)
             return;
         throw new DiagnosticException(KubernetesErrors.Protected.At(

@@ -23,7 +23,7 @@ namespace RedisInfra.Provider.Health;
 /// Reads the Kubernetes objects of one observation: first the pods and the declared objects, then the PVCs, and at last
 /// the Secrets, nodes and volumes that the pods use. A request that fails becomes a <see cref="Gap"/>.
 /// </summary>
-internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace, TimeProvider time)
+internal sealed class ObjectReader(IKubeClient client, string @namespace, TimeProvider time)
 {
     /// <summary>
     /// Kinds that are listed in the whole namespace, and without a label selector: objects that aren't declared matter,
@@ -41,7 +41,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
     public async Task<Observation> ReadAsync(Declaration declaration, CancellationToken cancellationToken)
     {
         // The observed timestamps come from the cluster. A slow clock on this machine would hide overdue backups.
-        var observation = new Observation(time.GetUtcNow() + objects.ClockOffset);
+        var observation = new Observation(time.GetUtcNow() + client.ClockOffset);
         await Task.WhenAll(
             Concurrently.ForEachAsync(KindsToList(declaration), kind => ListAsync(kind, cancellationToken)),
             Concurrently.ForEachAsync(
@@ -93,7 +93,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         NodeList? listed = null;
         await RequestAsync(
             Kinds.Node, name: null,
-            async deadline => listed = new NodeList(await objects.ListAsync<V1Node>(null, deadline)),
+            async deadline => listed = new NodeList(await client.ListAsync<V1Node>(null, deadline)),
             cancellationToken);
         if (listed is not { } nodes)
             return observation with { Gaps = SortedGaps() };
@@ -225,7 +225,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
         kind, name: null,
         async deadline =>
         {
-            foreach (var item in await objects.ListAsync(Kinds.ApiVersionOf(kind), kind, labels: null, deadline))
+            foreach (var item in await client.ListAsync(Kinds.ApiVersionOf(kind), kind, labels: null, deadline))
                 _found[(kind, item.Name())] = item;
         },
         cancellationToken);
@@ -236,7 +236,7 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
             async deadline =>
             {
                 var version = Kinds.ApiVersionOf(kind);
-                if (Kinds.IsOptional(kind) && !await objects.IsServedAsync(version, kind, deadline))
+                if (Kinds.IsOptional(kind) && !await client.IsServedAsync(version, kind, deadline))
                 {
                     _gaps.Add(new Gap(kind, Name: null, "the cluster doesn't have this kind") { IsNotServed = true });
                     return;
@@ -244,8 +244,8 @@ internal sealed class ObjectReader(IKubernetesObjects objects, string @namespace
 
                 var address = new KubeObjectRef(version, kind, otherNamespace ?? @namespace, name, "");
                 var item = kind == Kinds.Secret && IsAgentProgram(name)
-                    ? await objects.GetMetadataAsync(address, deadline)
-                    : await objects.GetAsync(address, deadline);
+                    ? await client.GetMetadataAsync(address, deadline)
+                    : await client.GetAsync(address, deadline);
                 if (item is not null)
                     _found[(kind, name)] = item;
             },

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Monitoring;
 using RedisInfra.Model.Shared;
@@ -53,10 +54,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         if (!inputs.CreatedObjects.Any())
             yield break;
 
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         foreach (var declared in inputs.CreatedObjects)
         {
-            if (await objects.GetAsync(declared, cancellationToken) is { } found && WrittenContent.IsEdited(found))
+            if (await client.GetAsync(declared, cancellationToken) is { } found && WrittenContent.IsEdited(found))
                 yield return Drift.Work;
         }
     }
@@ -79,15 +80,13 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         if (Read(InputsIn(request.Outputs)) is not { } inputs || !inputs.CreatedObjects.Any())
             return unchanged;
         var gone = new List<KubeObjectRef>();
-        await using (var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken))
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        foreach (var declared in inputs.CreatedObjects)
         {
-            foreach (var declared in inputs.CreatedObjects)
+            if (!await client.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken)
+                || await client.GetAsync(declared, cancellationToken) is null)
             {
-                if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken)
-                    || await objects.GetAsync(declared, cancellationToken) is null)
-                {
-                    gone.Add(declared);
-                }
+                gone.Add(declared);
             }
         }
 
@@ -111,9 +110,9 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     {
         if (Read(InputsIn(request.OldOutputs)) is not { } inputs || !inputs.CreatedObjects.Any())
             return;
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         foreach (var declared in inputs.CreatedObjects.Reverse())
-            await RemoveAsync(objects, inputs, declared, cancellationToken);
+            await RemoveAsync(client, inputs, declared, cancellationToken);
     }
 
     private Task<ImmutableArray<string>?> QueryServedAsync(
@@ -122,8 +121,8 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             s_queryTimeout,
             async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-                return await ServedAsync(objects, inputs, cancellationToken);
+                var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+                return await ServedAsync(client, inputs, cancellationToken);
             },
             why => exists ? log.UncheckedAsync(urn, new Unchecked("the kinds that the cluster serves", why))
                 : log.InfoAsync(urn, why.ToMessage(KubernetesErrors.NotCheckedYet.At(
@@ -131,12 +130,12 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
             cancellationToken);
 
     private static async Task<ImmutableArray<string>> ServedAsync(
-        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
+        IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, CancellationToken cancellationToken)
     {
         var served = ImmutableArray.CreateBuilder<string>();
         foreach (var kind in inputs.Kinds)
         {
-            if (await objects.IsServedAsync(kind.ApiVersion, kind.Kind, cancellationToken))
+            if (await client.IsServedAsync(kind.ApiVersion, kind.Kind, cancellationToken))
                 served.Add(kind.ServedAs);
         }
 
@@ -160,22 +159,22 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
         Urn urn, Inputs<MonitoringObjectsSpec> inputs, ImmutableArray<KubeObjectRef> old,
         CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var served = await ServedAsync(objects, inputs, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var served = await ServedAsync(client, inputs, cancellationToken);
         if (inputs.Spec.IsRequired && Missing(inputs, served) is { } missing)
             throw new DiagnosticException(missing);
         var created = inputs.Objects.Where(declared => served.Contains(declared.ServedAs)).ToList();
         foreach (var declared in created)
         {
             if (!old.Any(declared.IsSame))
-                await RefuseForeignAsync(urn, objects, inputs, declared, cancellationToken);
+                await RefuseForeignAsync(urn, client, inputs, declared, cancellationToken);
             await ActAsync(
                 inputs, declared, "created",
-                () => objects.ApplyAsync(declared.WithOwner(urn.ToString()), cancellationToken));
+                () => client.WriteAsync(declared.WithOwner(urn.ToString()), inputs.Kubernetes, cancellationToken));
         }
 
         foreach (var declared in old.Where(declared => !created.Any(declared.IsSame)))
-            await RemoveAsync(objects, inputs, declared, cancellationToken);
+            await RemoveAsync(client, inputs, declared, cancellationToken);
         return served;
     }
 
@@ -183,10 +182,10 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     /// Refuses to adopt an object that something else created. Our object may exist already when a run was killed.
     /// </summary>
     private static async Task RefuseForeignAsync(
-        Urn urn, IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
+        Urn urn, IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
-        if (await objects.GetAsync(declared, cancellationToken) is not { } found)
+        if (await client.GetAsync(declared, cancellationToken) is not { } found)
             return;
         var owner = KubeObjectRef.OwnerOf(found);
         if (owner == urn.ToString())
@@ -197,12 +196,12 @@ internal sealed class MonitoringObjectsResource(ProviderEnvironment environment,
     }
 
     private static async Task RemoveAsync(
-        IKubernetesObjects objects, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
+        IKubeClient client, Inputs<MonitoringObjectsSpec> inputs, KubeObjectRef declared,
         CancellationToken cancellationToken)
     {
-        if (!await objects.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
+        if (!await client.IsServedAsync(declared.ApiVersion, declared.Kind, cancellationToken))
             return;
-        await ActAsync(inputs, declared, "deleted", () => objects.DeleteAsync(declared, cancellationToken));
+        await ActAsync(inputs, declared, "deleted", () => client.DeleteAsync(declared, cancellationToken));
     }
 
     private static Task ActAsync(

@@ -25,15 +25,15 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     {
         var inputs = change.Inputs;
         var services = inputs.Spec.Services.Keys.Order(StringComparer.Ordinal).ToList();
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var hosts = await Concurrently.SelectAsync(
-            services, service => WaitAsync(change, objects, service, cancellationToken));
+            services, service => WaitAsync(change, client, service, cancellationToken));
         var addresses = services.Zip(hosts, Address).ToList();
         // Keep the address of a leaving member while its Service exists: the member may still have slots, and its
         // Service is deleted after its pod.
         foreach (var (service, host) in Earlier(change).Where(old => !services.Contains(old.Service)))
         {
-            if (await ReadAsync(inputs, objects, service, cancellationToken) is not null)
+            if (await ReadAsync(inputs, client, service, cancellationToken) is not null)
                 addresses.Add(Address(service, host));
         }
 
@@ -41,14 +41,14 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     }
 
     private async Task<string> WaitAsync(
-        Change<Inputs<LoadBalancerAddressesSpec>> change, IKubernetesObjects objects, string service,
+        Change<Inputs<LoadBalancerAddressesSpec>> change, IKubeClient client, string service,
         CancellationToken cancellationToken)
     {
         var timeout = change.TimeoutOr(s_timeout);
         var wait = new Wait($"an address of {service}", timeout, s_pollInterval, environment.Time);
         while (true)
         {
-            var live = await ReadAsync(change.Inputs, objects, service, cancellationToken);
+            var live = await ReadAsync(change.Inputs, client, service, cancellationToken);
             if (HostOf(live) is { } host)
                 return host;
             log.Progress(change.Urn, $"{service}: no address from the load balancer yet");
@@ -66,12 +66,12 @@ internal sealed class LoadBalancerAddressesResource(ProviderEnvironment environm
     }
 
     private static async Task<V1Service?> ReadAsync(
-        Inputs<LoadBalancerAddressesSpec> inputs, IKubernetesObjects objects, string service,
+        Inputs<LoadBalancerAddressesSpec> inputs, IKubeClient client, string service,
         CancellationToken cancellationToken)
     {
         try
         {
-            return await objects.GetAsync<V1Service>(inputs.Kubernetes.Namespace, service, cancellationToken);
+            return await client.GetAsync<V1Service>(inputs.Kubernetes.Namespace, service, cancellationToken);
         }
         catch (KubeException exception)
         {

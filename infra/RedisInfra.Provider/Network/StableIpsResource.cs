@@ -20,9 +20,9 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<StableIpsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var list = await GetOwnAsync(objects, inputs, inputs.List, cancellationToken);
-        var services = await ServicesAsync(objects, inputs, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var list = await GetOwnAsync(client, inputs, inputs.List, cancellationToken);
+        var services = await ServicesAsync(client, inputs, cancellationToken);
         var isListEdited = list is not null && WrittenContent.IsEdited(list);
         yield return isListEdited || !inputs.Outdated(IpsIn(list), services).IsEmpty ? Drift.Work : Drift.None;
     }
@@ -30,26 +30,26 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     protected override async Task RunAsync(Change<Inputs<StableIpsSpec>> change, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         await ActAsync(inputs, "created", async () =>
         {
-            var ips = IpsIn(await GetOwnAsync(objects, inputs, inputs.List, cancellationToken));
-            var services = await ServicesAsync(objects, inputs, cancellationToken);
+            var ips = IpsIn(await GetOwnAsync(client, inputs, inputs.List, cancellationToken));
+            var services = await ServicesAsync(client, inputs, cancellationToken);
             var outdated = inputs.HasLabelsOf(change.OldInputs) ? inputs.Outdated(ips, services) : inputs.Spec.Pods;
             foreach (var pod in outdated)
-                ips[pod] = await ApplyAsync(objects, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
-            await objects.ApplyAsync(inputs.ListWith(ips), cancellationToken);
+                ips[pod] = await ApplyAsync(client, change, pod, ips.GetValueOrDefault(pod), cancellationToken);
+            await client.WriteAsync(inputs.ListWith(ips), inputs.Kubernetes, cancellationToken);
         });
     }
 
     protected override Task RemoveAsync(Urn urn, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
-            objects => ActAsync(inputs, "deleted", async () =>
+            client => ActAsync(inputs, "deleted", async () =>
             {
-                foreach (var service in await ServicesAsync(objects, inputs, cancellationToken))
-                    await objects.DeleteAsync(inputs.ObjectRef("Service", service.Name()), cancellationToken);
-                await objects.DeleteAsync(inputs.List, cancellationToken);
+                foreach (var service in await ServicesAsync(client, inputs, cancellationToken))
+                    await client.DeleteAsync(inputs.ObjectRef("Service", service.Name()), cancellationToken);
+                await client.DeleteAsync(inputs.List, cancellationToken);
             }),
             why => WarnLeftAsync(urn, inputs, why), cancellationToken);
 
@@ -63,30 +63,30 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
 
     /// <summary>Creates or updates the Service of a pod, and returns its IP.</summary>
     private async Task<string> ApplyAsync(
-        IKubernetesObjects objects, Change<Inputs<StableIpsSpec>> change, string pod, string? listedIp,
+        IKubeClient client, Change<Inputs<StableIpsSpec>> change, string pod, string? listedIp,
         CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var address = inputs.ObjectRef("Service", StableIpsObjects.ServiceNameOf(pod));
-        var ip = IpOf(await GetOwnAsync(objects, inputs, address, cancellationToken)) ?? listedIp;
+        var ip = IpOf(await GetOwnAsync(client, inputs, address, cancellationToken)) ?? listedIp;
         try
         {
-            await objects.ApplyAsync(inputs.ServiceOf(pod, ip), cancellationToken);
+            await client.WriteAsync(inputs.ServiceOf(pod, ip), inputs.Kubernetes, cancellationToken);
         }
         catch (KubeException exception) when (exception.Causes.Any(cause => cause.Field == "spec.clusterIPs"))
         {
-            await objects.ApplyAsync(inputs.ServiceOf(pod, ip: null), cancellationToken);
+            await client.WriteAsync(inputs.ServiceOf(pod, ip: null), inputs.Kubernetes, cancellationToken);
             var text = $"{pod} gets another IP, because its Service was deleted and {ip} isn't available.";
             await log.WarnAsync(change.Urn, KubernetesErrors.MemberIpChanged.At(inputs.Where, text).ToString());
         }
 
-        return IpOf(await objects.GetAsync(address, cancellationToken))
+        return IpOf(await client.GetAsync(address, cancellationToken))
             ?? throw new DiagnosticException(Failed(inputs, "created", $"{address.DisplayName} has no IP"));
     }
 
     private static Task<IReadOnlyList<JsonObject>> ServicesAsync(
-        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
-        objects.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
+        IKubeClient client, Inputs<StableIpsSpec> inputs, CancellationToken cancellationToken) =>
+        client.ListAsync("v1", "Service", inputs.Selector, cancellationToken);
 
     private static Dictionary<string, string> IpsIn(JsonObject? list) => list?.SecretTexts().ToDictionary() ?? [];
 
@@ -94,10 +94,10 @@ internal sealed class StableIpsResource(ProviderEnvironment environment, EngineL
     /// Reads an object; null if it doesn't exist. Throws if the object doesn't belong to this resource.
     /// </summary>
     private static async Task<JsonObject?> GetOwnAsync(
-        IKubernetesObjects objects, Inputs<StableIpsSpec> inputs, KubeObjectRef address,
+        IKubeClient client, Inputs<StableIpsSpec> inputs, KubeObjectRef address,
         CancellationToken cancellationToken)
     {
-        var found = await objects.GetAsync(address, cancellationToken);
+        var found = await client.GetAsync(address, cancellationToken);
         if (found is null || inputs.Owns(found))
             return found;
         throw new DiagnosticException(KubernetesErrors.ForeignObject.At(

@@ -1,5 +1,6 @@
 using Pulumi;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Observation;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
@@ -30,10 +31,10 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
     {
         if (Settings is not { } settings)
             return false;
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
         if (!IsOn)
-            return await HasTableAsync(objects, settings, cancellationToken);
-        var places = await MemberPlaces.ReadAsync(objects, settings, inputs.Spec.Pods, cancellationToken);
+            return await HasTableAsync(client, settings, cancellationToken);
+        var places = await MemberPlaces.ReadAsync(client, settings, inputs.Spec.Pods, cancellationToken);
         return places.IsTableOutdated
             || !(await places.CreateSpreader(servers).PlanAsync(observed, cancellationToken)).IsEmpty;
     }
@@ -42,8 +43,8 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
     {
         if (!IsOn || Settings is not { } settings)
             return;
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        var places = await MemberPlaces.ReadAsync(objects, settings, inputs.Spec.Pods, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        var places = await MemberPlaces.ReadAsync(client, settings, inputs.Spec.Pods, cancellationToken);
         if (places.IsTableOutdated)
             await log.InfoAsync(urn, "the agents learn the zones of their nodes");
         var plan = await places.CreateSpreader(servers).PlanAsync(observed, cancellationToken);
@@ -101,24 +102,24 @@ internal sealed class MasterSpreading(ProviderEnvironment environment, EngineLog
         Amounts.List(switchovers.Select(step => $"{step}"), MaxNamedSwitchovers);
 
     private static async Task<bool> HasTableAsync(
-        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken) =>
-        await objects.GetAsync(MemberPlaces.SecretOf(settings), cancellationToken) is { } secret
+        IKubeClient client, KubernetesSettings settings, CancellationToken cancellationToken) =>
+        await client.GetAsync(MemberPlaces.SecretOf(settings), cancellationToken) is { } secret
         && DeploymentLabels.IsOf(secret, settings);
 
     /// <summary>A failure fails the update, because the agents would go on changing masters.</summary>
     private async Task DeleteTableAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        if (await HasTableAsync(objects, settings, cancellationToken))
-            await objects.DeleteAsync(MemberPlaces.SecretOf(settings), cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        if (await HasTableAsync(client, settings, cancellationToken))
+            await client.DeleteAsync(MemberPlaces.SecretOf(settings), cancellationToken);
     }
 
     private async Task<MemberPlaces> WriteTableAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
         using var limit = new TimeLimit(s_tableTimeout, environment.Time, cancellationToken);
-        await using var objects = await environment.OpenObjects(settings, limit.Token);
-        var places = await MemberPlaces.ReadAsync(objects, settings, inputs.Spec.Pods, limit.Token);
-        places = await places.WriteTableAsync(objects, settings, limit.Token);
+        var client = await environment.OpenKubernetes(settings, limit.Token);
+        var places = await MemberPlaces.ReadAsync(client, settings, inputs.Spec.Pods, limit.Token);
+        places = await places.WriteTableAsync(client, settings, limit.Token);
         if (places.Nodes is null && places.Unplaced.Any())
         {
             var text = $"The zones of {Amounts.List(places.Unplaced)} are unknown, so only up spreads the masters, and "

@@ -27,15 +27,15 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
     public IEnumerable<string> Unplaced => Pods.Where(pod => KnownToAgent(pod) is null).Select(pod => pod.Name());
 
     public static async Task<MemberPlaces> ReadAsync(
-        IKubernetesObjects objects, KubernetesSettings settings, IEnumerable<string> members,
+        IKubeClient client, KubernetesSettings settings, IEnumerable<string> members,
         CancellationToken cancellationToken)
     {
         var names = members.ToHashSet(StringComparer.Ordinal);
-        var pods = await objects.ListAsync<V1Pod>(DeploymentLabels.CommonSelector(settings), cancellationToken);
+        var pods = await client.ListAsync<V1Pod>(DeploymentLabels.CommonSelector(settings), cancellationToken);
         var scheduled = pods.Where(pod => names.Contains(pod.Name()) && !string.IsNullOrEmpty(pod.Spec?.NodeName));
-        var secret = await objects.GetAsync(SecretOf(settings), cancellationToken);
+        var secret = await client.GetAsync(SecretOf(settings), cancellationToken);
         var table = secret.SecretText(PodLayout.Zones) is { } text ? new ZoneTable(text) : null;
-        return new([.. scheduled], await objects.ReadNodesAsync(cancellationToken), table);
+        return new([.. scheduled], await client.ReadNodesAsync(cancellationToken), table);
     }
 
     public static KubeObjectRef SecretOf(KubernetesSettings settings) => settings.AddressOf("Secret", PodLayout.Zones);
@@ -54,20 +54,20 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
     /// </summary>
     /// <exception cref="IOException">Somebody else has a Secret with this name.</exception>
     public async Task<MemberPlaces> WriteTableAsync(
-        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+        IKubeClient client, KubernetesSettings settings, CancellationToken cancellationToken)
     {
         var address = SecretOf(settings);
-        if (await objects.GetAsync(address, cancellationToken) is { } found && !DeploymentLabels.IsOf(found, settings))
+        if (await client.GetAsync(address, cancellationToken) is { } found && !DeploymentLabels.IsOf(found, settings))
             throw new IOException($"{address.DisplayName} exists, and doesn't belong to the deployment");
 
         // A user who may not read the nodes keeps the table that another user has written.
         var table = Table ?? new ZoneTable("");
         if (Nodes is not null)
-            table = ZoneTable.Create(Nodes.Places, await FindPinnedAsync(objects, Nodes, cancellationToken));
+            table = ZoneTable.Create(Nodes.Places, await FindPinnedAsync(client, Nodes, cancellationToken));
         var labels = DeploymentLabels.Common(settings);
         labels["app.kubernetes.io/component"] = PodLayout.Zones;
         var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Zones, table.Text));
-        await objects.ApplyAsync(address.With(labels, "data", data), cancellationToken);
+        await client.WriteAsync(address.With(labels, "data", data), settings, cancellationToken);
         return this with { Table = table };
     }
 
@@ -80,14 +80,14 @@ internal sealed record MemberPlaces(IReadOnlyList<V1Pod> Pods, NodeList? Nodes, 
 
     /// <summary>The pods whose volumes keep them in one zone; none if the user may not read the volumes.</summary>
     private async Task<List<PlacedPod>> FindPinnedAsync(
-        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+        IKubeClient client, NodeList nodes, CancellationToken cancellationToken)
     {
         var zonal = Pods.Where(pod => nodes.PlaceOf(pod)?.Zone is not null && MountedVolumes.PvcNames(pod).Any())
             .ToList();
         if (zonal.Count == 0)
             return [];
 
-        var volumes = await objects.ReadVolumesAsync(cancellationToken);
+        var volumes = await client.ReadVolumesAsync(cancellationToken);
         var pinned = zonal.Where(pod => MountedVolumes.PvcNames(pod).Any(IsZonal));
         return [.. pinned.Select(pod => new PlacedPod(pod.Name(), nodes.PlaceOf(pod)!))];
 

@@ -32,8 +32,8 @@ internal sealed class NodeCheck(ProviderEnvironment environment, KubernetesSetti
             Timeouts.Read,
             async deadline =>
             {
-                await using var pods = await environment.OpenKubernetes(kubernetes, deadline);
-                return await pods.AbsentAsync(Selector, deadline);
+                var client = await environment.OpenKubernetes(kubernetes, deadline);
+                return await client.FindAbsentPodsAsync(Selector, deadline);
             },
             _ => Task.CompletedTask, cancellationToken);
         return absent ?? [];

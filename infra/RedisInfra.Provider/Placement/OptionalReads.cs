@@ -10,11 +10,11 @@ internal static class OptionalReads
 {
     /// <summary>All nodes; null without the RBAC permission.</summary>
     public static async Task<NodeList?> ReadNodesAsync(
-        this IKubernetesObjects objects, CancellationToken cancellationToken)
+        this IKubeClient client, CancellationToken cancellationToken)
     {
         try
         {
-            return new NodeList(await objects.ListAsync<V1Node>(null, cancellationToken));
+            return new NodeList(await client.ListAsync<V1Node>(null, cancellationToken));
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
@@ -24,12 +24,12 @@ internal static class OptionalReads
 
     /// <summary>The PersistentVolumes by the names of their PVCs; none without the RBAC permission.</summary>
     public static async Task<Dictionary<string, V1PersistentVolume>> ReadVolumesAsync(
-        this IKubernetesObjects objects, CancellationToken cancellationToken)
+        this IKubeClient client, CancellationToken cancellationToken)
     {
         try
         {
-            var volumes = await objects.ListAsync<V1PersistentVolume>(null, cancellationToken);
-            var pvcs = await objects.ListAsync<V1PersistentVolumeClaim>(null, cancellationToken);
+            var volumes = await client.ListAsync<V1PersistentVolume>(null, cancellationToken);
+            var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(null, cancellationToken);
             return pvcs
                 .Join(volumes, pvc => pvc.Spec?.VolumeName, volume => volume.Name(), (pvc, volume) => (pvc, volume))
                 .ToDictionary(bound => bound.pvc.Name(), bound => bound.volume);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using k8s.Models;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
@@ -43,14 +44,14 @@ internal sealed class RoleHolds(ProviderEnvironment environment)
 
     private async Task HoldAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
         // Only agents that have the table spread masters. This update may still create it.
-        var secret = await pods.SecretAsync(MemberPlaces.SecretOf(settings).Name, cancellationToken);
-        if (!secret.ContainsKey(PodLayout.Zones))
+        var secret = await client.GetAsync(MemberPlaces.SecretOf(settings), cancellationToken);
+        if (secret.SecretText(PodLayout.Zones) is null)
             return;
 
-        var members = await pods.PodsAsync(DeploymentLabels.CommonSelector(settings), cancellationToken);
-        await Task.WhenAll(members.Where(pod => pod.IsReady).Take(HoldingPods)
-            .Select(pod => pods.CallAsync(pod.Agent, new AgentCall.HoldRoles(HoldSeconds), cancellationToken)));
+        var members = await client.ListAsync<V1Pod>(DeploymentLabels.CommonSelector(settings), cancellationToken);
+        await Task.WhenAll(members.Where(pod => pod.IsServerReady()).Take(HoldingPods)
+            .Select(pod => client.AskAgentAsync(pod, new AgentCall.HoldRoles(HoldSeconds), cancellationToken)));
     }
 }

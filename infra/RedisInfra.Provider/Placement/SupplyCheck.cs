@@ -41,7 +41,7 @@ internal sealed class SupplyCheck(ProviderEnvironment environment, EngineLog log
 
     private async Task<NodeList?> ReadNodesAsync(KubernetesSettings settings, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        return await objects.ReadNodesAsync(cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        return await client.ReadNodesAsync(cancellationToken);
     }
 }

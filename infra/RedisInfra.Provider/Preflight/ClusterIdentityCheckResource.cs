@@ -18,8 +18,8 @@ internal sealed class ClusterIdentityCheckResource(ProviderEnvironment environme
     {
         var inputs = change.Inputs;
         var mark = new KubeObjectRef("v1", "ConfigMap", inputs.Kubernetes.Namespace, inputs.Spec.Mark, "");
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var existing = await objects.GetAsync(mark, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var existing = await client.GetAsync(mark, cancellationToken);
         if (existing?.Metadata().Uid is { } uid && uid == inputs.Spec.MarkUid)
             return;
         throw new DiagnosticException(KubernetesErrors.ProvidersDisagree.At(

@@ -26,7 +26,5 @@ internal sealed class ClusterPins
     public ProviderEnvironment Pinned(ProviderEnvironment environment) => environment with
     {
         OpenKubernetes = (settings, deadline) => environment.OpenKubernetes(Pinned(settings), deadline),
-        OpenObjects = (settings, deadline) => environment.OpenObjects(Pinned(settings), deadline),
-        OpenClient = (settings, deadline) => environment.OpenClient(Pinned(settings), deadline),
     };
 }

@@ -17,17 +17,18 @@ internal static class FailedCreation
     /// because somebody may have deleted it. False if the Kubernetes cluster doesn't answer.
     /// </summary>
     public static Task<bool> IsProvedAsync(
-        ProviderEnvironment environment, ReadFacts readFacts, KubernetesSettings settings, PreflightSpec recorded,
+        ProviderEnvironment environment, KubernetesSettings settings, PreflightSpec recorded,
         CancellationToken cancellationToken) =>
         environment.AskAsync(
             Timeouts.Read,
             async deadline =>
             {
-                var facts = await readFacts(settings, new PreflightSpec { Service = recorded.Service }, deadline);
+                var client = await environment.OpenKubernetes(settings, deadline);
+                var reader = new PreflightReader(client, settings.Namespace);
+                var facts = await reader.ReadAsync(new PreflightSpec { Service = recorded.Service }, deadline);
                 if (facts.HasOwnService is not false || recorded.OwnPods is null)
                     return facts.HasOwnService is false;
-                await using var objects = await environment.OpenObjects(settings, deadline);
-                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, deadline);
+                var pods = await client.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 return !pods.Any(PodDiagnosis.WasReady);
             },
             _ => Task.CompletedTask, cancellationToken);
@@ -44,11 +45,11 @@ internal static class FailedCreation
             Timeouts.Read,
             async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, deadline);
+                var client = await environment.OpenKubernetes(settings, deadline);
                 var secrets = await Concurrently.SelectAsync(
                     uses.SelectMany(use => use.Secrets),
-                    name => objects.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name, ""), deadline));
-                var pods = await objects.ListAsync<V1Pod>(recorded.OwnPods, deadline);
+                    name => client.GetMetadataAsync(new("v1", "Secret", settings.Namespace, name, ""), deadline));
+                var pods = await client.ListAsync<V1Pod>(recorded.OwnPods, deadline);
                 var hasPods = pods.Where(pod => PodDiagnosis.DataPvcs(pod).Any())
                     .Any(pod => uses.Any(use => pod.Name().StartsWith(use.PodPrefix, StringComparison.Ordinal)));
                 return !hasPods && secrets.All(secret => secret is null);

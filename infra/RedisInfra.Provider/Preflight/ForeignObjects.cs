@@ -20,25 +20,25 @@ internal static class ForeignObjects
         if (declared is not { Kubernetes: { Namespace.Length: > 0 } settings, Selectors.IsEmpty: false })
             return [];
 
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
         var found = new List<LabelledObject>();
         // If the namespace and the labels haven't changed, only pods that have appeared since the last update can cause
         // a new conflict, so other objects aren't listed.
         if (old?.Kubernetes?.Namespace != settings.Namespace || !declared.HasSameLabelsAs(old!))
         {
-            var sets = await ListIfAllowedAsync<V1StatefulSet>(objects, cancellationToken);
+            var sets = await ListIfAllowedAsync<V1StatefulSet>(client, cancellationToken);
             found.AddRange(sets.Select(set => FromWorkload(set, set.Spec?.Selector, set.Spec?.Template)));
-            var deployments = await ListIfAllowedAsync<V1Deployment>(objects, cancellationToken);
+            var deployments = await ListIfAllowedAsync<V1Deployment>(client, cancellationToken);
             found.AddRange(deployments.Select(item => FromWorkload(item, item.Spec?.Selector, item.Spec?.Template)));
-            var services = await objects.ListAsync<V1Service>(null, cancellationToken);
+            var services = await client.ListAsync<V1Service>(null, cancellationToken);
             found.AddRange(services.Select(FromService));
-            var policies = await ListIfAllowedAsync<V1NetworkPolicy>(objects, cancellationToken);
+            var policies = await ListIfAllowedAsync<V1NetworkPolicy>(client, cancellationToken);
             found.AddRange(policies.Select(policy => FromPolicy(policy, policy.Spec?.PodSelector)));
-            var budgets = await ListIfAllowedAsync<V1PodDisruptionBudget>(objects, cancellationToken);
+            var budgets = await ListIfAllowedAsync<V1PodDisruptionBudget>(client, cancellationToken);
             found.AddRange(budgets.Select(budget => FromPolicy(budget, budget.Spec?.Selector)));
         }
 
-        var pods = await objects.ListAsync<V1Pod>(declared.Pods, cancellationToken);
+        var pods = await client.ListAsync<V1Pod>(declared.Pods, cancellationToken);
         found.AddRange(pods.Select(pod => From(pod) with { PodLabels = pod.Labels().OrEmpty() }));
         var conflicts = new LabelConflicts([.. declared.Selectors], declared.PodLabels);
         return [.. conflicts.Find(declared.Subject, found)];
@@ -49,12 +49,12 @@ internal static class ForeignObjects
     /// and policies that it has itself. The pods of workloads are checked in any case.
     /// </summary>
     private static async Task<IReadOnlyList<T>> ListIfAllowedAsync<T>(
-        IKubernetesObjects objects, CancellationToken cancellationToken)
+        IKubeClient client, CancellationToken cancellationToken)
         where T : class, IKubernetesObject<V1ObjectMeta>
     {
         try
         {
-            return await objects.ListAsync<T>(null, cancellationToken);
+            return await client.ListAsync<T>(null, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {

@@ -36,8 +36,8 @@ internal static class FormerSets
             Timeouts.Read,
             async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, deadline);
-                var pvcs = await objects.ListAsync<V1PersistentVolumeClaim>(
+                var client = await environment.OpenKubernetes(settings, deadline);
+                var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(
                     "app.kubernetes.io/managed-by=redisinfra", deadline);
                 var kept = pvcs.Where(pvc => !pvc.IsTerminating()).Select(pvc => pvc.Name())
                     .Where(name => prefixes.Contains(name[..Math.Max(0, name.LastIndexOf('-'))])).ToList();

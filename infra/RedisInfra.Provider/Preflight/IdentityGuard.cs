@@ -12,8 +12,8 @@ namespace RedisInfra.Provider.Preflight;
 /// Wraps the operations of all resources. It records the identity of a resource's Kubernetes cluster in the resource's
 /// outputs, and refuses to act on a different cluster, or on a cluster whose identity can't be read (ADR 0021).
 /// </summary>
-internal sealed class IdentityGuard(
-    ProviderEnvironment environment, EngineLog log, ClusterPins pins, ReadFacts readFacts)
+/// <param name="environment">An environment without pins, because the guard must see which cluster answers.</param>
+internal sealed class IdentityGuard(ProviderEnvironment environment, EngineLog log, ClusterPins pins)
 {
     /// <summary>
     /// The name of the output with the cluster's identity. Every resource in a Kubernetes cluster has this output.
@@ -54,7 +54,7 @@ internal sealed class IdentityGuard(
         if (observed.Found is { } found && found.Uid != expected)
         {
             var isCorrected = isPreflight && settings.Target != old.Target && await FailedCreation.IsProvedAsync(
-                environment, readFacts, old with { Identity = recorded },
+                environment, old with { Identity = recorded },
                 DeploymentNeeds.From(request.OldOutputs), cancellationToken);
             if (!isCorrected && !ClusterFate.IsGone(recorded))
                 found.Require(expected);
@@ -83,7 +83,7 @@ internal sealed class IdentityGuard(
         PropertyBag inputs, PropertyBag oldOutputs, bool preview,
         Func<Task<IDictionary<string, PropertyValue>>> apply, CancellationToken cancellationToken)
     {
-        if (preview || environment.ReadIdentity is null || KubernetesSettings.In(inputs) is not { } settings)
+        if (preview || KubernetesSettings.In(inputs) is not { } settings)
         {
             var outputs = await apply();
             if (oldOutputs.Find(Output) is { } kept)
@@ -190,7 +190,12 @@ internal sealed class IdentityGuard(
     {
         IReadOnlyList<Diagnostic>? unread = null;
         var found = await environment.AskAsync(
-            timeout, deadline => environment.ReadIdentity!(settings.Target, deadline),
+            timeout,
+            async deadline =>
+            {
+                var client = await environment.OpenKubernetes(settings, deadline);
+                return await client.IdentityAsync(deadline);
+            },
             why =>
             {
                 unread = [ClusterIdentity.Unread(settings.Namespace, why.Text, expected), .. why.Findings];

@@ -32,8 +32,8 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
             Timeouts.Leftovers,
             async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, deadline);
-                if (await UserAsync(objects, inputs, deadline) is { } user)
+                var client = await environment.OpenKubernetes(settings, deadline);
+                if (await UserAsync(client, inputs, deadline) is { } user)
                 {
                     await WarnAsync("Objects", new FailureReason($"they may be in use: {user} still exists"));
                     return;
@@ -41,20 +41,20 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
 
                 var probe = new NfsProbe(environment, log, urn, settings, new(inputs.Subject, Exports: []));
                 await probe.CleanUpAsync(deadline);
-                await DeleteKindsAsync(objects, s_others, deadline);
-                await using var monitoring = await environment.OpenObjects(
+                await DeleteKindsAsync(client, s_others, deadline);
+                var monitoring = await environment.OpenKubernetes(
                     settings with { Namespace = inputs.MonitoringNamespace ?? settings.Namespace }, deadline);
                 await DeleteKindsAsync(monitoring, s_monitoring, deadline);
             },
             why => WarnAsync("Objects", why), cancellationToken);
 
-        async Task DeleteKindsAsync(IKubernetesObjects objects, (string, string)[] kinds, CancellationToken deadline)
+        async Task DeleteKindsAsync(IKubeClient client, (string, string)[] kinds, CancellationToken deadline)
         {
             foreach (var (apiVersion, kind) in kinds)
             {
                 try
                 {
-                    await DeleteAsync(objects, apiVersion, kind, selector, deadline);
+                    await DeleteAsync(client, apiVersion, kind, selector, deadline);
                 }
                 catch (KubeException exception)
                 {
@@ -77,30 +77,30 @@ internal sealed class Leftovers(ProviderEnvironment environment, EngineLog log)
     /// only the Preflight is deleted or replaced, or if another Pulumi state has deployed the same name.
     /// </summary>
     private static async Task<string?> UserAsync(
-        IKubernetesObjects objects, DeploymentNeeds inputs, CancellationToken cancellationToken)
+        IKubeClient client, DeploymentNeeds inputs, CancellationToken cancellationToken)
     {
         var mark = inputs.Kubernetes!.AddressOf("ConfigMap", "mark");
-        if (await objects.GetAsync(mark, cancellationToken) is not null)
+        if (await client.GetAsync(mark, cancellationToken) is not null)
             return mark.DisplayName;
         var pods = inputs.OwnPods is null ? []
-            : await objects.ListAsync<V1Pod>(inputs.OwnPods, cancellationToken);
+            : await client.ListAsync<V1Pod>(inputs.OwnPods, cancellationToken);
         return pods.Where(pod => !pod.IsTerminating())
             .Select(pod => $"Pod {pod.Namespace()}/{pod.Name()}").FirstOrDefault();
     }
 
     private static async Task DeleteAsync(
-        IKubernetesObjects objects, string apiVersion, string kind, string selector,
+        IKubeClient client, string apiVersion, string kind, string selector,
         CancellationToken cancellationToken)
     {
-        if (!await objects.IsServedAsync(apiVersion, kind, cancellationToken))
+        if (!await client.IsServedAsync(apiVersion, kind, cancellationToken))
             return;
-        foreach (var found in await objects.ListAsync(apiVersion, kind, selector, cancellationToken))
+        foreach (var found in await client.ListAsync(apiVersion, kind, selector, cancellationToken))
         {
             var objectRef = new KubeObjectRef(apiVersion, kind, found.Namespace()!, found.Name(), "");
-            await objects.DeleteAsync(objectRef, cancellationToken);
+            await client.DeleteAsync(objectRef, cancellationToken);
             // cert-manager doesn't delete a Certificate's Secret, which contains a private key.
             if (kind == Certificate && (string?)found["spec"]?["secretName"] is { } secret)
-                await objects.DeleteAsync(new("v1", "Secret", objectRef.Namespace, secret, ""), cancellationToken);
+                await client.DeleteAsync(new("v1", "Secret", objectRef.Namespace, secret, ""), cancellationToken);
         }
     }
 }

@@ -33,8 +33,8 @@ internal static class LostState
     {
         try
         {
-            await using var objects = await environment.OpenObjects(needs.Kubernetes!, cancellationToken);
-            return await FindAsync(objects, needs, cancellationToken);
+            var client = await environment.OpenKubernetes(needs.Kubernetes!, cancellationToken);
+            return await FindAsync(client, needs, cancellationToken);
         }
         catch (KubeException exception)
         {
@@ -46,7 +46,7 @@ internal static class LostState
     }
 
     private static async Task<Diagnostic?> FindAsync(
-        IKubernetesObjects objects, DeploymentNeeds needs, CancellationToken cancellationToken)
+        IKubeClient client, DeploymentNeeds needs, CancellationToken cancellationToken)
     {
         var settings = needs.Kubernetes!;
         var copies = settings.AddressOf("Secret", GeneratedValues.Role);
@@ -57,7 +57,7 @@ internal static class LostState
         var found = new Dictionary<KubeObjectRef, JsonObject>();
         foreach (var address in signs.Append(copies))
         {
-            var existing = await objects.GetAsync(address, cancellationToken);
+            var existing = await client.GetAsync(address, cancellationToken);
             if (existing is not null && DeploymentLabels.IsOf(existing, settings))
                 found[address] = existing;
         }
@@ -89,7 +89,7 @@ internal static class LostState
                     + "docs/how-to/lost-state.md#where-the-passwords-come-from.");
         }
 
-        var sets = needs.Sizes.IsEmpty ? [] : await objects.ListAsync<V1StatefulSet>(needs.OwnPods, cancellationToken);
+        var sets = needs.Sizes.IsEmpty ? [] : await client.ListAsync<V1StatefulSet>(needs.OwnPods, cancellationToken);
         string[] differences =
         [
             .. OtherArguments(needs, found.GetValueOrDefault(mark)),

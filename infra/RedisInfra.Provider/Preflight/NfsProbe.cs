@@ -43,23 +43,22 @@ internal sealed class NfsProbe(
     public async Task<ExportFindings> TryAsync(
         DeclaredPod template, IReadOnlyList<DeclaredExport> exports, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
-        await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
         // With new names, neither the events nor the terminating objects of an earlier run get in the way.
         var name = $"{Program.Name}-{$"{Guid.NewGuid():N}"[..IdLength]}";
-        var trial = new ExportTrial(await environment.ReadOwnerAsync(settings, cancellationToken), exports);
+        var trial = new ExportTrial(await client.ReadOwnerAsync(settings, cancellationToken), exports);
         var probe = NfsProbeObjects.Create(template, name, Labels, trial);
         try
         {
-            await DeleteInspectionPodsAsync(objects, cancellationToken);
-            await Program.WriteAsync(objects, cancellationToken);
+            await DeleteInspectionPodsAsync(client, cancellationToken);
+            await Program.WriteAsync(client, settings, cancellationToken);
             foreach (var volume in probe.Volumes)
-                await objects.ApplyAsync(volume, cancellationToken);
+                await client.WriteAsync(volume, settings, cancellationToken);
             // An injected sidecar keeps the pod from completing, so the wait ends as soon as there are findings.
-            var testPod = new TestPod(environment, objects, pods) { IsDone = pod => FindingsOf(pod) is not null };
+            var testPod = new TestPod(environment, settings, client) { IsDone = pod => FindingsOf(pod) is not null };
             var (findings, failure) = await testPod.CallAsync(probe.Pod, ReadFindingsAsync, Report, cancellationToken);
             if (findings is null)
-                throw new DiagnosticException(await ExplainAsync(objects, name, exports, failure, cancellationToken));
+                throw new DiagnosticException(await ExplainAsync(client, name, exports, failure, cancellationToken));
             if (findings.FaultCount > 0)
                 throw new DiagnosticException(NotWritable(findings));
             return findings;
@@ -74,7 +73,7 @@ internal sealed class NfsProbe(
         }
 
         async Task<ExportFindings?> ReadFindingsAsync(CancellationToken deadline) =>
-            FindingsOf(await objects.GetAsync<V1Pod>(settings.Namespace, probe.Pod.Name(), deadline));
+            FindingsOf(await client.GetAsync<V1Pod>(settings.Namespace, probe.Pod.Name(), deadline));
 
         void Report(string state)
         {
@@ -89,8 +88,8 @@ internal sealed class NfsProbe(
         Timeouts.Leftovers,
         async deadline =>
         {
-            await using var objects = await environment.OpenObjects(settings, deadline);
-            await DeleteAsync(objects, deadline);
+            var client = await environment.OpenKubernetes(settings, deadline);
+            await DeleteAsync(client, deadline);
         },
         why => log.WarnAsync(urn, why.ToMessage(KubernetesErrors.ObjectsLeftBehind.At(
             spec.Subject, $"The objects of a test pod, with the labels {Selector}, weren't deleted: {why.Text}.",
@@ -98,34 +97,34 @@ internal sealed class NfsProbe(
         cancellationToken);
 
     /// <summary>Deletes the objects, and waits until they are gone, because they count against quotas.</summary>
-    private async Task DeleteAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
+    private async Task DeleteAsync(IKubeClient client, CancellationToken cancellationToken)
     {
-        if (await objects.GetMetadataAsync(Program.ObjectRef, cancellationToken) is null)
+        if (await client.GetMetadataAsync(Program.ObjectRef, cancellationToken) is null)
             return;
 
         foreach (var kind in s_kinds)
         {
-            var found = await objects.ListAsync("v1", kind, Selector, cancellationToken);
-            await Concurrently.ForEachAsync(found, item => objects.DeleteAsync(
+            var found = await client.ListAsync("v1", kind, Selector, cancellationToken);
+            await Concurrently.ForEachAsync(found, item => client.DeleteAsync(
                 new KubeObjectRef("v1", kind, item.Namespace() ?? "", item.Name(), ""), cancellationToken));
             var wait = new Wait($"each {kind} to be deleted", Timeouts.Leftovers, s_pollInterval, environment.Time);
             await wait.UntilAsync(
-                async () => (await objects.ListAsync("v1", kind, Selector, cancellationToken)).Count == 0,
+                async () => (await client.ListAsync("v1", kind, Selector, cancellationToken)).Count == 0,
                 cancellationToken);
         }
 
-        await Program.DeleteAsync(objects, cancellationToken);
+        await Program.DeleteAsync(client, cancellationToken);
     }
 
     /// <summary>
     /// Deletes each <see cref="InspectionPod"/> that a killed run has left. Such a pod would keep its PVC from being
     /// replaced when the export is corrected.
     /// </summary>
-    private async Task DeleteInspectionPodsAsync(IKubernetesObjects objects, CancellationToken cancellationToken)
+    private async Task DeleteInspectionPodsAsync(IKubeClient client, CancellationToken cancellationToken)
     {
         var selector = $"{DeploymentLabels.Selector(settings)},app.kubernetes.io/component={InspectionPod.Component}";
-        foreach (var pod in await objects.ListAsync<V1Pod>(selector, cancellationToken))
-            await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
+        foreach (var pod in await client.ListAsync<V1Pod>(selector, cancellationToken))
+            await client.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
     }
 
     private static ExportFindings? FindingsOf(V1Pod? pod)
@@ -143,10 +142,10 @@ internal sealed class NfsProbe(
     }
 
     private async Task<Diagnostic> ExplainAsync(
-        IKubernetesObjects objects, string pod, IReadOnlyList<DeclaredExport> exports, string? failure,
+        IKubeClient client, string pod, IReadOnlyList<DeclaredExport> exports, string? failure,
         CancellationToken cancellationToken)
     {
-        var events = await objects.ListAsync<Corev1Event>(null, cancellationToken);
+        var events = await client.ListAsync<Corev1Event>(null, cancellationToken);
         if (PodDiagnosis.FailedExports(pod, events) is not [_, ..] rows)
             return Failed(failure ?? "it has ended without a result");
 

@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Preflight;
 /// Checks before anything is created that the cluster has what the declared objects need. A cluster that can't be
 /// reached refuses nothing, so previews work without one.
 /// </summary>
-internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
+internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog log)
 {
     /// <summary>The findings about everything in <paramref name="inputs"/> that is new since <paramref name="old"/>.
     /// </summary>
@@ -94,7 +94,7 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
                 return [];
         }
 
-        var isEmpty = await FailedCreation.IsProvedAsync(environment, readFacts, settings, recorded, cancellationToken);
+        var isEmpty = await FailedCreation.IsProvedAsync(environment, settings, recorded, cancellationToken);
         return isEmpty ? [] : changed;
     }
 
@@ -105,7 +105,8 @@ internal sealed class PreflightCheck(ProviderEnvironment environment, EngineLog 
             Timeouts.Preview,
             async deadline =>
             {
-                var facts = await readFacts(settings, needs, deadline);
+                var client = await environment.OpenKubernetes(settings, deadline);
+                var facts = await new PreflightReader(client, settings.Namespace).ReadAsync(needs, deadline);
                 var gaps = facts.Gaps.ToList();
                 if (gaps.Count > 0)
                 {

@@ -10,22 +10,9 @@ using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Preflight;
 
-/// <summary>Asks the cluster what a preflight needs to know.</summary>
-internal delegate Task<PreflightFacts> ReadFacts(
-    KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken);
-
 /// <summary>Asks the cluster for everything that a preflight needs to know. Changes nothing.</summary>
-internal sealed class PreflightReader(KubeClient client, string @namespace)
+internal sealed class PreflightReader(IKubeClient client, string @namespace)
 {
-    /// <summary>Connects to the Kubernetes API and reads the facts.</summary>
-    /// <exception cref="RedisInfra.Redis.Diagnostics.DiagnosticException">The client can't be created.</exception>
-    public static async Task<PreflightFacts> ReadAsync(
-        KubernetesSettings settings, PreflightSpec needs, CancellationToken cancellationToken)
-    {
-        await using var client = await KubeClient.ShareAsync(settings.Target, cancellationToken);
-        return await new PreflightReader(client, settings.Namespace).ReadAsync(needs, cancellationToken);
-    }
-
     public async Task<PreflightFacts> ReadAsync(PreflightSpec needs, CancellationToken cancellationToken)
     {
         var asksClass = needs.Claims.Any(pvc => pvc.StorageClass is not "");

@@ -18,12 +18,12 @@ namespace RedisInfra.Provider.Preflight;
 /// never deletes the namespace, because that would delete the PVCs and everything else in it. The Preflight is deleted
 /// last, together with all <see cref="Leftovers"/>.
 /// </summary>
-internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log, ReadFacts readFacts)
+internal sealed class PreflightResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Preflight, PreflightSpec>
 {
     private readonly OutsideChanges _outsideChanges = new(environment, log);
     private readonly SupplyCheck _supply = new(environment, log);
-    private readonly PreflightCheck _check = new(environment, log, readFacts);
+    private readonly PreflightCheck _check = new(environment, log);
 
     /// <summary>
     /// Checks a new deployment here, and not in Check. The engine stops at the first Check that fails, but runs
@@ -140,12 +140,12 @@ internal sealed class PreflightResource(ProviderEnvironment environment, EngineL
                 ["labels"] = new JsonObject { ["app.kubernetes.io/managed-by"] = "redisinfra" },
             },
         };
-        await using var objects = await environment.OpenObjects(settings, cancellationToken);
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
         var address = new KubeObjectRef("v1", "Namespace", "", settings.Namespace, manifest.ToJsonString());
         try
         {
-            if (await objects.GetAsync(address, cancellationToken) is null)
-                await objects.ApplyAsync(manifest, cancellationToken);
+            if (await client.GetAsync(address, cancellationToken) is null)
+                await client.WriteAsync(manifest, settings, cancellationToken);
         }
         catch (KubeException exception)
         {

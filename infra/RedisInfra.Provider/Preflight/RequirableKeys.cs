@@ -34,8 +34,8 @@ internal static class RequirableKeys
             Timeouts.Read,
             async deadline =>
             {
-                await using var objects = await environment.OpenObjects(settings, deadline);
-                return Find(await objects.ReadNodesAsync(deadline), sentinels, required);
+                var client = await environment.OpenKubernetes(settings, deadline);
+                return Find(await client.ReadNodesAsync(deadline), sentinels, required);
             },
             _ => Task.CompletedTask, cancellationToken);
         return newInputs.SetItem(Name, PropertyValues.Texts(keys ?? required));

@@ -1,4 +1,5 @@
-using RedisInfra.Kubernetes.Pods;
+using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
@@ -9,7 +10,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Makes a server rewrite its AOF, so that the file holds the current keys and not their history.</summary>
-internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAgent agent)
+internal sealed class AofRewrite(TimeProvider time, IKubeClient client, V1Pod pod)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(500);
@@ -17,13 +18,13 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
     /// <exception cref="DiagnosticException">RI4814: the rewrite has failed, or hasn't ended in time.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var wait = new Wait($"the rewrite of the AOF of {agent.Pod}", s_timeout, s_pollInterval, time);
+        var wait = new Wait($"the rewrite of the AOF of {pod.Name()}", s_timeout, s_pollInterval, time);
         // Wait for a rewrite that is already running: it doesn't count, because it may have begun before keys were
         // deleted.
         var hasFile = (await IdleAsync()).Number("aof_enabled") == 1;
         // If the AOF is off, this call switches it on. It then stays on, and the next start converts the file if
         // necessary.
-        var reply = await pods.CallAsync(agent, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
+        var reply = await client.AskAgentAsync(pod, new AgentCall.RewriteAof(IsFirst: !hasFile), cancellationToken);
         if (reply.Outcome != AgentOutcome.Done)
             throw Failed($"the server answers {reply.Message.TrimEnd('.')}");
         if ((await IdleAsync()).Text("aof_last_bgrewrite_status") != "ok")
@@ -33,7 +34,7 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
         {
             do
             {
-                var report = (await pods.CallAsync(agent, new AgentCall.Describe(), cancellationToken)).Server;
+                var report = (await client.AskAgentAsync(pod, new AgentCall.Describe(), cancellationToken)).Server;
                 var info = InfoText.Parse(report?.Info ?? "");
                 var isIdle = info.Text("aof_rewrite_in_progress") == "0" && info.Text("aof_rewrite_scheduled") == "0";
                 if (isIdle && report is { OwesRewrite: false })
@@ -46,5 +47,5 @@ internal sealed class AofRewrite(TimeProvider time, IKubernetesPods pods, PodAge
     }
 
     private DiagnosticException Failed(string why) => new(DataErrors.AofRewriteFailed.At(
-        agent.Pod, $"The server must write a new AOF before it restarts, and that has failed: {why}."));
+        pod.Name(), $"The server must write a new AOF before it restarts, and that has failed: {why}."));
 }

@@ -51,7 +51,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
             old is null ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
-                await using var review = await RestartReview.OpenAsync(environment, declared, deadline);
+                var review = await RestartReview.OpenAsync(environment, declared, deadline);
                 if (review.Folders is { } folders)
                 {
                     var observation = await folders.ObserveAsync(deadline);
@@ -114,7 +114,7 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
         var phase = StopPhases.Between(change.OldOutputs, change.Inputs.Bag);
         var declared = DeclaredChange.From(change.Inputs.Bag)! with { Phase = phase };
         var old = change.OldInputs is null ? null : DeclaredChange.From(change.OldInputs.Bag);
-        await using var review = await RestartReview.OpenAsync(environment, declared, either.Token);
+        var review = await RestartReview.OpenAsync(environment, declared, either.Token);
         var restart = await review.ObserveAsync(old, either.Token);
         Refuse(restart.Risks);
         if (restart.NeedsTestPod)
@@ -155,8 +155,8 @@ internal sealed class DataCheckResource(ProviderEnvironment environment, EngineL
     {
         if (FolderReview.SecretOf(DeclaredChange.From(inputs.Bag)!) is not { } secret)
             return;
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        await objects.DeleteAsync(secret, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        await client.DeleteAsync(secret, cancellationToken);
     }
 
     /// <returns>Whether the update has to read folders, or to write another assignment.</returns>

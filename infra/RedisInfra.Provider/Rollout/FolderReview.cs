@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -18,8 +17,7 @@ namespace RedisInfra.Provider.Rollout;
 /// Looks at the data folders that members are about to start on, asks <see cref="FolderPlanner"/>, and writes the
 /// assignment that the agents mount (ADR 0031).
 /// </summary>
-internal sealed class FolderReview(
-    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
+internal sealed class FolderReview(ProviderEnvironment environment, DeclaredChange inputs, IKubeClient client)
 {
     private string Namespace => inputs.Kubernetes.Namespace;
 
@@ -40,7 +38,7 @@ internal sealed class FolderReview(
     public async Task<FolderObservation> ObserveAsync(CancellationToken cancellationToken)
     {
         var current = await ReadAssignmentAsync(cancellationToken);
-        var allPods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        var allPods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var existing = allPods.Where(pod => !pod.IsTerminating() && MemberOf(pod) is not null).ToList();
         // A ready pod has accepted its folders. It is only queried if the assignment is missing, to learn which
         // installation its folders belong to.
@@ -65,7 +63,7 @@ internal sealed class FolderReview(
         Task<IReadOnlyList<FolderReport>?> AskAsync(V1Pod pod) => environment.AskAsync(
             Timeouts.Read,
             async deadline =>
-                (await pods.CallAsync(PodAgent.From(pod), new AgentCall.DescribeFolders(), deadline)).Folders,
+                (await client.AskAgentAsync(pod, new AgentCall.DescribeFolders(), deadline)).Folders,
             _ => Task.CompletedTask, cancellationToken);
     }
 
@@ -79,7 +77,7 @@ internal sealed class FolderReview(
         List<FolderReport> folders =
             [.. observation.Answers.SelectMany(answer => answer.Folders), .. inspected.SelectMany(found => found)];
 
-        var owner = await environment.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
+        var owner = await client.ReadOwnerAsync(inputs.Kubernetes, cancellationToken);
         var survey = new FolderSurvey(owner, folders, NewInstallation())
         {
             Members = inputs.Spec.Members,
@@ -97,12 +95,12 @@ internal sealed class FolderReview(
         if (!Differs(observation.Current, assignment))
             return;
         var data = ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Assignment, ToJson(assignment)));
-        await objects.ApplyAsync(
-            SecretOf(inputs)!.With(DeploymentLabels.Common(inputs.Kubernetes), "data", data), cancellationToken);
+        var secret = SecretOf(inputs)!.With(DeploymentLabels.Common(inputs.Kubernetes), "data", data);
+        await client.WriteAsync(secret, inputs.Kubernetes, cancellationToken);
 
         var waiting = observation.Answers.Where(answer => answer.Folders.Any(folder => !folder.IsAccepted));
         await Concurrently.ForEachAsync(waiting, answer => environment.TryAsync(
-            Timeouts.Read, deadline => pods.RefreshAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", deadline),
+            Timeouts.Read, deadline => client.RefreshPodAsync(answer.Pod.Name(), $"{Guid.NewGuid():N}", deadline),
             _ => Task.CompletedTask, cancellationToken));
     }
 
@@ -112,7 +110,7 @@ internal sealed class FolderReview(
     /// <summary>A Secret that was damaged or edited counts as missing, so the folders are read again.</summary>
     private async Task<FolderAssignment?> ReadAssignmentAsync(CancellationToken cancellationToken)
     {
-        var secret = await objects.GetAsync(SecretOf(inputs)!, cancellationToken);
+        var secret = await client.GetAsync(SecretOf(inputs)!, cancellationToken);
         if (secret is not null && WrittenContent.IsEdited(secret))
             return null;
 
@@ -142,11 +140,11 @@ internal sealed class FolderReview(
 
         if (inputs.Spec.Kind == "Deployment")
         {
-            var deployments = await objects.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
+            var deployments = await client.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
             return deployments.Where(workload => workload.Spec?.Replicas != 0).Select(workload => workload.Name());
         }
 
-        var sets = await objects.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken);
+        var sets = await client.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken);
         return sets.SelectMany(set => set.PodNames());
     }
 
@@ -158,7 +156,7 @@ internal sealed class FolderReview(
         foreach (var volume in inputs.Spec.Volumes.Where(volume => !volume.IsEphemeral))
         {
             var name = volume.PvcNameOf(member);
-            var pvc = await objects.GetAsync<V1PersistentVolumeClaim>(Namespace, name, cancellationToken);
+            var pvc = await client.GetAsync<V1PersistentVolumeClaim>(Namespace, name, cancellationToken);
             if (pvc?.Spec?.VolumeName is not null && !pvc.IsTerminating())
                 pvcs[volume.Name] = name;
         }
@@ -171,9 +169,9 @@ internal sealed class FolderReview(
         CancellationToken cancellationToken)
     {
         var pod = InspectionPod.Create(inputs.Pod, Namespace, member, pvcs);
-        var agent = PodAgent.From(inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>());
-        var (reply, failure) = await new TestPod(environment, objects, pods).CallAsync(
-            pod, deadline => pods.CallAsync(agent, new AgentCall.DescribeFolders(), deadline), report,
+        var declared = inputs.Pod.AsPod(Namespace, pod.Name()).As<V1Pod>();
+        var (reply, failure) = await new TestPod(environment, inputs.Kubernetes, client).CallAsync(
+            pod, deadline => client.AskAgentAsync(declared, new AgentCall.DescribeFolders(), deadline), report,
             cancellationToken);
         if (reply?.Folders is { } folders)
             return folders;

@@ -26,26 +26,25 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
         if (inputs.Spec.Moves is null)
             return [];
 
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        if (await objects.ReadNodesAsync(cancellationToken) is not { All.Count: > 1 } nodes)
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        if (await client.ReadNodesAsync(cancellationToken) is not { All.Count: > 1 } nodes)
             return [];
 
         var observed = inputs.Spec.Moves == MovedPods.Proxies
-            ? await ObserveProxiesAsync(objects, nodes, cancellationToken)
-            : await ObserveServersAsync(objects, nodes, cancellationToken);
+            ? await ObserveProxiesAsync(client, nodes, cancellationToken)
+            : await ObserveServersAsync(client, nodes, cancellationToken);
         if (observed is null || observed.Plan().IsEmpty)
             return [];
 
-        var volumes = await objects.ReadVolumesAsync(cancellationToken);
-        return await PlanAsync(
-            observed with { Volumes = volumes, Pinned = observed.Pinned.Union(pinned) }, limit, cancellationToken);
+        var volumes = await client.ReadVolumesAsync(cancellationToken);
+        observed = observed with { Volumes = volumes, Pinned = observed.Pinned.Union(pinned) };
+        return await PlanAsync(client, observed, limit, cancellationToken);
     }
 
     /// <summary>Asks only the planned pods for their roles, and plans again without the pods that must stay.</summary>
     private async Task<IReadOnlyList<FoundMove>> PlanAsync(
-        MovablePods observed, int limit, CancellationToken cancellationToken)
+        IKubeClient client, MovablePods observed, int limit, CancellationToken cancellationToken)
     {
-        await using var servers = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var byName = observed.Pods.ToDictionary(pod => pod.Name());
         var asked = new HashSet<string>();
         while (true)
@@ -57,7 +56,7 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
 
             asked.UnionWith(unasked);
             var mayMove = await Concurrently.SelectAsync(
-                unasked, name => MayMoveAsync(byName[name], servers, cancellationToken));
+                unasked, name => MayMoveAsync(byName[name], client, cancellationToken));
             observed = observed with { Pinned = observed.Pinned.Union(unasked.Where((_, index) => !mayMove[index])) };
         }
 
@@ -72,9 +71,9 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
     /// A master or a leader never moves. It shares its node or zone with a pod that can move in its place, without a
     /// switchover. A replica only moves while it is linked to its master, so it never has the last copy.
     /// </summary>
-    private async Task<bool> MayMoveAsync(V1Pod pod, IKubernetesPods servers, CancellationToken cancellationToken)
+    private async Task<bool> MayMoveAsync(V1Pod pod, IKubeClient client, CancellationToken cancellationToken)
     {
-        var server = ServerContainers.Among(pod.Containers().Select(container => container.Name));
+        var server = pod.ServerContainer();
         if (inputs.Spec.Moves == MovedPods.Proxies || server == ServerContainers.Sentinel)
             return true;
 
@@ -84,17 +83,17 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
             return await pods.WithRolesAsync([unknownRole], cancellationToken) is [{ IsMaster: false }];
         }
 
-        var data = await PodDeleter.ReadAsync(environment, servers, pod, cancellationToken);
+        var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
         return data.Server is ServerData.RedisServer { IsMaster: false, IsLinked: true, IsLoading: false };
     }
 
     /// <returns>Null if a StatefulSet or a pod is missing.</returns>
     private async Task<MovablePods?> ObserveServersAsync(
-        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+        IKubeClient client, NodeList nodes, CancellationToken cancellationToken)
     {
-        var sets = (await objects.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken))
+        var sets = (await client.ListAsync<V1StatefulSet>(inputs.Spec.Pods, cancellationToken))
             .ToDictionary(set => set.Name());
-        var existing = (await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
+        var existing = (await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
             .ToDictionary(pod => pod.Name());
         var groups = new List<ImmutableArray<V1Pod>>();
         var outdated = new List<string>();
@@ -117,10 +116,10 @@ internal sealed class MoveFinder(ProviderEnvironment environment, Inputs<Rollout
 
     /// <returns>Null unless the Deployment has exactly its number of pods, besides the pods that stop.</returns>
     private async Task<MovablePods?> ObserveProxiesAsync(
-        IKubernetesObjects objects, NodeList nodes, CancellationToken cancellationToken)
+        IKubeClient client, NodeList nodes, CancellationToken cancellationToken)
     {
-        var deployments = await objects.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
-        var proxies = (await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
+        var deployments = await client.ListAsync<V1Deployment>(inputs.Spec.Pods, cancellationToken);
+        var proxies = (await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken))
             .Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToImmutableArray();
         var isComplete = deployments.Count == 1 && deployments[0].Spec?.Replicas == proxies.Length;
         return isComplete ? new MovablePods(nodes, [proxies], AreShards: false) : null;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Rollout;
@@ -49,12 +50,12 @@ internal sealed class MoveWork(
     /// <returns>The ready replacement; null if the pod couldn't be deleted safely.</returns>
     private async Task<V1Pod?> RestartAsync(FoundMove found, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(_kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(_kubernetes, cancellationToken);
         try
         {
             return change.Inputs.Spec.Moves == MovedPods.Proxies
-                ? await RestartProxyAsync(objects, found, cancellationToken)
-                : await RestartServerAsync(objects, found.Pod, cancellationToken);
+                ? await RestartProxyAsync(client, found, cancellationToken)
+                : await RestartServerAsync(client, found.Pod, cancellationToken);
         }
         catch (Exception exception) when (exception is ReadinessException or TimeoutException)
         {
@@ -65,32 +66,31 @@ internal sealed class MoveWork(
     }
 
     private async Task<V1Pod?> RestartServerAsync(
-        IKubernetesObjects objects, V1Pod pod, CancellationToken cancellationToken)
+        IKubeClient client, V1Pod pod, CancellationToken cancellationToken)
     {
-        await using var servers = await environment.OpenKubernetes(_kubernetes, cancellationToken);
-        var set = await objects.GetAsync<V1StatefulSet>(
+        var set = await client.GetAsync<V1StatefulSet>(
             _kubernetes.Namespace, StuckPods.SetOf(pod) ?? "", cancellationToken);
 
         // The user's consent to a loss is about the declared change, so it doesn't apply to a move.
-        var deleter = new PodDeleter(environment, objects, servers) { IsLossAllowed = false };
+        var deleter = new PodDeleter(environment, client) { IsLossAllowed = false };
         if (set is null || await deleter.TryDeleteAsync(pod, set, cancellationToken) is not null)
             return null;
 
         await pods.AwaitReplacementAsync(pod.Name(), pod.Uid(), _timeout, Report, cancellationToken);
-        return await objects.GetAsync<V1Pod>(_kubernetes.Namespace, pod.Name(), cancellationToken);
+        return await client.GetAsync<V1Pod>(_kubernetes.Namespace, pod.Name(), cancellationToken);
     }
 
     private async Task<V1Pod?> RestartProxyAsync(
-        IKubernetesObjects objects, FoundMove found, CancellationToken cancellationToken)
+        IKubeClient client, FoundMove found, CancellationToken cancellationToken)
     {
-        if (!await objects.TryEvictAsync(found.Pod.Name(), found.Pod.Uid(), cancellationToken))
+        if (!await client.TryEvictAsync(found.Pod.Name(), found.Pod.Uid(), cancellationToken))
             return null;
 
         var known = found.Group.Select(pod => pod.Uid()).ToHashSet();
         var wait = new Wait($"{found.Pod.Name()} to be replaced", _timeout, s_pollInterval, environment.Time);
         do
         {
-            var proxies = await objects.ListAsync<V1Pod>(change.Inputs.Spec.Pods, cancellationToken);
+            var proxies = await client.ListAsync<V1Pod>(change.Inputs.Spec.Pods, cancellationToken);
             if (proxies.FirstOrDefault(pod => PodDiagnosis.IsServing(pod) && !known.Contains(pod.Uid())) is { } added)
                 return added;
         }
@@ -117,10 +117,9 @@ internal sealed class MoveWork(
             },
         };
 
-        // With a deployment in the settings, the pod would get the labels of the objects that the provider owns.
-        await using var objects = await environment.OpenObjects(
-            _kubernetes with { Deployment = null }, cancellationToken);
-        await objects.ApplyAsync(manifest, cancellationToken);
+        // The pod must not get the labels of the objects that the provider owns.
+        var client = await environment.OpenKubernetes(_kubernetes, cancellationToken);
+        await client.ApplyAsync(manifest, new ApplyOptions { Force = true }, cancellationToken);
 
         var better = Amounts.List(found.Move.Destinations.Select(place => place.Node));
         var warning = PlacementErrors.MoveFailed.At(

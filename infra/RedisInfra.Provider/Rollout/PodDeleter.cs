@@ -1,6 +1,5 @@
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Pods;
@@ -15,7 +14,7 @@ namespace RedisInfra.Provider.Rollout;
 /// <summary>
 /// The only code that deletes pods with data. It asks the servers, and <see cref="PodDeletion"/> decides.
 /// </summary>
-internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
+internal sealed class PodDeleter(ProviderEnvironment environment, IKubeClient client)
 {
     private const string Instance = "app.kubernetes.io/instance";
 
@@ -34,9 +33,9 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     /// <returns>Null if the pod was deleted; otherwise the reason why it stays.</returns>
     public async Task<Diagnostic?> TryDeleteAsync(V1Pod pod, V1StatefulSet set, CancellationToken cancellationToken)
     {
-        if (ServerOf(pod) == ServerContainers.Sentinel)
+        if (pod.ServerContainer() == ServerContainers.Sentinel)
         {
-            await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
+            await client.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
             return null;
         }
 
@@ -54,7 +53,7 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     public async Task<Review> ReviewAsync(V1Pod pod, V1StatefulSet? set, CancellationToken cancellationToken)
     {
         var declared = DurabilityOf(set);
-        var data = await ReadAsync(environment, pods, pod, cancellationToken) with
+        var data = await ReadAsync(environment, client, pod, cancellationToken) with
         {
             IsLossAllowed = IsLossAllowed && IsChecked(pod.Uid()),
             IsOnlyMember = set is null || set.Spec?.Replicas == 1,
@@ -96,26 +95,26 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         }
 
         // The PVCs are read last, because asking the servers can take seconds.
-        if (await VolumeFaults.FindAsync(objects, pod, cancellationToken) is [var fault, ..])
+        if (await VolumeFaults.FindAsync(client, pod, cancellationToken) is [var fault, ..])
             return fault.Refusal(pod.Name());
 
         // A node drain may be evicting the pod with the copy right now. So evict instead of deleting: the
         // PodDisruptionBudget that covers both pods lets only one of them go.
         if (review is { NeedsCopy: true, Data.IsReady: true })
         {
-            var isEvicted = await objects.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken);
+            var isEvicted = await client.TryEvictAsync(pod.Name(), pod.Uid(), cancellationToken);
             return isEvicted ? null : PodDeletion.BudgetRefusal(review.Data);
         }
 
-        await objects.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
+        await client.DeletePodAsync(pod.Name(), pod.Uid(), cancellationToken);
         return null;
     }
 
     /// <summary>Asks the server in a pod what it holds.</summary>
     public static async Task<PodData> ReadAsync(
-        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, CancellationToken cancellationToken)
+        ProviderEnvironment environment, IKubeClient client, V1Pod pod, CancellationToken cancellationToken)
     {
-        var server = await AskAsync(environment, pods, pod, cancellationToken);
+        var server = await AskAsync(environment, client, pod, cancellationToken);
         return new(pod.Name(), PodDiagnosis.IsEphemeral(pod), PodDiagnosis.WasReady(pod), server)
         {
             IsReady = PodDiagnosis.IsReady(pod),
@@ -134,13 +133,13 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
             // A refusal may pass, because a replica has often just restarted.
             if (reply.Outcome != AgentOutcome.Done)
             {
-                reply = await CallAsync(environment, pods, master, new AgentCall.SwitchOver(null), cancellationToken);
+                reply = await CallAsync(environment, client, master, new AgentCall.SwitchOver(null), cancellationToken);
                 if (reply.Outcome == AgentOutcome.Done)
                     wait.Renew();
             }
 
             // During FAILOVER, a master already calls itself a replica before its successor has agreed.
-            server = await AskAsync(environment, pods, master, cancellationToken);
+            server = await AskAsync(environment, client, master, cancellationToken);
             if (server is ServerData.RedisServer { IsLinked: true })
                 return null;
         }
@@ -162,7 +161,8 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
     private async Task<bool> HasCopyAsync(
         Durability declared, PodData data, V1Pod pod, CancellationToken cancellationToken)
     {
-        var peers = (await ListReadyAsync()).Where(peer => peer.Name() != data.Name && ServerOf(peer) == ServerOf(pod));
+        var peers = (await ListReadyAsync())
+            .Where(peer => peer.Name() != data.Name && peer.ServerContainer() == pod.ServerContainer());
         var batches = peers.GroupBy(peer => StuckPods.SetOf(peer) == StuckPods.SetOf(pod))
             .OrderByDescending(group => group.Key)
             .SelectMany(group => group.Chunk(Concurrently.Limit));
@@ -180,26 +180,26 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
         return false;
 
         async Task<(string Uid, ServerData Data)> AskPeerAsync(V1Pod peer) =>
-            (peer.Uid(), await AskAsync(environment, pods, peer, cancellationToken));
+            (peer.Uid(), await AskAsync(environment, client, peer, cancellationToken));
 
         async Task<IEnumerable<V1Pod>> ListReadyAsync()
         {
-            var siblings = await objects.ListAsync<V1Pod>($"{Instance}={pod.GetLabel(Instance)}", cancellationToken);
+            var siblings = await client.ListAsync<V1Pod>($"{Instance}={pod.GetLabel(Instance)}", cancellationToken);
             return siblings.Where(PodDiagnosis.IsReady);
         }
     }
 
     private static async Task<ServerData> AskAsync(
-        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, CancellationToken cancellationToken)
+        ProviderEnvironment environment, IKubeClient client, V1Pod pod, CancellationToken cancellationToken)
     {
-        var container = ServerOf(pod);
+        var container = pod.ServerContainer();
         if (container is not (ServerContainers.Redis or ServerContainers.Zookeeper or ServerContainers.Sentinel))
             return new ServerData.Unreachable(ServerContainers.Missing);
         if (container == ServerContainers.Zookeeper)
             return new ServerData.Zookeeper();
         if (!PodDiagnosis.IsRunning(pod, container))
             return new ServerData.Stopped();
-        var reply = await CallAsync(environment, pods, pod, new AgentCall.Describe(), cancellationToken);
+        var reply = await CallAsync(environment, client, pod, new AgentCall.Describe(), cancellationToken);
         var server = reply.ToServerData();
 
         // A ready pod has a server, even if the usual port is closed.
@@ -209,19 +209,15 @@ internal sealed class PodDeleter(ProviderEnvironment environment, IKubernetesObj
 
     /// <summary>Calls the agent of a pod. An agent that doesn't answer counts as unavailable.</summary>
     private static async Task<AgentReply> CallAsync(
-        ProviderEnvironment environment, IKubernetesPods pods, V1Pod pod, AgentCall call,
+        ProviderEnvironment environment, IKubeClient client, V1Pod pod, AgentCall call,
         CancellationToken cancellationToken)
     {
         var why = "";
-        var agent = PodAgent.From(pod);
         var reply = await environment.AskAsync(
-            Timeouts.Read, deadline => pods.CallAsync(agent, call, deadline),
+            Timeouts.Read, deadline => client.AskAgentAsync(pod, call, deadline),
             reason => Task.FromResult(why = reason.Text), cancellationToken);
         return reply ?? new AgentReply(AgentOutcome.Unavailable, why);
     }
-
-    private static string ServerOf(V1Pod pod) =>
-        ServerContainers.Among(pod.Containers().Select(container => container.Name));
 
     private static Durability DurabilityOf(V1StatefulSet? set) =>
         DurabilityAnnotation.Parse(set?.GetAnnotation(DurabilityAnnotation.Key)) ?? Durability.Volume;

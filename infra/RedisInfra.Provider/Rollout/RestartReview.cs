@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
@@ -16,29 +15,20 @@ namespace RedisInfra.Provider.Rollout;
 /// Asks the cluster and the servers about the pods that a change restarts. Which pods these are is read from the
 /// cluster too, so it is also right after an interrupted update or a lost state.
 /// </summary>
-internal sealed class RestartReview(
-    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
-    : IAsyncDisposable
+internal sealed class RestartReview(ProviderEnvironment environment, DeclaredChange inputs, IKubeClient client)
 {
     private string Namespace => inputs.Kubernetes.Namespace;
 
     /// <summary>The review of the servers' data folders; null if no folder outlives its pod.</summary>
     public FolderReview? Folders =>
-        FolderReview.SecretOf(inputs) is null ? null : new FolderReview(environment, inputs, objects, pods);
+        FolderReview.SecretOf(inputs) is null ? null : new FolderReview(environment, inputs, client);
 
     /// <summary>The review of a stop or a start.</summary>
-    public StopReview Stop => new(environment, inputs, objects, pods);
+    public StopReview Stop => new(environment, inputs, client);
 
     public static async Task<RestartReview> OpenAsync(
         ProviderEnvironment environment, DeclaredChange inputs, CancellationToken cancellationToken) => new(
-        environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
-        await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
-
-    public async ValueTask DisposeAsync()
-    {
-        await objects.DisposeAsync();
-        await pods.DisposeAsync();
-    }
+        environment, inputs, await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <summary>Finds the pods that restart, and the risks of restarting them. Creates nothing.</summary>
     public async Task<Restart> ObserveAsync(DeclaredChange? old, CancellationToken cancellationToken)
@@ -65,8 +55,8 @@ internal sealed class RestartReview(
     /// <summary>The part of <see cref="ObserveAsync"/> that is about the servers' data and volumes.</summary>
     public async Task<Restart> ObserveDataAsync(DeclaredChange? old, CancellationToken cancellationToken)
     {
-        var allPods = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
-        var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
+        var allPods = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        var workloads = await client.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
         var restarting = allPods.Where(pod => Restarts(pod, WorkloadOf(pod))).ToList();
         if (restarting.Count == 0)
             return new(inputs, old, []) { OtherPods = allPods };
@@ -75,13 +65,13 @@ internal sealed class RestartReview(
         var moving = restarting.Where(pod => TemplateEdits.MovesFiles(pod, inputs.Pod, last, WorkloadOf(pod)))
             .ToList();
         var servers = await Concurrently.SelectAsync(allPods, QueryAsync);
-        var now = environment.Time.GetUtcNow() + objects.ClockOffset;
+        var now = environment.Time.GetUtcNow() + client.ClockOffset;
         var mayBeRepair = restarting.Any(pod => PodDiagnosis.IsCrashing(pod, now));
         var beginsRestart = workloads.Any(HasOtherTemplate) || restarting.Any(IsReverted);
         if (beginsRestart && !mayBeRepair)
         {
             // The servers were asked first, because a stalled tunnel shows a dead node before Kubernetes reports it.
-            var absent = await pods.AbsentAsync(inputs.Spec.Pods, cancellationToken);
+            var absent = await client.FindAbsentPodsAsync(inputs.Spec.Pods, cancellationToken);
             if (absent.Count > 0)
             {
                 var refusal = absent.Refusal(inputs.Subject, RolloutWork.NeedsAllPods);
@@ -89,7 +79,7 @@ internal sealed class RestartReview(
             }
         }
 
-        var volumeRisks = await VolumeFaults.FindRisksAsync(objects, inputs.Subject, restarting, cancellationToken);
+        var volumeRisks = await VolumeFaults.FindRisksAsync(client, inputs.Subject, restarting, cancellationToken);
         return new(inputs, old, restarting)
         {
             OtherPods = [.. allPods.Except(restarting)],
@@ -105,7 +95,7 @@ internal sealed class RestartReview(
 
         async Task<RunningServer> QueryAsync(V1Pod pod)
         {
-            var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
+            var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
             var durability = DurabilityAnnotation.Parse(Annotation(WorkloadOf(pod), DurabilityAnnotation.Key));
             var expectsVolume = inputs.Servers.IsOnVolume && (durability is null or Durability.Volume);
             var leavesFilesBehind = data.IsEphemeral ? expectsVolume : moving.Contains(pod);
@@ -127,7 +117,7 @@ internal sealed class RestartReview(
     public async Task<Restart> TryAsync(
         Restart restart, Action<string> report, CancellationToken cancellationToken)
     {
-        var (summary, failure) = await new TestPod(environment, objects, pods).RunAsync(
+        var (summary, failure) = await new TestPod(environment, inputs.Kubernetes, client).RunAsync(
             inputs.Pod.AsTestPod(Namespace, NameFor("trial")), inputs.Pod.IsRedis, report, cancellationToken);
         if (failure is not null)
         {
@@ -154,9 +144,9 @@ internal sealed class RestartReview(
     {
         foreach (var name in DataRules.MustRewrite(restart.Inputs.Servers, restart.Servers))
         {
-            var pod = await objects.GetAsync<V1Pod>(Namespace, name, cancellationToken)
+            var pod = await client.GetAsync<V1Pod>(Namespace, name, cancellationToken)
                 ?? throw new IOException($"{name} is being replaced. Run up again when it is ready");
-            await new AofRewrite(environment.Time, pods, PodAgent.From(pod)).RunAsync(cancellationToken);
+            await new AofRewrite(environment.Time, client, pod).RunAsync(cancellationToken);
         }
     }
 
@@ -166,7 +156,7 @@ internal sealed class RestartReview(
     {
         try
         {
-            return await objects.ListAsync<T>(null, cancellationToken);
+            return await client.ListAsync<T>(null, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {
@@ -178,7 +168,7 @@ internal sealed class RestartReview(
     {
         try
         {
-            await objects.TryAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
+            await client.DryRunAsync(inputs.Pod.AsPod(Namespace, NameFor("dry-run")), cancellationToken);
             return null;
         }
         catch (KubeException exception) when (exception.Status == 0 || exception.IsMissingPermission)

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using k8s.Models;
 using RedisInfra.Admin.Zookeeper;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
@@ -16,7 +15,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>The StatefulSets of a Rollout and their pods.</summary>
-internal sealed class RolloutPods : IAsyncDisposable
+internal sealed class RolloutPods
 {
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_creationTimeout = TimeSpan.FromSeconds(10);
@@ -25,19 +24,16 @@ internal sealed class RolloutPods : IAsyncDisposable
     private static readonly TimeSpan s_controllerTimeout = TimeSpan.FromMinutes(5);
 
     private readonly Inputs<RolloutSpec> _inputs;
-    private readonly IKubernetesObjects _objects;
-    private readonly IKubernetesPods _pods;
+    private readonly IKubeClient _client;
     private readonly ProviderEnvironment _environment;
     private readonly PodDeleter _deleter;
 
-    private RolloutPods(
-        ProviderEnvironment environment, Inputs<RolloutSpec> inputs, IKubernetesObjects objects, IKubernetesPods pods)
+    private RolloutPods(ProviderEnvironment environment, Inputs<RolloutSpec> inputs, IKubeClient client)
     {
         _inputs = inputs;
-        _objects = objects;
-        _pods = pods;
+        _client = client;
         _environment = environment;
-        _deleter = new PodDeleter(environment, objects, pods)
+        _deleter = new PodDeleter(environment, client)
         {
             IsLossAllowed = inputs.AllowsLoss,
             IsChecked = uid => inputs.IsChecked(uid),
@@ -49,8 +45,7 @@ internal sealed class RolloutPods : IAsyncDisposable
 
     public static async Task<RolloutPods> OpenAsync(
         ProviderEnvironment environment, Inputs<RolloutSpec> inputs, CancellationToken cancellationToken) => new(
-        environment, inputs, await environment.OpenObjects(inputs.Kubernetes, cancellationToken),
-        await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
+        environment, inputs, await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken));
 
     /// <summary>
     /// The pods that have another template than their StatefulSet, in the order of their workloads. A pod that hasn't
@@ -69,7 +64,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         var missing = await MissingSetsAsync(cancellationToken);
         if (missing.Count == 0)
             return [];
-        var pods = await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
+        var pods = await _client.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
         var names = pods.Where(pod => !pod.IsTerminating()).Select(pod => pod.Name());
         return [.. names.Where(name => missing.Any(set => name.StartsWith($"{set}-", StringComparison.Ordinal)))];
     }
@@ -96,17 +91,18 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<ImmutableArray<RolloutPod>> WithRolesAsync(
         IReadOnlyCollection<RolloutPod> outdated, CancellationToken cancellationToken)
     {
-        var states = (await _pods.PodsAsync(_inputs.Spec.Pods, cancellationToken)).ToDictionary(pod => pod.Name);
+        var pods = await _client.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
+        var byName = pods.ToDictionary(pod => pod.Name());
         return [.. await Concurrently.SelectAsync(outdated, AskAsync)];
 
         async Task<RolloutPod> AskAsync(RolloutPod pod)
         {
-            if (!pod.IsReady || !states.TryGetValue(pod.Name, out var state))
+            if (!pod.IsReady || !byName.TryGetValue(pod.Name, out var live))
                 return pod;
             // If a pod doesn't report its role, the restart order may not be the best, but every order is safe.
             return await _environment.AskAsync(
                 Timeouts.Read,
-                deadline => WithRoleAsync(pod, state, deadline),
+                deadline => WithRoleAsync(pod, live, deadline),
                 why =>
                 {
                     UnreachablePods.Add((pod.Name, why.Text));
@@ -119,7 +115,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     /// <summary>The names of the declared StatefulSets that don't exist.</summary>
     public async Task<IReadOnlyList<string>> MissingSetsAsync(CancellationToken cancellationToken)
     {
-        var existing = await _objects.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
+        var existing = await _client.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
         return [.. _inputs.Workloads.Except(existing.Select(set => set.Name()))];
     }
 
@@ -148,7 +144,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             changedSets.Contains(set.Name()) || StuckPods.IsOutdated(pod, set);
 
         static bool HasCrashed(V1Pod pod) => !PodDiagnosis.IsEphemeral(pod)
-            && !PodDiagnosis.IsRunning(pod, PodAgent.From(pod).Container)
+            && !PodDiagnosis.IsRunning(pod, pod.ServerContainer())
             && PodDiagnosis.Diagnose(pod, events: []).Any(reason => reason.Kind == ReasonKind.CrashLoop);
     }
 
@@ -167,7 +163,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         var sets = (await SetsAsync(cancellationToken)).ToDictionary(set => set.Name());
         return await Concurrently.SelectAsync(step, async planned =>
         {
-            var pod = await _objects.GetAsync<V1Pod>(_inputs.Kubernetes.Namespace, planned.Name, cancellationToken);
+            var pod = await _client.GetAsync<V1Pod>(_inputs.Kubernetes.Namespace, planned.Name, cancellationToken);
             Diagnostic? refusal = null;
             if (pod is not null)
                 refusal = await _deleter.TryDeleteAsync(pod, sets[StuckPods.SetOf(pod)!], cancellationToken);
@@ -179,7 +175,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     public async Task<bool> AreOtherShardsReadyAsync(IEnumerable<string> deleted, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
-        var ready = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
+        var ready = (await _client.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
             .Where(PodDiagnosis.IsReady).Select(pod => pod.Name()).ToHashSet();
         var otherShards = sets.Select(set => set.PodNames()).Where(names => !names.Intersect(deleted).Any());
         return otherShards.All(ready.IsSupersetOf);
@@ -195,7 +191,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         var lastSeen = _environment.Time.GetTimestamp();
         do
         {
-            var pod = await _objects.GetAsync(AddressOf(name), cancellationToken);
+            var pod = await _client.GetAsync(AddressOf(name), cancellationToken);
             if (pod is not null && pod.Uid() != old)
             {
                 // The pod may be replaced during the wait, because it is broken.
@@ -205,7 +201,7 @@ internal sealed class RolloutPods : IAsyncDisposable
                     Timeout = timeout,
                     IsDone = live => isReplaced = live.Metadata().DeletionTimestamp is not null,
                 };
-                await _objects.WaitAsync(pod, options, report, cancellationToken);
+                await _client.WaitAsync(pod, options, report, cancellationToken);
                 if (!isReplaced)
                     return;
                 old = pod.Uid();
@@ -247,35 +243,31 @@ internal sealed class RolloutPods : IAsyncDisposable
             .Where(set => (set.Status?.ReadyReplicas ?? 0) < set.Size() || set.Status?.Replicas > set.Size()).ToList();
         await Concurrently.ForEachAsync(
             waiting,
-            set => _objects.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
+            set => _client.WaitAsync(KubeModels.ToJson(set), new() { Timeout = timeout }, report, cancellationToken));
         return waiting.Count == 0;
     }
 
-    public async ValueTask DisposeAsync()
+    private async Task<RolloutPod> WithRoleAsync(RolloutPod known, V1Pod pod, CancellationToken cancellationToken)
     {
-        await _objects.DisposeAsync();
-        await _pods.DisposeAsync();
-    }
-
-    private async Task<RolloutPod> WithRoleAsync(RolloutPod known, PodState pod, CancellationToken cancellationToken)
-    {
-        if (pod.Container == "")
+        var container = pod.ServerContainer();
+        if (container == "")
             throw new IOException(ServerContainers.Missing);
-        if (pod.Container == ServerContainers.Zookeeper)
+        if (container == ServerContainers.Zookeeper)
         {
-            await using var tunnel = await _pods.TunnelAsync(pod.Name, ZookeeperServer.ClientPort, cancellationToken);
+            await using var tunnel = await _client.PortForwardAsync(
+                pod.Name(), ZookeeperServer.ClientPort, null, cancellationToken);
             var answer = await FourLetterWord.AskAsync(tunnel, "srvr", cancellationToken);
             return known with { IsMaster = FourLetterWord.RoleOf(answer) == ZookeeperRole.Leader };
         }
 
-        if (pod.Container != ServerContainers.Redis)
+        if (container != ServerContainers.Redis)
             return known;
-        var reply = await _pods.CallAsync(pod.Agent, new AgentCall.Describe(), cancellationToken);
+        var reply = await _client.AskAgentAsync(pod, new AgentCall.Describe(), cancellationToken);
         return known.With(reply.Server ?? throw new IOException(reply.Message));
     }
 
     private bool IsCrashing(V1Pod pod) =>
-        PodDiagnosis.IsCrashing(pod, _environment.Time.GetUtcNow() + _objects.ClockOffset);
+        PodDiagnosis.IsCrashing(pod, _environment.Time.GetUtcNow() + _client.ClockOffset);
 
     private bool? RestartsOnRevert(V1Pod pod) => _environment.RevertedPods.Restarts(pod.Uid());
 
@@ -285,7 +277,7 @@ internal sealed class RolloutPods : IAsyncDisposable
     private async Task<IEnumerable<V1Pod>> AllAsync(CancellationToken cancellationToken)
     {
         var names = (await SetsAsync(cancellationToken)).SelectMany(set => set.PodNames()).ToHashSet();
-        var pods = await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
+        var pods = await _client.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken);
         return pods.Where(pod => names.Contains(pod.Name()));
     }
 
@@ -300,7 +292,7 @@ internal sealed class RolloutPods : IAsyncDisposable
             s_pollInterval, _environment.Time);
         while (true)
         {
-            var existing = await _objects.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
+            var existing = await _client.ListAsync<V1StatefulSet>(_inputs.Spec.Pods, cancellationToken);
             var sets = _inputs.Workloads.Join(existing, name => name, set => set.Name(), (_, set) => set).ToList();
             if (sets.All(ReadinessRules.IsObserved))
                 return sets;
@@ -313,7 +305,7 @@ internal sealed class RolloutPods : IAsyncDisposable
         Func<V1Pod, V1StatefulSet, bool> restarts, CancellationToken cancellationToken)
     {
         var sets = await SetsAsync(cancellationToken);
-        var pods = (await _objects.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
+        var pods = (await _client.ListAsync<V1Pod>(_inputs.Spec.Pods, cancellationToken))
             .ToLookup(StuckPods.SetOf);
         var found = new List<RolloutPod>();
         foreach (var (index, set) in sets.Index())

@@ -27,7 +27,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
         if (Read(request.NewInputs) is not { } inputs)
             yield break;
 
-        await using var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
+        var pods = await RolloutPods.OpenAsync(environment, inputs, cancellationToken);
         var outdated = await pods.DriftedAsync(cancellationToken);
         var generations = await pods.GenerationsAsync(cancellationToken);
         var moves = await new MoveFinder(environment, inputs, pods).FindAsync(limit: 1, pinned: [], cancellationToken);
@@ -42,7 +42,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
-                await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
+                var pods = await RolloutPods.OpenAsync(environment, change.Inputs, deadline);
                 if (await pods.OrphansAsync(deadline) is [_, ..] orphans)
                 {
                     await log.InfoAsync(change.Urn, EffectKind.Restart,
@@ -80,7 +80,7 @@ internal sealed class RolloutResource(ProviderEnvironment environment, EngineLog
     protected override async Task RunAsync(Change<Inputs<RolloutSpec>> change, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
+        var pods = await RolloutPods.OpenAsync(environment, change.Inputs, either.Token);
         // Growing volumes deletes a StatefulSet, and only Pulumi can create it again.
         if (await pods.MissingSetsAsync(either.Token) is [_, ..] missing)
         {

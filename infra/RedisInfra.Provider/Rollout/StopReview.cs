@@ -15,8 +15,7 @@ namespace RedisInfra.Provider.Rollout;
 /// Reads what <see cref="StopRisks"/> needs for the DataCheck of a deployment that stops or starts. It looks at the
 /// pods that exist, so it also guards the rest of an interrupted stop, and pods that somebody has started by hand.
 /// </summary>
-internal sealed class StopReview(
-    ProviderEnvironment environment, DeclaredChange inputs, IKubernetesObjects objects, IKubernetesPods pods)
+internal sealed class StopReview(ProviderEnvironment environment, DeclaredChange inputs, IKubeClient client)
 {
     /// <summary>The files of an NFS export outlive its PVC, which Pulumi creates again.</summary>
     private IEnumerable<string> PvcNames => inputs.Spec.Volumes.Where(volume => !volume.IsOnNfs && !volume.IsEphemeral)
@@ -28,8 +27,7 @@ internal sealed class StopReview(
         if (!PvcNames.Any())
             return;
 
-        var existing = await objects.ListAsync("v1", Kinds.Pvc, null, cancellationToken);
-        await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
+        var existing = await client.ListAsync("v1", Kinds.Pvc, null, cancellationToken);
         await Concurrently.ForEachAsync(PvcNames.Intersect(existing.Select(pvc => pvc.Name())), name =>
         {
             var patch = MergePatch.Annotations(new JsonObject { [StoppedPvc.Annotation] = "true" });
@@ -47,14 +45,14 @@ internal sealed class StopReview(
 
     private async Task<IReadOnlyList<Risk>> ReviewStopAsync(CancellationToken cancellationToken)
     {
-        var existing = await objects.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
+        var existing = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var stopping = existing.Where(pod => !pod.IsTerminating() && !pod.HasEnded()).ToList();
-        var workloads = await objects.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
+        var workloads = await client.ListAsync("apps/v1", inputs.Spec.Kind, inputs.Spec.Pods, cancellationToken);
         var servers = await Concurrently.SelectAsync(stopping, ReadAsync);
         List<Risk> risks =
         [
             .. StopRisks.Find(inputs.Subject, inputs.Servers.IsOnVolume, servers),
-            .. await VolumeFaults.FindRisksAsync(objects, inputs.Subject, stopping, cancellationToken),
+            .. await VolumeFaults.FindRisksAsync(client, inputs.Subject, stopping, cancellationToken),
         ];
         if (inputs.Spec.Kind != V1StatefulSet.KubeKind)
             return risks;
@@ -67,7 +65,7 @@ internal sealed class StopReview(
 
         async Task<PodData> ReadAsync(V1Pod pod)
         {
-            var data = await PodDeleter.ReadAsync(environment, pods, pod, cancellationToken);
+            var data = await PodDeleter.ReadAsync(environment, client, pod, cancellationToken);
             var workload = workloads.FirstOrDefault(found => pod.IsNamedAfter(found.Name()));
             // The storage can't change together with a stop, so the declared template is also the last one.
             var leavesFilesBehind = TemplateEdits.MovesFiles(pod, inputs.Pod, last: inputs.Pod, workload);
@@ -80,7 +78,7 @@ internal sealed class StopReview(
         if (!inputs.Servers.IsOnVolume)
             return [];
 
-        var pvcs = await objects.ListAsync("v1", Kinds.Pvc, null, cancellationToken);
+        var pvcs = await client.ListAsync("v1", Kinds.Pvc, null, cancellationToken);
         var lost = PvcNames.Except(pvcs.Where(StoppedPvc.IsIntact).Select(pvc => pvc.Name())).ToList();
         return lost.Count == 0 ? [] : [StopRisks.OfLostPvcs(lost)];
     }

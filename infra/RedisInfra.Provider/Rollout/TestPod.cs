@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Shared;
@@ -11,7 +10,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Rollout;
 
 /// <summary>Runs a short-lived pod, such as <see cref="DeclaredPod.AsTestPod"/>, and deletes it again.</summary>
-internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObjects objects, IKubernetesPods pods)
+internal sealed class TestPod(ProviderEnvironment environment, KubernetesSettings settings, IKubeClient client)
 {
     private static readonly TimeSpan s_readyTimeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(200);
@@ -34,7 +33,7 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         return (null, reply.Message);
 
         Task<AgentReply> DescribeAsync(CancellationToken callCancellation) => isRedis
-            ? pods.CallAsync(PodAgent.From(pod.As<V1Pod>()), new AgentCall.Describe(), callCancellation)
+            ? client.AskAgentAsync(pod.As<V1Pod>(), new AgentCall.Describe(), callCancellation)
             : Task.FromResult(AgentReply.Done);
     }
 
@@ -48,10 +47,10 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         await DeleteAsync(address, cancellationToken);
         try
         {
-            await objects.ApplyAsync(pod, cancellationToken);
-            var created = await objects.GetAsync(address, cancellationToken) ?? pod;
+            await client.WriteAsync(pod, settings, cancellationToken);
+            var created = await client.GetAsync(address, cancellationToken) ?? pod;
             var options = new ReadinessOptions { Timeout = s_readyTimeout, IsDone = live => IsDone(live.As<V1Pod>()) };
-            await objects.WaitAsync(created, options, report, cancellationToken);
+            await client.WaitAsync(created, options, report, cancellationToken);
             return (await call(cancellationToken), null);
         }
         catch (KubeException exception)
@@ -79,10 +78,10 @@ internal sealed class TestPod(ProviderEnvironment environment, IKubernetesObject
         Timeouts.Read,
         async deadline =>
         {
-            await objects.DeleteAsync(address, deadline);
+            await client.DeleteAsync(address, deadline);
             var wait = new Wait(
                 $"the pod {address.Name} to be deleted", Timeouts.Read, s_pollInterval, environment.Time);
-            await wait.UntilAsync(async () => await objects.GetAsync(address, deadline) is null, deadline);
+            await wait.UntilAsync(async () => await client.GetAsync(address, deadline) is null, deadline);
         },
         _ => Task.CompletedTask, cancellationToken);
 }

@@ -1,4 +1,6 @@
+using k8s.Models;
 using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
 using RedisInfra.Model.Security;
@@ -12,7 +14,7 @@ namespace RedisInfra.Provider.Security;
 /// start read the Secret by themselves, and so do the pods of a node that returns.
 /// </summary>
 internal sealed class CredentialRotation(
-    ProviderEnvironment environment, IKubernetesPods pods, Inputs<CredentialsSpec> inputs)
+    ProviderEnvironment environment, IKubeClient client, Inputs<CredentialsSpec> inputs)
 {
     /// <summary>The time limit for the pods. A kubelet may take almost two minutes to write a new Secret.</summary>
     private static readonly TimeSpan s_podTimeout = TimeSpan.FromMinutes(2);
@@ -43,7 +45,7 @@ internal sealed class CredentialRotation(
                 continue;
             var isForSentinels = file.StartsWith("sentinel", StringComparison.Ordinal);
             var container = isForSentinels ? ServerContainers.Sentinel : ServerContainers.Redis;
-            var servers = running.Where(pod => pod.Container == container);
+            var servers = running.Where(pod => pod.ServerContainer() == container);
             if (await FindRefusalAsync(servers, new AgentCall.CheckUsers(rules), cancellationToken) is { } refusal)
             {
                 if (!refusal.IsRefused)
@@ -58,7 +60,7 @@ internal sealed class CredentialRotation(
             var changed = string.Join('\n', lines.Split('\n').Except(old));
             if (changed == "")
                 continue;
-            var servers = running.Where(pod => pod.Container == ServerContainers.Redis);
+            var servers = running.Where(pod => pod.ServerContainer() == ServerContainers.Redis);
             if (await FindRefusalAsync(servers, new AgentCall.CheckSettings(changed), cancellationToken) is { } refusal)
                 return refusal;
         }
@@ -67,7 +69,7 @@ internal sealed class CredentialRotation(
     }
 
     private async Task<PodAnswer?> FindRefusalAsync(
-        IEnumerable<PodState> servers, AgentCall check, CancellationToken cancellationToken)
+        IEnumerable<V1Pod> servers, AgentCall check, CancellationToken cancellationToken)
     {
         PodAnswer? unanswered = null;
         foreach (var pod in servers)
@@ -88,7 +90,8 @@ internal sealed class CredentialRotation(
     public async Task<IReadOnlyList<PodAnswer>> FindDriftAsync(CancellationToken cancellationToken)
     {
         var running = await RunningAsync(cancellationToken);
-        var servers = running.Where(pod => pod.Container is ServerContainers.Redis or ServerContainers.Sentinel or "");
+        var servers = running
+            .Where(pod => pod.ServerContainer() is ServerContainers.Redis or ServerContainers.Sentinel or "");
         return await Concurrently.SelectAsync(
             servers, pod => CallAsync(pod, new AgentCall.FindDrift(), cancellationToken));
     }
@@ -115,13 +118,13 @@ internal sealed class CredentialRotation(
             var unconfirmed = answers.Where(answer => !IsSettled(answer)).ToList();
             if (unconfirmed.Count == 0)
                 break;
-            var running = (await RunningAsync(cancellationToken)).ToDictionary(pod => pod.Name);
+            var running = (await RunningAsync(cancellationToken)).ToDictionary(pod => pod.Name());
             var hasTimedOut = wait.IsExpired;
             pending = [];
             foreach (var answer in unconfirmed.Where(answer => answer.IsRefused || running.ContainsKey(answer.Pod)))
             {
                 var isBroken = isUnchanged && hadTimeToStart && !answer.IsReady;
-                var mayStillConfirm = !answer.IsRefused && !isBroken && running[answer.Pod].Container != "";
+                var mayStillConfirm = !answer.IsRefused && !isBroken && running[answer.Pod].ServerContainer() != "";
                 if (hasTimedOut || !mayStillConfirm)
                     failed.Add(answer);
                 else
@@ -136,16 +139,16 @@ internal sealed class CredentialRotation(
         return failed;
     }
 
-    private async Task<PodAnswer> CallAsync(PodState pod, AgentCall call, CancellationToken cancellationToken)
+    private async Task<PodAnswer> CallAsync(V1Pod pod, AgentCall call, CancellationToken cancellationToken)
     {
         var reason = ServerContainers.Missing;
-        var reply = pod.Container == "" ? null : await environment.AskAsync(
+        var reply = pod.ServerContainer() == "" ? null : await environment.AskAsync(
             s_callTimeout,
             async cancellationToken =>
             {
                 if (call is AgentCall.Reload)
-                    await pods.RefreshAsync(pod.Name, $"{environment.Time.GetTimestamp()}", cancellationToken);
-                return await pods.CallAsync(pod.Agent, call, cancellationToken);
+                    await client.RefreshPodAsync(pod.Name(), $"{environment.Time.GetTimestamp()}", cancellationToken);
+                return await client.AskAgentAsync(pod, call, cancellationToken);
             },
             why =>
             {
@@ -153,27 +156,29 @@ internal sealed class CredentialRotation(
                 return Task.CompletedTask;
             },
             cancellationToken);
-        return new PodAnswer(pod.Name, pod.IsReady, reply ?? new AgentReply(AgentOutcome.Unavailable, reason));
+        reply ??= new AgentReply(AgentOutcome.Unavailable, reason);
+        return new PodAnswer(pod.Name(), pod.IsServerReady(), reply);
     }
 
     /// <summary>The running pods that mount the Secret, without the <see cref="Absent"/> pods.</summary>
-    public async Task<List<PodState>> RunningAsync(CancellationToken cancellationToken)
+    public async Task<List<V1Pod>> RunningAsync(CancellationToken cancellationToken)
     {
-        var selected = await pods.PodsAsync(inputs.Spec.Pods, cancellationToken);
+        var selected = await client.ListAsync<V1Pod>(inputs.Spec.Pods, cancellationToken);
         var files = inputs.Content.Files;
-        var mounting = selected.Where(pod => pod.IsRunning && pod.Secrets.Contains(inputs.Secret.Name))
+        var mounting = selected
+            .Where(pod => pod.IsServerRunning() && PodAgent.MountedSecrets(pod).Contains(inputs.Secret.Name))
             .Where(pod => !IsOfRemovedPool(pod)).ToList();
         Absent = [];
-        if (mounting.Any(pod => !pod.IsReady))
+        if (mounting.Any(pod => !pod.IsServerReady()))
         {
-            var absent = await pods.AbsentAsync(inputs.Spec.Pods, cancellationToken);
-            Absent = absent.Among(mounting.Select(pod => pod.Name)).Confirmed();
+            var absent = await client.FindAbsentPodsAsync(inputs.Spec.Pods, cancellationToken);
+            Absent = absent.Among(mounting.Select(pod => pod.Name())).Confirmed();
         }
 
-        return [.. mounting.ExceptBy(_unreachable.Concat(Absent.Select(pod => pod.Name)), pod => pod.Name)];
+        return [.. mounting.ExceptBy(_unreachable.Concat(Absent.Select(pod => pod.Name)), pod => pod.Name())];
 
         // The kubelet never updates a volume that lacks a key. The same update deletes these pods later.
-        bool IsOfRemovedPool(PodState pod) =>
-            pod.AccessKeys.Any(key => CredentialsContent.IsSettings(key) && !files.ContainsKey(key));
+        bool IsOfRemovedPool(V1Pod pod) => PodAgent.AccessSecrets(pod).SelectMany(secret => secret.Files)
+            .Any(file => CredentialsContent.IsSettings(file.Key) && !files.ContainsKey(file.Key));
     }
 }

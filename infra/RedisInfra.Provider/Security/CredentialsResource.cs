@@ -30,11 +30,10 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     public override async Task<ReadResponse> ReadAsync(ReadRequest request, CancellationToken cancellationToken)
     {
         var inputs = Require(OldOf(request.Inputs, request.Outputs));
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        if (await objects.GetAsync(inputs.Secret, cancellationToken) is null)
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        if (await client.GetAsync(inputs.Secret, cancellationToken) is null)
             return new ReadResponse { Id = "" };
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-        var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
         var drift = ServerDrift.From(answers);
         foreach (var warning in Excerpt.Merge(drift.Warnings))
             await log.WarnAsync(request.Urn, EffectKind.Drift, warning.ToString());
@@ -50,16 +49,15 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<CredentialsSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var found = await objects.GetAsync(inputs.Secret, cancellationToken);
-        await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var found = await client.GetAsync(inputs.Secret, cancellationToken);
         if (found is null || !inputs.Content.IsIn(found) || WrittenContent.IsEdited(found))
         {
             yield return Drift.Work;
             yield break;
         }
 
-        var answers = await new CredentialRotation(environment, pods, inputs).FindDriftAsync(cancellationToken);
+        var answers = await new CredentialRotation(environment, client, inputs).FindDriftAsync(cancellationToken);
         yield return ServerDrift.From(answers);
     }
 
@@ -80,10 +78,9 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
         change.Inputs, "written", async () =>
         {
             var inputs = change.Inputs;
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
-            var credentials = new CredentialRotation(environment, pods, inputs);
-            var current = await ReadContentAsync(objects, inputs, cancellationToken);
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            var credentials = new CredentialRotation(environment, client, inputs);
+            var current = await ReadContentAsync(client, inputs, cancellationToken);
             if (change.OldInputs is null && current?.IsOfSameDeployment(inputs.Content) is false)
             {
                 throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
@@ -102,7 +99,8 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             var isUnchanged = current?.Revision == revision && change.OldInputs?.Content.Revision == revision;
             foreach (var (index, step) in steps.Index())
             {
-                await objects.ApplyAsync(inputs.With(step).WithOwner(change.Urn.ToString()), cancellationToken);
+                var manifest = inputs.With(step).WithOwner(change.Urn.ToString());
+                await client.WriteAsync(manifest, inputs.Kubernetes, cancellationToken);
                 log.Progress(change.Urn, Progress);
                 var failed = await credentials.SpreadAsync(step.Revision, isUnchanged, cancellationToken);
                 await RequireConfirmationAsync(change, failed, index + 1, steps.Count);
@@ -121,14 +119,14 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
     protected override Task RemoveAsync(Urn urn, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
         {
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            await objects.DeleteAsync(inputs.Secret, cancellationToken);
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            await client.DeleteAsync(inputs.Secret, cancellationToken);
         });
 
     private static async Task<CredentialsContent?> ReadContentAsync(
-        IKubernetesObjects objects, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
+        IKubeClient client, Inputs<CredentialsSpec> inputs, CancellationToken cancellationToken)
     {
-        var secret = await objects.GetAsync(inputs.Secret, cancellationToken);
+        var secret = await client.GetAsync(inputs.Secret, cancellationToken);
         return secret is null ? null : CredentialsContent.Read(secret, inputs.Content.Users.Keys);
     }
 
@@ -138,14 +136,13 @@ internal sealed class CredentialsResource(ProviderEnvironment environment, Engin
             async deadline =>
             {
                 var inputs = change.Inputs;
-                await using var pods = await environment.OpenKubernetes(inputs.Kubernetes, deadline);
-                var credentials = new CredentialRotation(environment, pods, inputs);
+                var client = await environment.OpenKubernetes(inputs.Kubernetes, deadline);
+                var credentials = new CredentialRotation(environment, client, inputs);
                 await credentials.RunningAsync(deadline);
                 if (credentials.Absent.Count == 0)
                     return;
 
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, deadline);
-                RefuseLockout(change, await ReadContentAsync(objects, inputs, deadline), credentials.Absent);
+                RefuseLockout(change, await ReadContentAsync(client, inputs, deadline), credentials.Absent);
                 var consequence = $"{Lockout} So up only applies the settings, and then stops.";
                 await log.WarnAsync(change.Urn, credentials.Absent.Warning(inputs.Where, consequence).ToString());
             },

@@ -72,12 +72,12 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
         {
             await UseAsync(
                 settings, "changed",
-                (objects, values) =>
+                (client, values) =>
                 {
                     change(values);
                     return values.Count == 0
-                        ? objects.DeleteAsync(SecretRef(settings), cancellationToken)
-                        : objects.ApplyAsync(SecretOf(settings, values), cancellationToken);
+                        ? client.DeleteAsync(SecretRef(settings), cancellationToken)
+                        : client.WriteAsync(SecretOf(settings, values), settings, cancellationToken);
                 },
                 cancellationToken);
         }
@@ -88,15 +88,15 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
     }
 
     private Task UseAsync(
-        KubernetesSettings settings, string verb, Func<IKubernetesObjects, Dictionary<string, string>, Task> use,
+        KubernetesSettings settings, string verb, Func<IKubeClient, Dictionary<string, string>, Task> use,
         CancellationToken cancellationToken)
     {
         var secretRef = SecretRef(settings);
         return KubernetesFailures.ExplainedAsync(
             async () =>
             {
-                await using var objects = await environment.OpenObjects(settings, cancellationToken);
-                var found = await objects.GetAsync(secretRef, cancellationToken);
+                var client = await environment.OpenKubernetes(settings, cancellationToken);
+                var found = await client.GetAsync(secretRef, cancellationToken);
                 if (found is not null && !DeploymentLabels.IsOf(found, settings))
                 {
                     throw new DiagnosticException(KubernetesErrors.ForeignObject.At(
@@ -104,7 +104,7 @@ internal sealed class GeneratedValues(ProviderEnvironment environment)
                         "The Secret already exists, and doesn't have the labels of this deployment."));
                 }
 
-                await use(objects, new(found?.SecretTexts() ?? []));
+                await use(client, new(found?.SecretTexts() ?? []));
             },
             why => KubernetesErrors.RequestFailed.At(secretRef.DisplayName, $"The Secret couldn't be {verb}: {why}."));
     }

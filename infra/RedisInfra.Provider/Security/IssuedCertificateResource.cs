@@ -33,8 +33,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             s_queryTimeout,
             async cancellationToken =>
             {
-                await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-                return await IsServedAsync(objects, inputs, cancellationToken);
+                var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+                return await IsServedAsync(client, inputs, cancellationToken);
             },
             _ => Task.FromResult(true), cancellationToken);
         if (!isServed)
@@ -46,10 +46,10 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<IssuedCertificateSpec> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        var exists = await IsServedAsync(objects, inputs, cancellationToken)
-            && await objects.GetAsync(inputs.Certificate, cancellationToken) is not null
-            && await objects.GetAsync(inputs.Secret, cancellationToken) is not null;
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        var exists = await IsServedAsync(client, inputs, cancellationToken)
+            && await client.GetAsync(inputs.Certificate, cancellationToken) is not null
+            && await client.GetAsync(inputs.Secret, cancellationToken) is not null;
         yield return exists ? Drift.None : Drift.Work;
     }
 
@@ -58,11 +58,12 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         ActAsync(change.Inputs, "issued", async () =>
         {
             var inputs = change.Inputs;
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            if (!await IsServedAsync(objects, inputs, cancellationToken))
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            if (!await IsServedAsync(client, inputs, cancellationToken))
                 throw new DiagnosticException(NotServed(inputs));
-            await objects.ApplyAsync(inputs.Certificate.WithOwner(change.Urn.ToString()), cancellationToken);
-            var files = await WaitAsync(change, objects, cancellationToken);
+            var manifest = inputs.Certificate.WithOwner(change.Urn.ToString());
+            await client.WriteAsync(manifest, inputs.Kubernetes, cancellationToken);
+            var files = await WaitAsync(change, client, cancellationToken);
             change.Outputs["caCertificate"] = new PropertyValue(files.Files![CertificateFact.CaFile]);
         });
 
@@ -71,14 +72,14 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         Urn urn, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
         ActAsync(inputs, "deleted", async () =>
         {
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            if (await IsServedAsync(objects, inputs, cancellationToken))
-                await objects.DeleteAsync(inputs.Certificate, cancellationToken);
-            await objects.DeleteAsync(inputs.Secret, cancellationToken);
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            if (await IsServedAsync(client, inputs, cancellationToken))
+                await client.DeleteAsync(inputs.Certificate, cancellationToken);
+            await client.DeleteAsync(inputs.Secret, cancellationToken);
         });
 
     private async Task<CertificateFact> WaitAsync(
-        Change<Inputs<IssuedCertificateSpec>> change, IKubernetesObjects objects, CancellationToken cancellationToken)
+        Change<Inputs<IssuedCertificateSpec>> change, IKubeClient client, CancellationToken cancellationToken)
     {
         var inputs = change.Inputs;
         var limit = change.TimeoutOr(s_issueTimeout);
@@ -87,14 +88,14 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
         {
             var files = CertificateFact.Read(
                 inputs.Secret.Name,
-                await objects.GetAsync<V1Secret>(inputs.Secret.Namespace, inputs.Secret.Name, cancellationToken));
+                await client.GetAsync<V1Secret>(inputs.Secret.Namespace, inputs.Secret.Name, cancellationToken));
             if (files.ProblemFor(inputs.Spec.Hosts, environment.Time.GetUtcNow()) is not { } problem)
                 return files;
             var (why, _) = problem;
             log.Progress(change.Urn, $"{inputs.Certificate.Name}: waiting for cert-manager");
             if (!await wait.TryPauseAsync(cancellationToken))
             {
-                var output = Output(await objects.GetAsync(inputs.Certificate, cancellationToken));
+                var output = Output(await client.GetAsync(inputs.Certificate, cancellationToken));
                 throw new DiagnosticException(KubernetesErrors.ControllerTimedOut.At(
                     inputs.Where, $"There is no usable certificate after {limit.TotalMinutes:0.#} min: {why}.",
                     cause: output is null ? "cert-manager reports no reason." : $"cert-manager reports: {output}.",
@@ -112,8 +113,8 @@ internal sealed class IssuedCertificateResource(ProviderEnvironment environment,
             .Select(condition => ((string?)condition?["message"])?.TrimEnd('.')).FirstOrDefault();
 
     private static Task<bool> IsServedAsync(
-        IKubernetesObjects objects, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
-        objects.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
+        IKubeClient client, Inputs<IssuedCertificateSpec> inputs, CancellationToken cancellationToken) =>
+        client.IsServedAsync(inputs.Certificate.ApiVersion, inputs.Certificate.Kind, cancellationToken);
 
     private static Diagnostic NotServed(Inputs<IssuedCertificateSpec> inputs) => KubernetesErrors.MissingFeature.At(
         inputs.Where, $"The cluster has no {inputs.Certificate.ServedAs}, which tls.issuer needs.",

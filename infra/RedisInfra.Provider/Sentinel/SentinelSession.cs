@@ -1,6 +1,7 @@
 using RedisInfra.Admin.Sentinel;
 using RedisInfra.Admin.Sentinel.Declared;
 using RedisInfra.Admin.Servers;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Sentinel;
 using RedisInfra.Model.Sentinel.Declared;
@@ -12,16 +13,16 @@ namespace RedisInfra.Provider.Sentinel;
 /// <summary>Connections to a set's servers and Sentinels, over tunnels where that is needed.</summary>
 internal sealed class SentinelSession : IAsyncDisposable
 {
-    private readonly IKubernetesPods? _pods;
+    private readonly IKubeClient? _client;
     private readonly ClusterConnections _servers;
     private readonly ClusterConnections _sentinels;
     private readonly NodeCheck _nodeCheck;
 
     private SentinelSession(
-        IKubernetesPods? pods, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
+        IKubeClient? client, ClusterConnections servers, ClusterConnections sentinels, NodeCheck nodeCheck)
     {
         _nodeCheck = nodeCheck;
-        _pods = pods;
+        _client = client;
         _servers = servers;
         _sentinels = sentinels;
         Nodes = new SentinelNodes(servers, sentinels);
@@ -38,14 +39,14 @@ internal sealed class SentinelSession : IAsyncDisposable
         ProviderEnvironment environment, SentinelInputs inputs, IEnumerable<DeclaredMember> others, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var (direct, pods) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
+        var (direct, client) = await PodConnector.OpenAsync(environment, inputs.Kubernetes, cancellationToken);
         var names = inputs.Spec.Members.Concat(inputs.Spec.Sentinels).Concat(others)
             .DistinctBy(member => member.Endpoint).ToDictionary(member => member.Endpoint, member => member.Name);
-        var connector = pods is null ? direct : new NamedConnector(
-            direct, names, (host, cancellationToken) => FindPodAsync(pods, host, cancellationToken));
+        var connector = client is null ? direct : new NamedConnector(
+            direct, names, (host, cancellationToken) => FindPodAsync(client, host, cancellationToken));
         var access = inputs.Access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         return new SentinelSession(
-            pods, new ClusterConnections(connector, access, environment.Time),
+            client, new ClusterConnections(connector, access, environment.Time),
             new ClusterConnections(connector, access, environment.Time), NodeCheck.For(environment, inputs));
     }
 
@@ -67,23 +68,23 @@ internal sealed class SentinelSession : IAsyncDisposable
     /// <summary>Whether Kubernetes says that no pod of the set's members and Sentinels exists.</summary>
     public async Task<bool> ArePodsGoneAsync(DeclaredSet set, CancellationToken cancellationToken)
     {
-        if (_pods is null)
+        if (_client is null)
             return false;
-        var ips = await _pods.PodIpsAsync(cancellationToken);
+        var ips = await _client.PodIpsAsync(cancellationToken);
         return !set.Members.Concat(set.Sentinels).Any(member => ips.ContainsKey(member.Name));
     }
 
     /// <summary>A Sentinel may name a server by its pod's IP, or by a name that was declared before.</summary>
     private static async Task<string?> FindPodAsync(
-        IKubernetesPods pods, string host, CancellationToken cancellationToken)
+        IKubeClient client, string host, CancellationToken cancellationToken)
     {
         try
         {
-            var ips = await pods.PodIpsAsync(cancellationToken);
+            var ips = await client.PodIpsAsync(cancellationToken);
             var podName = host.Split('.')[0];
             return ips.FirstOrDefault(pod => pod.Value == host).Key ?? (ips.ContainsKey(podName) ? podName : null);
         }
-        catch (Exception exception) when (KubernetesPods.IsError(exception))
+        catch (KubeException exception)
         {
             throw new IOException(exception.Message, exception);
         }
@@ -93,7 +94,5 @@ internal sealed class SentinelSession : IAsyncDisposable
     {
         await _servers.DisposeAsync();
         await _sentinels.DisposeAsync();
-        if (_pods is not null)
-            await _pods.DisposeAsync();
     }
 }

@@ -1,3 +1,4 @@
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 
 namespace RedisInfra.Provider.Shared;
@@ -7,9 +8,9 @@ internal static class DeployedJobs
 {
     /// <summary>The Job of a CronJob; null if there is no such CronJob.</summary>
     public static async Task<BackupJob?> FindJobOfCronJobAsync(
-        this IKubernetesObjects objects, string @namespace, string name, CancellationToken cancellationToken)
+        this IKubeClient client, string @namespace, string name, CancellationToken cancellationToken)
     {
-        var cronJob = await objects.GetAsync(
+        var cronJob = await client.GetAsync(
             new(BackupJob.ApiVersion, "CronJob", @namespace, name, ""), cancellationToken);
         return cronJob is null ? null : BackupJob.From(cronJob);
     }

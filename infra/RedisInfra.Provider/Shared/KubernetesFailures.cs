@@ -25,13 +25,13 @@ internal static class KubernetesFailures
     /// engine only gets this far if the user has told it to forget the workloads.
     /// </summary>
     public static async Task CleanUpAsync(
-        this ProviderEnvironment environment, KubernetesSettings kubernetes, Func<IKubernetesObjects, Task> delete,
+        this ProviderEnvironment environment, KubernetesSettings kubernetes, Func<IKubeClient, Task> delete,
         Func<FailureReason, Task> unreachable, CancellationToken cancellationToken)
     {
-        IKubernetesObjects objects;
+        IKubeClient client;
         try
         {
-            objects = await environment.OpenObjects(kubernetes, cancellationToken);
+            client = await environment.OpenKubernetes(kubernetes, cancellationToken);
         }
         catch (UnreachableException exception)
         {
@@ -39,7 +39,6 @@ internal static class KubernetesFailures
             return;
         }
 
-        await using (objects)
-            await delete(objects);
+        await delete(client);
     }
 }

@@ -1,3 +1,4 @@
+using k8s.Models;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
@@ -9,14 +10,9 @@ namespace RedisInfra.Provider.Shared;
 /// Reaches servers through tunnels that the Kubernetes API opens to their pods. A member has its pod's name. The
 /// provider and the command line both use it.
 /// </summary>
-internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
+/// <param name="namespace">The namespace of the pods; null for the client's own.</param>
+internal sealed class PodConnector(IKubeClient client, string? @namespace = null) : IMemberConnector
 {
-    /// <summary>The caller keeps the client open, and disposes of it.</summary>
-    public PodConnector(KubeClient client, string @namespace)
-        : this(new KubernetesPods(client, @namespace))
-    {
-    }
-
     public bool CanReachAnnounced => false;
 
     /// <summary>
@@ -24,7 +20,7 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     /// Kubernetes.
     /// </summary>
     /// <returns>The connector, and the opened Kubernetes API, which is null for direct connections.</returns>
-    public static async Task<(IMemberConnector Reach, IKubernetesPods? Pods)> OpenAsync(
+    public static async Task<(IMemberConnector Reach, IKubeClient? Client)> OpenAsync(
         ProviderEnvironment environment, KubernetesSettings? settings, CancellationToken cancellationToken)
     {
         if (settings is null)
@@ -38,8 +34,8 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     {
         if (caSecret is null)
             return this;
-        var files = await pods.SecretAsync(caSecret, cancellationToken);
-        return new SecureConnector(this, TlsSettings.FromSecret(files));
+        var secret = await client.GetAsync<V1Secret>(@namespace, caSecret, cancellationToken);
+        return new SecureConnector(this, TlsSettings.FromSecret(secret?.Strings() ?? []));
     }
 
     /// <summary>
@@ -57,9 +53,9 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     {
         try
         {
-            return await pods.TunnelAsync(member.Name, member.Port, cancellationToken);
+            return await client.PortForwardAsync(member.Name, member.Port, @namespace, cancellationToken);
         }
-        catch (Exception exception) when (KubernetesPods.IsError(exception))
+        catch (KubeException exception)
         {
             // A member whose pod doesn't exist, or doesn't run yet, can't be reached.
             throw new IOException(exception.Message, exception);
@@ -69,7 +65,8 @@ internal sealed class PodConnector(IKubernetesPods pods) : IMemberConnector
     /// <summary>Asks each time, because a replaced pod has another IP.</summary>
     public async ValueTask<string?> GossipIpAsync(Member member, CancellationToken cancellationToken)
     {
-        var ips = await pods.PodIpsAsync(cancellationToken);
-        return ips.GetValueOrDefault(member.Name) is { Length: > 0 } ip ? ip : null;
+        var pods = await client.ListAsync<V1Pod>(@namespace, null, cancellationToken);
+        var ip = pods.FirstOrDefault(pod => pod.Name() == member.Name)?.Status?.PodIP;
+        return string.IsNullOrEmpty(ip) ? null : ip;
     }
 }

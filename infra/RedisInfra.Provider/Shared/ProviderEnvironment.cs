@@ -1,7 +1,6 @@
 using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Rebalancing;
 using RedisInfra.Model.Shared;
-using RedisInfra.Model.Storage;
 using RedisInfra.Redis.Diagnostics;
 using RedisInfra.Redis.Resp;
 
@@ -9,23 +8,12 @@ namespace RedisInfra.Provider.Shared;
 
 /// <summary>The provider's environment, which tests replace.</summary>
 /// <param name="Time">The clock.</param>
-/// <param name="OpenKubernetes">Opens the Kubernetes API.</param>
+/// <param name="OpenKubernetes">Opens the Kubernetes API. Clients are shared, so nobody disposes of them.</param>
 /// <param name="EngineGone">Cancelled when the engine has ended.</param>
 internal sealed record ProviderEnvironment(
     TimeProvider Time,
-    Func<KubernetesSettings, CancellationToken, Task<IKubernetesPods>> OpenKubernetes, CancellationToken EngineGone)
+    Func<KubernetesSettings, CancellationToken, Task<IKubeClient>> OpenKubernetes, CancellationToken EngineGone)
 {
-    /// <summary>Opens the Kubernetes API for objects of any kind.</summary>
-    public Func<KubernetesSettings, CancellationToken, Task<IKubernetesObjects>> OpenObjects { get; init; } =
-        KubernetesObjects.OpenAsync;
-
-    /// <summary>Opens the Kubernetes API for work in several namespaces.</summary>
-    public Func<KubernetesSettings, CancellationToken, Task<KubeClient>> OpenClient { get; init; } =
-        (settings, cancellationToken) => KubeClient.ShareAsync(settings.Target, cancellationToken);
-
-    /// <summary>Reads the identity of a cluster; null in tests whose clusters are fakes without one.</summary>
-    public Func<KubeTarget, CancellationToken, Task<ClusterIdentity>>? ReadIdentity { get; init; }
-
     /// <summary>Whether updates hold the roles of a cluster's members in the background; false in most tests.</summary>
     public bool HoldsRoles { get; init; }
 
@@ -40,13 +28,6 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>The pods of workloads whose template was edited by hand.</summary>
     public RevertedPods RevertedPods { get; } = new();
-
-    /// <summary>A deployment, as the records in its data folders name it.</summary>
-    public async Task<FolderOwner> ReadOwnerAsync(KubernetesSettings settings, CancellationToken cancellationToken)
-    {
-        var cluster = ReadIdentity is null ? null : (await ReadIdentity(settings.Target, cancellationToken)).Uid;
-        return new FolderOwner(cluster ?? "", settings.Namespace, settings.Deployment ?? "");
-    }
 
     /// <summary>Runs a query that a check can do without. A refusal is still thrown.</summary>
     /// <param name="onUnreachable">Receives the reason if there is no answer.</param>
@@ -95,19 +76,18 @@ internal sealed record ProviderEnvironment(
 
     /// <summary>The environment of this machine.</summary>
     public static ProviderEnvironment System(CancellationToken engineGone) =>
-        new(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
+        new(TimeProvider.System, OpenSharedAsync, engineGone)
         {
             PlanFile = new(
                 Variable(SavedPlan.SaveVariable) ?? DefaultPlanPath.Prepare(), Variable(SavedPlan.FollowVariable)),
             IgnoresFill = Variable(FillSwitch.Variable) is not null,
             AcceptsAnyVersion = Variable(ProviderRelease.AnyVersionVariable) is not null,
             HoldsRoles = true,
-            ReadIdentity = async (target, cancellationToken) =>
-            {
-                await using var client = await KubeClient.ShareAsync(target, cancellationToken);
-                return await client.IdentityAsync(cancellationToken);
-            },
         };
+
+    public static async Task<IKubeClient> OpenSharedAsync(
+        KubernetesSettings settings, CancellationToken cancellationToken) =>
+        await KubeClient.ShareAsync(settings.Target, cancellationToken);
 
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;

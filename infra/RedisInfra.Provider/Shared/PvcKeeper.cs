@@ -1,5 +1,7 @@
 using Pulumi;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Shared;
@@ -19,13 +21,13 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
         var left = (before ?? []).Except(members).ToList();
         if (left.Count == 0 || kubernetes is not { PvcSelector: { } selector, KeepsPvcs: false } settings)
             return;
-        await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
-        var pvcs = (await pods.ListPvcsAsync(selector, cancellationToken)).Where(pvc => left.Any(member =>
-            pvc.EndsWith($"-{member}", StringComparison.Ordinal))).ToList();
+        var client = await environment.OpenKubernetes(settings, cancellationToken);
+        var pvcs = (await ListNamesAsync(client, Kinds.Pvc, selector, cancellationToken))
+            .Where(pvc => left.Any(member => pvc.EndsWith($"-{member}", StringComparison.Ordinal))).ToList();
         if (pvcs.Count == 0)
             return;
         foreach (var pvc in pvcs)
-            await pods.DeletePvcAsync(pvc, cancellationToken);
+            await client.DeleteAsync("v1", Kinds.Pvc, settings.Namespace, pvc, null, cancellationToken);
         await log.InfoAsync(urn, $"deletes {pvcs.Count} PVC(s) of members that left, as declared; Kubernetes "
             + $"removes them when their pods are gone: {NameRanges.List(pvcs)}");
     }
@@ -42,8 +44,8 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             return;
         try
         {
-            await using var pods = await environment.OpenKubernetes(settings, cancellationToken);
-            if (await pods.WorkloadsAsync(selector, cancellationToken) is [var workload, ..])
+            var client = await environment.OpenKubernetes(settings, cancellationToken);
+            if (await ListNamesAsync(client, Kinds.StatefulSet, selector, cancellationToken) is [var workload, ..])
             {
                 // Pulumi doesn't wait for the deletion of a StatefulSet that had absent pods in the last update.
                 if (!settings.KeepsPvcs)
@@ -51,7 +53,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
                 return;
             }
 
-            var pvcs = await pods.ListPvcsAsync(selector, cancellationToken);
+            var pvcs = await ListNamesAsync(client, Kinds.Pvc, selector, cancellationToken);
             if (pvcs.Count == 0)
                 return;
             if (settings.KeepsPvcs)
@@ -63,7 +65,7 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
                 return;
             }
             foreach (var pvc in pvcs)
-                await pods.DeletePvcAsync(pvc, cancellationToken);
+                await client.DeleteAsync("v1", Kinds.Pvc, settings.Namespace, pvc, null, cancellationToken);
             await log.InfoAsync(urn,
                 $"deletes {pvcs.Count} PVC(s) with their data, as declared: {NameRanges.List(pvcs)}");
         }
@@ -73,5 +75,12 @@ internal sealed class PvcKeeper(ProviderEnvironment environment, EngineLog log)
             await log.WarnAsync(urn, $"the PVCs of {whose} are kept, but can't be listed: "
                 + $"{exception.Message}. To see them: kubectl get pvc -n {settings.Namespace} -l {selector}");
         }
+    }
+
+    private static async Task<List<string>> ListNamesAsync(
+        IKubeClient client, string kind, string selector, CancellationToken cancellationToken)
+    {
+        var found = await client.ListAsync(Kinds.ApiVersionOf(kind), kind, selector, cancellationToken);
+        return [.. found.Select(item => item.Name()).Order(StringComparer.Ordinal)];
     }
 }

@@ -1,4 +1,5 @@
 using k8s.Models;
+using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Backups;
 using RedisInfra.Provider.Shared;
 
@@ -13,9 +14,9 @@ internal static class StoppedBackups
     /// </summary>
     /// <param name="pods">The label selector of the servers.</param>
     public static async Task<bool> AreStoppedAsync(
-        IKubernetesObjects objects, BackupJob job, string pods, CancellationToken cancellationToken)
+        IKubeClient client, BackupJob job, string pods, CancellationToken cancellationToken)
     {
-        var cronJob = await objects.GetAsync<V1CronJob>(job.Namespace, job.Name, cancellationToken);
-        return cronJob?.Spec?.Suspend is true && await objects.ListAsync<V1Pod>(pods, cancellationToken) is [];
+        var cronJob = await client.GetAsync<V1CronJob>(job.Namespace, job.Name, cancellationToken);
+        return cronJob?.Spec?.Suspend is true && await client.ListAsync<V1Pod>(pods, cancellationToken) is [];
     }
 }

@@ -15,8 +15,8 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
 {
     public async Task<bool> ExistsAsync(ServerPvc inputs, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-        return await objects.GetAsync(inputs.ObjectRef, cancellationToken) is not null;
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+        return await client.GetAsync(inputs.ObjectRef, cancellationToken) is not null;
     }
 
     /// <summary>Reports a PVC that has existed before, and is gone.</summary>
@@ -35,12 +35,12 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     public Task EnsureAsync(Urn urn, ServerPvc inputs, bool isNew, CancellationToken cancellationToken) => ActAsync(
         inputs, "created", async () =>
         {
-            await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
-            if (await objects.GetAsync(inputs.ObjectRef, cancellationToken) is not { } found)
+            var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
+            if (await client.GetAsync(inputs.ObjectRef, cancellationToken) is not { } found)
             {
                 if (!isNew)
                     await WarnOfEmptyPvcAsync(urn, inputs);
-                await objects.ApplyAsync(inputs.Declared(), cancellationToken);
+                await client.WriteAsync(inputs.Declared(), inputs.Kubernetes, cancellationToken);
             }
             else if (!inputs.Owns(found))
             {
@@ -68,15 +68,15 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
 
     private async Task DeleteAsync(Urn urn, ServerPvc inputs, CancellationToken cancellationToken)
     {
-        await using var objects = await environment.OpenObjects(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         if (inputs.Kubernetes.Deployment is not null
-            && await HasServerAsync(objects, inputs.Kubernetes, cancellationToken))
+            && await HasServerAsync(client, inputs.Kubernetes, cancellationToken))
         {
             await log.InfoAsync(urn, $"keeps {inputs.Where} with its data, because its server still exists");
             return;
         }
 
-        await objects.DeleteAsync(inputs.ObjectRef, cancellationToken);
+        await client.DeleteAsync(inputs.ObjectRef, cancellationToken);
         await log.InfoAsync(urn, $"deletes {inputs.Where} with its data, as declared");
     }
 
@@ -90,7 +90,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
     /// resource is being replaced or deleted.
     /// </summary>
     private static async Task<bool> HasServerAsync(
-        IKubernetesObjects objects, KubernetesSettings settings, CancellationToken cancellationToken)
+        IKubeClient client, KubernetesSettings settings, CancellationToken cancellationToken)
     {
         var isAnswered = false;
         foreach (var kind in (string[])["StatefulSet", "Deployment"])
@@ -98,7 +98,7 @@ internal sealed class ServerPvcKeeper(ProviderEnvironment environment, EngineLog
             try
             {
                 var objectRef = new KubeObjectRef("apps/v1", kind, settings.Namespace, settings.Deployment!, "");
-                if (await objects.GetAsync(objectRef, cancellationToken) is { } found
+                if (await client.GetAsync(objectRef, cancellationToken) is { } found
                     && found.Metadata().DeletionTimestamp is null && DeploymentLabels.IsOf(found, settings))
                 {
                     return true;

@@ -12,13 +12,13 @@ internal static class VolumeFaults
     /// <summary>The reasons why the pod wouldn't get its files back after a restart.</summary>
     /// <exception cref="KubeException">A PVC can't be read.</exception>
     public static async Task<IReadOnlyList<VolumeFault>> FindAsync(
-        IKubernetesObjects objects, V1Pod pod, CancellationToken cancellationToken)
+        IKubeClient client, V1Pod pod, CancellationToken cancellationToken)
     {
         var faults = new List<VolumeFault>();
         foreach (var name in MountedVolumes.PvcNames(pod))
         {
-            var pvc = await objects.GetAsync<V1PersistentVolumeClaim>(pod.Namespace(), name, cancellationToken);
-            var volume = await ReadVolumeAsync(objects, pvc, cancellationToken);
+            var pvc = await client.GetAsync<V1PersistentVolumeClaim>(pod.Namespace(), name, cancellationToken);
+            var volume = await ReadVolumeAsync(client, pvc, cancellationToken);
             if (MountedVolumes.FindFault(pod, name, pvc, volume) is { } fault)
                 faults.Add(fault);
         }
@@ -28,11 +28,11 @@ internal static class VolumeFaults
 
     /// <summary>The refusals to end pods that wouldn't get their files back.</summary>
     public static async Task<IEnumerable<Risk>> FindRisksAsync(
-        IKubernetesObjects objects, string subject, IEnumerable<V1Pod> pods, CancellationToken cancellationToken)
+        IKubeClient client, string subject, IEnumerable<V1Pod> pods, CancellationToken cancellationToken)
     {
         var found = await Concurrently.SelectAsync(
             pods,
-            async pod => (Pod: pod.Name(), Faults: await FindAsync(objects, pod, cancellationToken)));
+            async pod => (Pod: pod.Name(), Faults: await FindAsync(client, pod, cancellationToken)));
         var faults = found
             .SelectMany(entry => entry.Faults, (entry, fault) => (entry.Pod, Fault: fault))
             .DistinctBy(entry => entry.Fault); // On NFS, all pods may share one PVC.
@@ -40,13 +40,13 @@ internal static class VolumeFaults
     }
 
     private static async Task<V1PersistentVolume?> ReadVolumeAsync(
-        IKubernetesObjects objects, V1PersistentVolumeClaim? pvc, CancellationToken cancellationToken)
+        IKubeClient client, V1PersistentVolumeClaim? pvc, CancellationToken cancellationToken)
     {
         if (pvc?.Spec?.VolumeName is not { } name)
             return null;
         try
         {
-            return await objects.GetAsync<V1PersistentVolume>("", name, cancellationToken);
+            return await client.GetAsync<V1PersistentVolume>("", name, cancellationToken);
         }
         catch (KubeException exception) when (exception.IsForbidden)
         {

@@ -20,14 +20,14 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
 
     public static async Task<ExpansionPlan> PlanAsync(
-        IPvcClient client, VolumesSpec inputs, VolumesSpec? old,
+        IKubeClient client, VolumesSpec inputs, VolumesSpec? old,
         CancellationToken cancellationToken)
     {
-        var existing = await client.FindAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
+        var existing = await client.FindPvcsAsync([.. inputs.Claims.SelectMany(inputs.NamesOf)], cancellationToken);
         return ExpansionPlan.Create(inputs, old, new VolumeFacts
         {
             Pvcs = [.. existing],
-            Classes = existing.Count > 0 ? await client.ClassesAsync(cancellationToken) : null,
+            Classes = existing.Count > 0 ? await client.ListStorageClassesAsync(cancellationToken) : null,
         });
     }
 
@@ -68,7 +68,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
     }
 
     public async Task RunAsync(
-        Change<Inputs<VolumesSpec>> change, IPvcClient client, ExpansionPlan plan,
+        Change<Inputs<VolumesSpec>> change, IKubeClient client, ExpansionPlan plan,
         CancellationToken cancellationToken)
     {
         var urn = change.Urn;
@@ -77,7 +77,7 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
         {
             await ActAsync(
                 inputs, $"PVC {pvc.Name} couldn't grow to {size}",
-                () => client.GrowAsync(pvc.Name, size, cancellationToken));
+                () => client.GrowPvcAsync(pvc.Name, size, cancellationToken));
         }
 
         await WaitAsync(urn, client, inputs, plan, change.TimeoutOr(s_timeout), cancellationToken);
@@ -93,14 +93,14 @@ internal sealed class VolumeGrowth(ProviderEnvironment environment, EngineLog lo
 
     /// <summary>Waits until all volumes have their size.</summary>
     private async Task WaitAsync(
-        Urn urn, IPvcClient client, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
+        Urn urn, IKubeClient client, VolumesSpec inputs, ExpansionPlan plan, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
         var sizes = plan.PvcsToAwait.ToDictionary(pair => pair.Pvc.Name, pair => pair.Size);
         var wait = new Wait("the volumes to grow", timeout, s_pause, environment.Time);
         while (sizes.Count > 0)
         {
-            var existing = await client.FindAsync(sizes.Keys, cancellationToken);
+            var existing = await client.FindPvcsAsync(sizes.Keys, cancellationToken);
             var left = existing.Where(pvc => !pvc.HasAtLeast(sizes[pvc.Name])).ToList();
             if (left.Count == 0)
                 return;

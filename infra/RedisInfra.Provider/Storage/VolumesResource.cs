@@ -14,7 +14,7 @@ namespace RedisInfra.Provider.Storage;
 /// redisinfra:index:Volumes: grows the PVCs of a workload before the workload changes. The check reports what will be
 /// done, or why it can't be done. A single server has no PVC template, so its PVC is also created and deleted here.
 /// </summary>
-internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog log, OpenVolumes openVolumes)
+internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog log)
     : Resource<Components.Volumes, VolumesSpec>
 {
     private readonly VolumeGrowth _growth = new(environment, log);
@@ -83,7 +83,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
     private async Task<List<string>> RefusalsAsync(
         Urn urn, Inputs<VolumesSpec> inputs, VolumesSpec? old, CancellationToken cancellationToken)
     {
-        await using var client = await openVolumes(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var plan = await VolumeGrowth.PlanAsync(client, inputs.Spec, old, cancellationToken);
         var missingPermissions = plan.IsEmpty ? [] : await client.MissingPermissionsAsync(
             plan.ReplacesStatefulSet, cancellationToken);
@@ -100,7 +100,7 @@ internal sealed class VolumesResource(ProviderEnvironment environment, EngineLog
         var urn = change.Urn;
         var inputs = change.Inputs;
         var old = change.OldInputs?.Spec;
-        await using var client = await openVolumes(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         ExpansionPlan plan;
         try
         {

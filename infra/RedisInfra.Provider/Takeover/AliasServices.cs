@@ -11,7 +11,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>The Services of a deployment's aliases. A Service belongs to the deployment if it has its labels.</summary>
-internal sealed class AliasServices(KubeClient client, KubernetesSettings kubernetes, AliasRoutes routes)
+internal sealed class AliasServices(IKubeClient client, KubernetesSettings kubernetes, AliasRoutes routes)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(20);

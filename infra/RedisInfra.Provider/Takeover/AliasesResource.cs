@@ -21,7 +21,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     protected override async IAsyncEnumerable<Drift> WatchAsync(
         Inputs<AliasRoutes> inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.Kubernetes, cancellationToken);
         var aliases = await ServicesOf(client, inputs).ReadAsync(isTls: null, cancellationToken);
         yield return new(aliases.Any(alias => !alias.IsForeign && !alias.IsUpToDate), [.. Foreign(inputs, aliases)]);
     }
@@ -34,7 +34,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
             change.IsNew ? Timeouts.Preview : Timeouts.Plan,
             async deadline =>
             {
-                await using var client = await environment.OpenClient(change.Inputs.Kubernetes, deadline);
+                var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, deadline);
                 var services = ServicesOf(client, change.Inputs);
                 await RequireConsentAsync(change, services, await services.ReadAsync(isTls: null, deadline), deadline);
             },
@@ -45,7 +45,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
 
     protected override async Task RunAsync(Change<Inputs<AliasRoutes>> change, CancellationToken cancellationToken)
     {
-        await using var client = await environment.OpenClient(change.Inputs.Kubernetes, cancellationToken);
+        var client = await environment.OpenKubernetes(change.Inputs.Kubernetes, cancellationToken);
         var services = ServicesOf(client, change.Inputs);
         var aliases = await services.ReadAsync(isTls: null, cancellationToken);
         foreach (var warning in Foreign(change.Inputs, aliases))
@@ -64,11 +64,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
     protected override Task RemoveAsync(Urn urn, Inputs<AliasRoutes> inputs, CancellationToken cancellationToken) =>
         environment.CleanUpAsync(
             inputs.Kubernetes,
-            async _ =>
-            {
-                await using var client = await environment.OpenClient(inputs.Kubernetes, cancellationToken);
-                await ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken);
-            },
+            client => ServicesOf(client, inputs).DeleteAsync(inputs.Spec.ServiceNames, cancellationToken),
             why => log.UncheckedAsync(urn, new Unchecked("its aliases", why)), cancellationToken);
 
     /// <summary>Reports each Service that leads to other servers as a loss, and throws unless that is allowed.
@@ -95,7 +91,7 @@ internal sealed class AliasesResource(ProviderEnvironment environment, EngineLog
         return diversions;
     }
 
-    private static AliasServices ServicesOf(KubeClient client, Inputs<AliasRoutes> inputs) =>
+    private static AliasServices ServicesOf(IKubeClient client, Inputs<AliasRoutes> inputs) =>
         new(client, inputs.Kubernetes, inputs.Spec);
 
     private static IEnumerable<(string, string)> Removed(Change<Inputs<AliasRoutes>> change) =>

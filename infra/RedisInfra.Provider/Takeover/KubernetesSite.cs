@@ -17,7 +17,7 @@ using RedisInfra.Redis.Resp;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>A takeover on Kubernetes: tunnels to pods, a Secret for the record, and Services for clients.</summary>
-internal sealed class KubernetesSite(KubeClient client, TakeoverInputs inputs, TimeProvider time) : ITakeoverSite
+internal sealed class KubernetesSite(IKubeClient client, TakeoverInputs inputs, TimeProvider time) : ITakeoverSite
 {
     private const string Entry = "record";
 

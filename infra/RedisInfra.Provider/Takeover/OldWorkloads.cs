@@ -11,7 +11,7 @@ using RedisInfra.Redis.Waiting;
 namespace RedisInfra.Provider.Takeover;
 
 /// <summary>Stops and starts the workloads of a source. <see cref="StopPatches"/> has the changes themselves.</summary>
-internal sealed class OldWorkloads(KubeClient client, string @namespace, TimeProvider time)
+internal sealed class OldWorkloads(IKubeClient client, string @namespace, TimeProvider time)
 {
     /// <summary>The preStop hooks of charts often wait for a failover until their grace period ends.</summary>
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(90);

@@ -10,7 +10,7 @@ namespace RedisInfra.Provider.Takeover;
 
 /// <summary>The Services that a takeover has taken from the source, until the takeover is finished.</summary>
 /// <param name="isTls">Whether their clients use TLS.</param>
-internal sealed class SwitchedServices(KubeClient client, AliasServices aliases, bool isTls)
+internal sealed class SwitchedServices(IKubeClient client, AliasServices aliases, bool isTls)
 {
     /// <summary>A label that no pod has.</summary>
     private const string NoPod = "redisinfra.io/rolling-back";

@@ -39,7 +39,7 @@ internal sealed class TakeoverInputs(Inputs<TakeoverSpec> inputs)
         CancellationToken cancellationToken)
     {
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var client = await environment.OpenClient(Kubernetes, linked.Token);
+        var client = await environment.OpenKubernetes(Kubernetes, linked.Token);
         var run = new TakeoverRun(new KubernetesSite(client, this, environment.Time), Request, environment.Time)
         {
             Report = urn is { } shown ? ProgressPace.Throttle<string>(text => log.Progress(shown, text)) : _ => { },

@@ -1,4 +1,6 @@
+using k8s.Models;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Pods;
@@ -11,7 +13,7 @@ namespace RedisInfra.Provider.Twemproxy;
 /// <summary>
 /// Controls the proxies through their pods, by telling the agent in each pod to read the ring from the shards again.
 /// </summary>
-internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, string pool, TimeProvider time)
+internal sealed class KubernetesProxies(IKubeClient client, string selector, string pool, TimeProvider time)
     : IRingProxies
 {
     /// <summary>
@@ -23,12 +25,12 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
 
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        var proxies = await pods.PodsAsync(selector, cancellationToken);
+        var proxies = await client.ListAsync<V1Pod>(selector, cancellationToken);
         var answers = await Task.WhenAll(proxies.Select(pod => StopAsync(pod, cancellationToken)));
         var failed = answers.OfType<string>().ToList();
         if (failed.Count == 0)
             return;
-        var absent = await pods.AbsentAsync(selector, cancellationToken);
+        var absent = await client.FindAbsentPodsAsync(selector, cancellationToken);
         if (absent.Count > 0)
         {
             throw new UnreachableException(absent.Stop(
@@ -44,7 +46,8 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        var proxies = (await pods.PodsAsync(selector, cancellationToken)).Where(pod => pod.IsRunning).ToList();
+        var pods = await client.ListAsync<V1Pod>(selector, cancellationToken);
+        var proxies = pods.Where(pod => pod.IsServerRunning()).ToList();
         if (proxies.Count == 0)
             return;
         var answers = await Task.WhenAll(
@@ -57,40 +60,40 @@ internal sealed class KubernetesProxies(IKubernetesPods pods, string selector, s
     }
 
     /// <summary>Null when the proxy has stopped serving the old ring; else the reason why that isn't certain.</summary>
-    private async Task<string?> StopAsync(PodState proxy, CancellationToken cancellationToken)
+    private async Task<string?> StopAsync(V1Pod proxy, CancellationToken cancellationToken)
     {
-        var wait = new Wait($"{proxy.Name} to stop serving the old ring", s_statusTimeout, s_pollInterval, time);
+        var wait = new Wait($"{proxy.Name()} to stop serving the old ring", s_statusTimeout, s_pollInterval, time);
         while (true)
         {
             var why = await FollowShardsAsync(proxy, isClosed: true, cancellationToken);
             if (why is null)
                 return null;
-            var proxies = await pods.PodsAsync(selector, cancellationToken);
-            var pod = proxies.FirstOrDefault(current => current.Name == proxy.Name);
-            if (pod is null || pod.HasEnded)
+            var proxies = await client.ListAsync<V1Pod>(selector, cancellationToken);
+            var pod = proxies.FirstOrDefault(current => current.Name() == proxy.Name());
+            if (pod is null || pod.HasEnded())
                 return null;
             if (!await wait.TryPauseAsync(cancellationToken))
-                return pod.IsRunning ? why : null;
+                return pod.IsServerRunning() ? why : null;
         }
     }
 
     /// <summary>Tells a proxy to read the ring from its shards. Returns null, or the reason for a failure.</summary>
-    private async Task<string?> FollowShardsAsync(PodState pod, bool isClosed, CancellationToken cancellationToken)
+    private async Task<string?> FollowShardsAsync(V1Pod pod, bool isClosed, CancellationToken cancellationToken)
     {
         try
         {
             using var deadline = new CancellationTokenSource(Timeouts.Plan, time);
             using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
-            var reply = await pods.CallAsync(pod.Agent, new AgentCall.FollowShards(pool, isClosed), linked.Token);
-            return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name}: {reply.Message}";
+            var reply = await client.AskAgentAsync(pod, new AgentCall.FollowShards(pool, isClosed), linked.Token);
+            return reply.Outcome == AgentOutcome.Done ? null : $"{pod.Name()}: {reply.Message}";
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return $"{pod.Name}: its agent doesn't answer";
+            return $"{pod.Name()}: its agent doesn't answer";
         }
-        catch (Exception exception) when (exception is IOException || KubernetesPods.IsError(exception))
+        catch (Exception exception) when (exception is IOException or KubeException)
         {
-            return $"{pod.Name}: {exception.Message.TrimEnd('.')}";
+            return $"{pod.Name()}: {exception.Message.TrimEnd('.')}";
         }
     }
 }

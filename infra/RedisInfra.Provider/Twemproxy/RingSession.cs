@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using RedisInfra.Admin.Servers;
 using RedisInfra.Admin.Twemproxy.Serving;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Cluster.Topology;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Shared;
@@ -10,21 +11,21 @@ namespace RedisInfra.Provider.Twemproxy;
 /// <summary>Connections to a pool's shards, over tunnels, and to its proxies.</summary>
 internal sealed class RingSession : IAsyncDisposable
 {
-    private readonly IKubernetesPods _pods;
+    private readonly IKubeClient _client;
     private readonly ClusterConnections _connections;
     private readonly ShardMasters _masters;
     private readonly ImmutableDictionary<string, ImmutableArray<Member>> _members;
 
     private RingSession(
-        IKubernetesPods pods, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
+        IKubeClient client, ShardMasters masters, ClusterConnections connections, RingInputs inputs,
         ImmutableDictionary<string, ImmutableArray<Member>> members)
     {
-        _pods = pods;
+        _client = client;
         _masters = masters;
         _connections = connections;
         _members = members;
         Serving = new RingSwitchover(connections, connections.Connector, inputs.Where, inputs.Spec.Ring);
-        Proxies = new KubernetesProxies(pods, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
+        Proxies = new KubernetesProxies(client, inputs.Spec.Proxies, inputs.Spec.Ring.Name, connections.Time);
     }
 
     public RingSwitchover Serving { get; }
@@ -38,14 +39,14 @@ internal sealed class RingSession : IAsyncDisposable
         ProviderEnvironment environment, RingInputs inputs, RingInputs? old, ClusterAccess access, TimeSpan timeout,
         CancellationToken cancellationToken)
     {
-        var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
-        var connector = new PodConnector(pods);
+        var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
+        var connector = new PodConnector(client);
         var accessWithTimeout = access with { ConnectTimeout = timeout, CommandTimeout = timeout };
         // Shards that leave are in the old inputs only.
         var members = (old ?? inputs).Spec.Members.SetItems(inputs.Spec.Members);
         var masters = new ShardMasters(connector, accessWithTimeout, members);
         return new RingSession(
-            pods, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
+            client, masters, new ClusterConnections(masters, accessWithTimeout, environment.Time), inputs, members);
     }
 
     public RingReviewer CreateReviewer(string where, RingView view) => new(_connections, where, view);
@@ -58,7 +59,7 @@ internal sealed class RingSession : IAsyncDisposable
     /// <summary>Tells whether a server has a pod.</summary>
     public async Task<Func<RingServer, bool>> ExistsAsync(CancellationToken cancellationToken)
     {
-        var ips = await _pods.PodIpsAsync(cancellationToken);
+        var ips = await _client.PodIpsAsync(cancellationToken);
         return server => _members.TryGetValue(server.Name, out var members)
             ? members.Any(member => ips.ContainsKey(member.Name))
             : ips.ContainsKey(server.Name);
@@ -68,6 +69,5 @@ internal sealed class RingSession : IAsyncDisposable
     {
         await _connections.DisposeAsync();
         await _masters.DisposeAsync();
-        await _pods.DisposeAsync();
     }
 }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Pulumi;
 using RedisInfra.Admin.Zookeeper;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Model.Zookeeper;
 using RedisInfra.Provider.Placement;
@@ -23,8 +24,8 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         var urn = change.Urn;
         var inputs = change.Inputs;
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, environment.EngineGone);
-        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
-        var resizer = new EnsembleResizer(Access(pods, password, Timeouts.Update), inputs.Where);
+        var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), linked.Token);
+        var resizer = new EnsembleResizer(Access(client, password, Timeouts.Update), inputs.Where);
         var nodes = NodeCheck.For(environment, inputs);
         // Without a change of the votes, a server that is already absent isn't needed.
         var absent = await nodes.FindAsync(linked.Token);
@@ -54,8 +55,8 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
             Timeouts.Plan,
             async cancellationToken =>
             {
-                await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
-                var access = Access(pods, old.Access.Password, Timeouts.Preview);
+                var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
+                var access = Access(client, old.Access.Password, Timeouts.Preview);
                 var view = await new EnsembleResizer(access, inputs.Where).LookAsync(
                     inputs.Spec.Servers, cancellationToken);
                 if (view.Split is { } split)
@@ -72,9 +73,9 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
     public async IAsyncEnumerable<Drift> WatchAsync(
         ZookeeperInputs inputs, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await using var pods = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
+        var client = await environment.OpenKubernetes(inputs.RequireKubernetes(), cancellationToken);
         var resizer = new EnsembleResizer(
-            Access(pods, inputs.Access.Password, Timeouts.Read), inputs.Where);
+            Access(client, inputs.Access.Password, Timeouts.Read), inputs.Where);
         while (true)
         {
             var view = await resizer.LookAsync(inputs.Spec.Servers, cancellationToken);
@@ -129,6 +130,6 @@ internal sealed class ZookeeperWork(ProviderEnvironment environment, EngineLog l
         await log.InfoAsync(urn, EffectKind.Data, $"{inputs.Where}: {string.Join(", then ", reported)}; votes {votes}");
     }
 
-    private EnsembleAccess Access(IKubernetesPods pods, string? password, TimeSpan timeout) => new(
-        new PodConnector(pods), password ?? "", timeout, environment.Time);
+    private EnsembleAccess Access(IKubeClient client, string? password, TimeSpan timeout) => new(
+        new PodConnector(client), password ?? "", timeout, environment.Time);
 }

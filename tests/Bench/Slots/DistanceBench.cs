@@ -39,9 +39,9 @@ internal sealed partial class DistanceBench(SlotBenchOptions options, string ima
 
     private async Task<Comparison> MeasureAsync(DelayProxy proxy, CancellationToken cancellationToken)
     {
-        await using var pods = await KubernetesPods.OpenAsync(
+        var client = await ProviderEnvironment.OpenSharedAsync(
             new(Namespace, null, LabScripts.Kubeconfig, null, KeepsPvcs: false), cancellationToken);
-        await using var nodes = new ClusterConnections(new PodConnector(pods), new() { Password = _password });
+        await using var nodes = new ClusterConnections(new PodConnector(client), new() { Password = _password });
         Member[] members = [.. Enumerable.Range(0, 4).Select(i => new Member($"far-{i}-0", i, 0, $"far-{i}-0", 6379))];
         var cluster = new BenchCluster(nodes, members, options.Keys);
         var result = new Comparison([], []);

@@ -17,12 +17,12 @@ public sealed class PodDeletionTests(LabNamespace ns) : IClassFixture<LabNamespa
             """);
         var uid = await FindUidAsync();
         var settings = new KubernetesSettings(ns.Name, Lab.Context, Lab.Kubeconfig, null, KeepsPvcs: false);
-        await using var objects = await KubernetesObjects.OpenAsync(settings, default);
+        var client = await ProviderEnvironment.OpenSharedAsync(settings, default);
 
-        await objects.DeletePodAsync("server", Guid.NewGuid().ToString(), default);
+        await client.DeletePodAsync("server", Guid.NewGuid().ToString(), default);
         Assert.Equal(uid, await FindUidAsync());
 
-        await objects.DeletePodAsync("server", uid, default);
+        await client.DeletePodAsync("server", uid, default);
         Assert.Equal("", await FindUidAsync());
     }
 

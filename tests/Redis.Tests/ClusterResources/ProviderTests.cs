@@ -24,7 +24,7 @@ public sealed class ProviderTests : IAsyncLifetime
     {
         _servers = await RedisServers.StartAsync(3, 1, "--requirepass", Password, "--masterauth", Password);
         _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            TimeProvider.System, KubernetesPods.OpenAsync, _engineGone.Token));
+            TimeProvider.System, ProviderEnvironment.OpenSharedAsync, _engineGone.Token));
     }
 
     public async Task DisposeAsync()
@@ -99,7 +99,7 @@ public sealed class ProviderTests : IAsyncLifetime
         };
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => CreateAsync(preview: false));
         var next = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            TimeProvider.System, KubernetesPods.OpenAsync, CancellationToken.None));
+            TimeProvider.System, ProviderEnvironment.OpenSharedAsync, CancellationToken.None));
 
         var created = await next.Create(
             new CreateRequest(s_urn, Inputs(), TimeSpan.Zero, preview: false), _deadline.Token);

@@ -182,7 +182,7 @@ public sealed partial class ScaleTests : IAsyncLifetime
     }
 
     private RedisInfraProvider Provider(CancellationToken engineGone, PlanFile? file = null) => new(
-        _engine, new ProviderEnvironment(TimeProvider.System, KubernetesPods.OpenAsync, engineGone)
+        _engine, new ProviderEnvironment(TimeProvider.System, ProviderEnvironment.OpenSharedAsync, engineGone)
         {
             PlanFile = new(file?.SaveTo ?? CommandPlanPath, file?.Followed),
         });

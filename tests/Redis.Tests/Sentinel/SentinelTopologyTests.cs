@@ -18,7 +18,7 @@ public sealed class SentinelTopologyTests : IAsyncLifetime
     private readonly RedisInfraProvider _provider;
 
     public SentinelTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, KubernetesPods.OpenAsync, CancellationToken.None)
+        TimeProvider.System, ProviderEnvironment.OpenSharedAsync, CancellationToken.None)
     {
         PlanFile = new(Path.Combine(_set.Folder, "plan.json")),
     });

@@ -1,6 +1,5 @@
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Components.Tests.Monitoring;
-using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Backups;
 

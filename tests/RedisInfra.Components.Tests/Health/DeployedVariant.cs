@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Kubernetes;
@@ -19,19 +18,23 @@ internal sealed class DeployedVariant
             .Single(request => request.Type!.EndsWith(":Preflight") && request.Inputs.ContainsKey("declaration"))
             .Inputs);
         Declared = SpecJson.Read<Declaration>(preflight[Declaration.InputName]);
-        Api = new FakeKubernetes((string)preflight["kubernetes"]!["namespace"]!, TimeProvider.System.GetUtcNow());
+        Api = new TamperedNamespace(new FakeKubernetes(), (string)preflight["kubernetes"]!["namespace"]!);
         foreach (var request in run.Mocks.Requests)
             Deploy(request.Type!, FakeKubernetes.ToJson(request.Inputs));
         foreach (var workload in Api.All.Where(value => Tampers.IsWorkload(value.Kind())))
+        {
             CreateMountedSecrets(workload);
-        Api.Reconcile();
+            Api.RunPodsOf(workload);
+        }
+
+        Api.RenewEndpoints();
 
         var objects = Declared.Objects.Select(
             declared => declared with { Applied = _applied.GetValueOrDefault($"{declared}") });
         DeclaredWithState = Declared with { Objects = [.. objects] };
     }
 
-    public FakeKubernetes Api { get; }
+    public TamperedNamespace Api { get; }
 
     /// <summary>The declaration as the provider has it.</summary>
     public Declaration Declared { get; }
@@ -55,7 +58,10 @@ internal sealed class DeployedVariant
         else if (type == "redisinfra:index:MonitoringObjects")
         {
             foreach (var manifest in FakeKubernetes.Items(inputs["spec"]!["objects"]))
-                Api.Create(manifest.DeepClone().AsObject());
+            {
+                Api.Cluster.CustomKinds.Add($"{manifest["apiVersion"]}/{manifest["kind"]}");
+                Api.Create(manifest.AsObject());
+            }
         }
         else if (type == "redisinfra:index:StableIps")
         {
@@ -66,17 +72,7 @@ internal sealed class DeployedVariant
 
     private void ApplyManifest(JsonObject manifest)
     {
-        var stored = manifest.DeepClone().AsObject();
-        if (stored["stringData"] is JsonObject texts)
-        {
-            var data = new JsonObject();
-            foreach (var (key, text) in texts)
-                data[key] = Convert.ToBase64String(Encoding.UTF8.GetBytes($"{text}"));
-            stored.Remove("stringData");
-            stored["data"] = data;
-        }
-
-        Api.Create(stored);
+        var stored = Api.Create(manifest);
         _applied[$"{stored.Kind()} {stored.Name()}"] = new AppliedObject(manifest, stored);
     }
 

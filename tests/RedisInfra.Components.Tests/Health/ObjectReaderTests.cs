@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using System.Text;
 using RedisInfra.Components.Tests.Backups;
 using RedisInfra.Components.Tests.Harness;
@@ -25,7 +24,7 @@ public sealed class ObjectReaderTests
     [MemberData(nameof(Names))]
     public async Task Read_PermissionsInOneNamespaceOnly_IsOkAndSaysWhatItCannotSee(string variant)
     {
-        var health = await EvaluateAsync(variant, Kinds.IsClusterWide);
+        var health = await EvaluateAsync(variant, Kinds.Node, Kinds.Volume);
 
         Assert.True(health.Level == HealthLevel.Ok, string.Join('\n', health.Findings));
         Assert.Contains(health.Findings, note => note.Message.Text.Contains("get on nodes"));
@@ -40,7 +39,7 @@ public sealed class ObjectReaderTests
     [InlineData(Kinds.Secret, "get on secrets")]
     public async Task Read_KindInTheNamespaceIsForbidden_IsUnknownAndNamesThePermission(string kind, string permission)
     {
-        var health = await EvaluateAsync("cluster default", requested => requested == kind);
+        var health = await EvaluateAsync("cluster default", kind);
 
         Assert.Equal(HealthLevel.Unknown, health.Level);
         var finding = Assert.Single(health.Findings, found => found.Level != HealthLevel.Ok);
@@ -55,11 +54,11 @@ public sealed class ObjectReaderTests
         var otherKinds = new ConcurrentBag<string>();
         var manyRequested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var volumes = 0;
-        deployed.Api.BeforeRead = kind =>
+        deployed.Api.Cluster.Delay = request =>
         {
-            if (kind != Kinds.Volume)
+            if (request.Kind != Kinds.Volume)
             {
-                otherKinds.Add(kind);
+                otherKinds.Add(request.Kind);
                 return Task.CompletedTask;
             }
 
@@ -80,7 +79,7 @@ public sealed class ObjectReaderTests
     {
         var run = await ClusterRun.OfAsync(new RedisClusterArgs { Backups = ArgsTests.Usual() });
         var deployed = new DeployedVariant(run);
-        deployed.Api.ClockOffset = TimeSpan.FromDays(3);
+        deployed.Api.Cluster.ClockOffset = TimeSpan.FromDays(3);
 
         var health = DeploymentHealth.Evaluate(deployed.Declared, await ReadAsync(deployed));
 
@@ -119,17 +118,14 @@ public sealed class ObjectReaderTests
         });
     }
 
-    private static async Task<DeploymentHealth> EvaluateAsync(string variant, Func<string, bool> isForbidden)
+    private static async Task<DeploymentHealth> EvaluateAsync(string variant, params string[] forbidden)
     {
         var deployed = await TamperTests.DeployAsync(variant);
-        deployed.Api.BeforeRead = kind => isForbidden(kind) ? Task.FromException(Forbidden(kind)) : Task.CompletedTask;
+        deployed.Api.Cluster.Forbidden = forbidden;
         return DeploymentHealth.Evaluate(deployed.Declared, await ReadAsync(deployed));
     }
 
     private static Task<Observation> ReadAsync(DeployedVariant deployed) =>
-        new ObjectReader(deployed.Api, deployed.Api.Namespace, TimeProvider.System)
+        new ObjectReader(deployed.Api.Cluster.Open(deployed.Api.Namespace), deployed.Api.Namespace, TimeProvider.System)
             .ReadAsync(deployed.Declared, CancellationToken.None);
-
-    private static KubeException Forbidden(string kind) =>
-        new(HttpStatusCode.Forbidden, "Forbidden", $"User \"few\" cannot get resource \"{Kinds.ResourceOf(kind)}\"");
 }

@@ -122,9 +122,9 @@ public sealed class TamperTests
     }
 
     /// <summary>Every Redis server is a master with keys, which is the worst case for a removal.</summary>
-    private static async Task<Observation> ObserveAsync(FakeKubernetes api, Declaration declaration)
+    private static async Task<Observation> ObserveAsync(TamperedNamespace api, Declaration declaration)
     {
-        var reader = new ObjectReader(api, api.Namespace, TimeProvider.System);
+        var reader = new ObjectReader(api.Cluster.Open(api.Namespace), api.Namespace, TimeProvider.System);
         var observation = await reader.ReadAsync(declaration, CancellationToken.None);
         var pods = observation.Pods.Select(
             pod => pod.Container == ServerContainers.Redis ? pod with { Agent = s_masterWithKeys } : pod);

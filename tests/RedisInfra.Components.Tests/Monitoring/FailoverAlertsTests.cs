@@ -1,6 +1,5 @@
 using System.Text.Json;
 using RedisInfra.Model.Events;
-using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 

@@ -1,5 +1,3 @@
-using RedisInfra.Tests;
-
 namespace RedisInfra.Components.Tests.Monitoring;
 
 public sealed class KubernetesAlertsTests

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Events;
 using RedisInfra.Model.Memory;
-using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 

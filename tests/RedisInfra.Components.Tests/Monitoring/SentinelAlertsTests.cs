@@ -1,5 +1,4 @@
 using RedisInfra.Components.Tests.Harness;
-using RedisInfra.Tests;
 
 namespace RedisInfra.Components.Tests.Monitoring;
 

@@ -1,17 +1,15 @@
 using System.Collections;
 using System.Collections.Immutable;
-using Moq;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using Pulumi.Testing;
 using RedisInfra.Components.Tests.Harness;
 using RedisInfra.Model.Cluster.Topology;
+using RedisInfra.Model.Storage;
 using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 
 namespace RedisInfra.Components.Tests.Rollout;
 
@@ -115,22 +113,20 @@ internal static class ChangePreview
     /// <summary>A provider that only finds claims: those that <paramref name="old"/> has declared.</summary>
     private static RedisInfraProvider Provider(MockResourceArgs old)
     {
-        var declared = At(old, "spec", "claims") as IEnumerable<object> ?? [];
-        var storageClass = declared.Select(claim => At(claim, "storageClass")).FirstOrDefault() as string;
-        var claims = new Mock<IPvcClient>();
-        claims.Setup(all => all.FindAsync(It.IsAny<IReadOnlyCollection<string>>(), It.IsAny<CancellationToken>()))
-            .ReturnsAsync((IReadOnlyCollection<string> names, CancellationToken _) =>
-                [.. names.Select(name => new ObservedPvc(name, storageClass ?? "usual", true, "8Gi", "8Gi"))]);
-        claims.SetReturnsDefault(Task.FromResult<IReadOnlyList<string>>([]));
-        claims.SetReturnsDefault(
-            Task.FromResult<IReadOnlyList<StorageClassFact>?>([new("usual", true, IsDefault: true)]));
-        return new(
-            Mock.Of<IEngine>(),
-            new ProviderEnvironment(TimeProvider.System, (_, _) => throw new IOException("no cluster"), default)
-            {
-                OpenObjects = (_, _) => throw new IOException("no cluster"),
-            },
-            (_, _, _) => Task.FromResult(new PreflightFacts()), (_, _) => Task.FromResult(claims.Object));
+        if (KindOf(old) != "Volumes")
+            return new FakeKubernetes { ConnectFailure = new IOException("no cluster") }.Provider(new());
+
+        var inputs = Bag(old.Inputs);
+        var spec = inputs.Require<VolumesSpec>("spec");
+        var cluster = new FakeKubernetes();
+        cluster.AddDefaultStorageClass("usual");
+        foreach (var claim in spec.Claims)
+        {
+            foreach (var name in spec.NamesOf(claim))
+                cluster.AddPvc(name, "8Gi", claim.StorageClass ?? "usual", KubernetesSettings.In(inputs)!.Namespace);
+        }
+
+        return cluster.Provider(new());
     }
 
     /// <summary>Everything that decides where keys are: the servers without their hosts, and how keys are hashed.

@@ -34,7 +34,7 @@ public sealed class BackupCheckTests
         ["target"] = s_running with { Place = "s3://other/cache" },
     };
 
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly FakeEngine _engine = new();
 
     private string Commands => string.Join(' ', _cluster.Jobs.Select(job => job.Command));

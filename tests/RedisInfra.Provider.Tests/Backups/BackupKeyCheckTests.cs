@@ -28,7 +28,7 @@ public sealed class BackupKeyCheckTests
         [None] = None,
     };
 
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly FakeEngine _engine = new();
 
     /// <summary>Each Secret first has its own name as its key.</summary>

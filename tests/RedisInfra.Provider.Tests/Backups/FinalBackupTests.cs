@@ -17,26 +17,22 @@ namespace RedisInfra.Provider.Tests.Backups;
 /// <summary>Data is only deleted with its deployment or its pool after a backup.</summary>
 public sealed class FinalBackupTests
 {
+    private const string Pods = "app.kubernetes.io/instance=cache";
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
-    private static readonly FinalBackup s_alpha = new("cache/alpha", "cache-alpha-backup", "a=b", IsNeeded: true);
-    private static readonly FinalBackup s_beta = new("cache/beta", "cache-beta-backup", "a=b", IsNeeded: true);
+    private static readonly FinalBackup s_alpha = new("cache/alpha", "cache-alpha-backup", Pods, IsNeeded: true);
+    private static readonly FinalBackup s_beta = new("cache/beta", "cache-beta-backup", Pods, IsNeeded: true);
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new() { Pods = new(), JobResult = "backup one has 3 keys" };
+    private readonly FakeKubernetes _cluster = new() { JobResult = "backup one has 3 keys" };
     private readonly RedisInfraProvider _provider;
 
     public FinalBackupTests()
     {
-        _cluster.Served.UnionWith(
-        [
-            "v1/Pod", "v1/Service", "v1/Secret", "v1/ConfigMap", "v1/PersistentVolumeClaim", "v1/Node",
-            "apps/v1/StatefulSet", "apps/v1/Deployment", "batch/v1/Job", "batch/v1/CronJob",
-            "policy/v1/PodDisruptionBudget", "discovery.k8s.io/v1/EndpointSlice",
-        ]);
         _provider = _cluster.Provider(_engine);
         AddCronJob(s_alpha);
         AddCronJob(s_beta);
-        _cluster.Pods!.Running.AddRange([new("cache-0", true, false), new("cache-1", true, false)]);
+        _cluster.AddPod("cache-0");
+        _cluster.AddPod("cache-1");
         Answer("db0:keys=3");
     }
 
@@ -74,9 +70,9 @@ public sealed class FinalBackupTests
         if (broken == "Job")
             _cluster.JobFailure = new UnreachableException(BackupErrors.TargetUnusable.At("s3://b"));
         else if (broken == "CronJob")
-            _cluster.Standing.Clear();
+            _cluster.Objects.Clear();
         else
-            _cluster.Pods!.Running.Clear();
+            KeepPods(0);
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => DeleteAsync(s_alpha));
 
@@ -142,7 +138,7 @@ public sealed class FinalBackupTests
     public async Task Delete_NoKeysAreSeen_OnlyNeedsNoBackupIfAllServersAreEmpty(string? info, int pods, bool isTaken)
     {
         Answer(info);
-        _cluster.Pods!.Running.RemoveRange(pods, 2 - pods);
+        KeepPods(pods);
 
         await DeleteAsync(s_alpha);
 
@@ -188,7 +184,13 @@ public sealed class FinalBackupTests
         return backups is [] ? inputs : inputs.Add(FinalBackup.InputName, InputValues.Write(backups));
     }
 
-    private void Answer(string? info) => _cluster.Pods!.Agent =
+    private void KeepPods(int count)
+    {
+        foreach (var pod in _cluster.OfKind(Kinds.Pod).Skip(count))
+            _cluster.Objects.Remove(FakeKubernetes.KeyOf(pod));
+    }
+
+    private void Answer(string? info) => _cluster.Agent =
         info is null ? null : (_, _) => AgentReply.Done with { Server = new(info, "", true, 16) };
 
     private void AddCronJob(FinalBackup backup)

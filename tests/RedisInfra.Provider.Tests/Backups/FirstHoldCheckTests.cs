@@ -19,13 +19,12 @@ public sealed class FirstHoldCheckTests
         new Declaration([new(Kinds.CronJob, "cache-backup"), new(Kinds.CronJob, Check)]), Bags.Deployment());
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
     private readonly JsonObject _check;
 
     public FirstHoldCheckTests()
     {
-        _cluster.Served.UnionWith(["v1/Pod", "batch/v1/Job", "batch/v1/CronJob", "discovery.k8s.io/v1/EndpointSlice"]);
         _provider = _cluster.Provider(_engine);
         AddCronJob("cache-backup");
         _check = AddCronJob(Check);

@@ -28,11 +28,7 @@ public sealed class JobSizeTests
         "prod/cache", BackupTopology.Cluster, [new("0", "a", 6379)], "redis:8", "target:b/cache", new(Last: 1));
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new()
-    {
-        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Pod" },
-        JobResult = BackupJson.Line(s_plan),
-    };
+    private readonly FakeKubernetes _cluster = new() { JobResult = BackupJson.Line(s_plan) };
 
     private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 
@@ -65,7 +61,7 @@ public sealed class JobSizeTests
             () => CreateAsync(s_check, Restore(limits), preview));
 
         Assert.Equal(["RI7080", "RI7080"], refusal.Diagnostics.Select(finding => finding.Code));
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     [Fact]

@@ -20,17 +20,15 @@ public sealed class LostRestoreRecordTests
     private static readonly Urn s_restore = new("urn:pulumi:dev::redis::redisinfra:index:DataImport::restore");
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new()
+    private readonly FakeKubernetes _cluster = new()
     {
-        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Node", "v1/Pod" },
-        Pods = new(),
         JobResult = BackupJson.Line(new RestorePlan("backup one", TimeSpan.FromSeconds(9), 100 << 20) { Id = "one" }),
     };
 
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
 
-    private bool IsFinished => RestoreRecord.From(_cluster.Standing[Secret])!.Stage == RestoreStage.Finished;
+    private bool IsFinished => RestoreRecord.From(_cluster.Objects[Secret])!.Stage == RestoreStage.Finished;
 
     [Theory]
     [InlineData(true, true)]
@@ -43,7 +41,7 @@ public sealed class LostRestoreRecordTests
             AddKeys();
 
         await UpdateAsync(s_check, inputs, inputs, preview: true);
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects.Keys.Except(["Pod prod/cache-0"]));
         // The first update is killed after its check.
         await UpdateAsync(s_check, inputs, inputs);
         await UpAsync(inputs, finished: inputs);
@@ -82,7 +80,7 @@ public sealed class LostRestoreRecordTests
 
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync(inputs, finished: other));
         Assert.StartsWith("RI7033", failure.Message);
-        Assert.StartsWith("latest in", _cluster.Standing[Secret].SecretText(UnfinishedRestore.Entry));
+        Assert.StartsWith("latest in", _cluster.Objects[Secret].SecretText(UnfinishedRestore.Entry));
         await UpAsync(inputs, finished: other);
 
         Assert.Equal(("plan-restore latest, restore one", true), (Jobs, IsFinished));
@@ -98,8 +96,8 @@ public sealed class LostRestoreRecordTests
 
     private void AddKeys()
     {
-        _cluster.Pods!.Running.Add(new("cache-0", true, false) { AgentSecret = "cache-access" });
-        _cluster.Pods.Agent = (_, _) => AgentReply.Done with { Server = new("role:master\ndb0:keys=3", "", true, 16) };
+        _cluster.AddPod("cache-0");
+        _cluster.Agent = (_, _) => AgentReply.Done with { Server = new("role:master\ndb0:keys=3", "", true, 16) };
     }
 
     /// <summary>The state has the check with these inputs, and the DataImport of the finished restore.</summary>

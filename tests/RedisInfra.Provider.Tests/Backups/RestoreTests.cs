@@ -18,6 +18,7 @@ namespace RedisInfra.Provider.Tests.Backups;
 /// <summary>A restore is checked first, continues after a failure, and never runs twice.</summary>
 public sealed class RestoreTests
 {
+    private const string Pods = "app.kubernetes.io/instance=cache";
     private const string Job = "Job prod/cache-restore";
 
     private static readonly Urn s_check = new("urn:pulumi:dev::redis::redisinfra:index:DataImportCheck::check");
@@ -33,17 +34,14 @@ public sealed class RestoreTests
     private static readonly BackupSettings s_other = s_latest with { Restore = new() { Backup = "two" } };
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new()
-    {
-        Served = { "v1/Secret", "batch/v1/Job", "v1/PersistentVolumeClaim", "v1/Node", "v1/Pod" },
-        Pods = new(),
-        JobResult = BackupJson.Line(s_plan),
-    };
+    private readonly FakeKubernetes _cluster = new() { JobResult = BackupJson.Line(s_plan) };
 
     private string Jobs =>
         string.Join(", ", _cluster.Jobs.Select(run => $"{run.Command} {run.Job.ReadSettings()!.Restore!.Backup}"));
 
-    private string? Unfinished => _cluster.Standing["Secret prod/cache-restore"].SecretText(UnfinishedRestore.Entry);
+    private string? Unfinished => _cluster.Objects["Secret prod/cache-restore"].SecretText(UnfinishedRestore.Entry);
+
+    private IEnumerable<string> Written => _cluster.Objects.Keys.Except(["Pod prod/cache-0"]);
 
     private string Output => string.Join('\n', _engine.Lines.Select(line => line.Message));
 
@@ -59,7 +57,7 @@ public sealed class RestoreTests
         var job = Assert.Single(_cluster.Jobs).Job;
         Assert.NotNull(job.AgentFiles);
         Assert.DoesNotContain("serviceAccountName", $"{job.Spec}");
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(Written);
     }
 
     [Theory]
@@ -74,7 +72,7 @@ public sealed class RestoreTests
 
         Assert.Contains(why, isRefused ? failure.Message : Assert.Single(_engine.Unchecked));
         await Assert.ThrowsAnyAsync<DiagnosticException>(() => CheckAsync(s_latest));
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(Written);
     }
 
     [Theory]
@@ -87,7 +85,7 @@ public sealed class RestoreTests
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => CheckAsync(s_latest, preview));
 
         Assert.Matches("RI7030 .* cache-0 has 3 keys", failure.Message);
-        Assert.Equal(("plan-restore latest", 0), (Jobs, _cluster.Standing.Count));
+        Assert.Equal(("plan-restore latest", 0), (Jobs, Written.Count()));
         Assert.Equal([0], Assert.Single(_cluster.Jobs[0].Job.ReadSettings()!.Restore!.Occupied!).Databases);
     }
 
@@ -111,9 +109,7 @@ public sealed class RestoreTests
     [Fact]
     public async Task Preview_NoServersButAKeptPvc_Warns()
     {
-        _cluster.Standing["PersistentVolumeClaim prod/cache-data"] = JsonNode.Parse("""
-            { "kind": "PersistentVolumeClaim", "metadata": { "name": "cache-data", "labels": { "a": "b" } } }
-            """)!.AsObject();
+        _cluster.Add("PersistentVolumeClaim", "cache-data");
 
         await CheckAsync(s_latest, preview: true);
 
@@ -182,7 +178,7 @@ public sealed class RestoreTests
     public async Task Check_AServerDoesNotAnswer_SaysSo()
     {
         AddKeys();
-        _cluster.Pods!.Agent = null;
+        _cluster.Agent = null;
 
         await CheckAsync(s_latest, preview: true);
 
@@ -229,11 +225,11 @@ public sealed class RestoreTests
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => CheckAsync(s_other));
         Assert.Contains("may be from the restore of backup one", failure.Message);
         Assert.StartsWith("RI7025", (await Record.ExceptionAsync(() => RestoreAsync(s_other))).Message);
-        _cluster.Pods!.Running.Clear();
+        _cluster.Objects.Remove("Pod prod/cache-0");
         await CheckAsync(s_other);
 
         Assert.EndsWith("plan-restore two", Jobs);
-        Assert.DoesNotContain(Job, _cluster.Standing.Keys);
+        Assert.DoesNotContain(Job, _cluster.Objects.Keys);
     }
 
     [Theory]
@@ -243,13 +239,13 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         await FailToRestoreAsync();
-        _cluster.Standing[Job]["status"] =
+        _cluster.Objects[Job]["status"] =
             JsonNode.Parse($$"""{ "conditions": [{ "type": "Complete", "status": "{{hasSucceeded}}" }] }""");
         var (old, more) = (Inputs(s_latest), Inputs(s_latest with { Servers = [new("1", "b", 6379)] }));
 
         await _cluster.Provider(_engine).Update(new(s_check, "id", old, more, default, [], false, old), default);
 
-        Assert.Equal(hasSucceeded, _cluster.Standing.ContainsKey(Job));
+        Assert.Equal(hasSucceeded, _cluster.Objects.ContainsKey(Job));
     }
 
     [Fact]
@@ -276,7 +272,7 @@ public sealed class RestoreTests
 
         await DeleteAsync();
 
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(Written);
         Assert.DoesNotContain("RI7033", Output);
     }
 
@@ -288,12 +284,12 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         await FailToRestoreAsync();
-        _cluster.Pods!.Agent = note is null ? null
+        _cluster.Agent = note is null ? null
             : (_, _) => AgentReply.Done with { Server = new("db0:keys=3", "", true, 16) { Restore = note } };
 
         await DeleteAsync();
 
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(Written);
         Assert.Equal(warning is not null, Output.Contains("RI7033"));
         Assert.Contains(warning ?? "", Output);
         Assert.DoesNotContain("empty", Output);
@@ -304,7 +300,7 @@ public sealed class RestoreTests
     {
         await CheckAsync(s_latest);
         await FailToRestoreAsync();
-        _cluster.Pods!.Running.Clear();
+        _cluster.Objects.Remove("Pod prod/cache-0");
 
         await DeleteAsync();
 
@@ -321,7 +317,7 @@ public sealed class RestoreTests
             ("serviceAccountName", new("cache-restore")), ("initContainers", List(server)),
             ("containers", List(Map(("env", List(variable))))));
         var template = Map(("metadata", Map(("labels", Map(("a", new("b")))))), ("spec", pod));
-        var spec = new RestoreSpec("cache-restore", settings, "a=b") { ServerImage = image, ServerMemory = memory };
+        var spec = new RestoreSpec("cache-restore", settings, Pods) { ServerImage = image, ServerMemory = memory };
         return Of(
             ("kind", new(RestoreSpec.Kind)), ("spec", InputValues.Write(spec)), ("kubernetes", Deployment()),
             ("job", Map(("template", template))));
@@ -345,8 +341,8 @@ public sealed class RestoreTests
 
     private void AddKeys()
     {
-        _cluster.Pods!.Running.Add(new("cache-0", true, false) { AgentSecret = "cache-access" });
-        _cluster.Pods.Agent = (_, _) => AgentReply.Done with { Server = new("role:master\ndb0:keys=3", "", true, 16) };
+        _cluster.AddPod("cache-0");
+        _cluster.Agent = (_, _) => AgentReply.Done with { Server = new("role:master\ndb0:keys=3", "", true, 16) };
     }
 
     /// <summary>It leaves its Job, and some keys.</summary>

@@ -12,11 +12,9 @@ public sealed class ClusterDrainTests
 {
     private static readonly Urn s_urn = TopologyBags.Drain;
     private readonly FakeEngine _engine = new();
-    private readonly FakePods _pods = new("data-cache-0-0", "data-cache-3-0", "data-cache-3-1");
     private readonly RedisInfraProvider _provider;
 
-    public ClusterDrainTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
+    public ClusterDrainTests() => _provider = new FakeKubernetes().Provider(_engine);
 
     [Theory]
     [InlineData(3, 1, 4, 1)]

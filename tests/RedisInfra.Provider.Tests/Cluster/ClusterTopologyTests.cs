@@ -3,7 +3,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Errors;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Cluster;
@@ -12,11 +11,10 @@ public sealed class ClusterTopologyTests
 {
     private static readonly Urn s_urn = TopologyBags.Topology;
     private readonly FakeEngine _engine = new();
-    private readonly FakePods _pods = new("data-cache-0-0-0", "data-cache-0-1-0");
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
 
-    public ClusterTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
+    public ClusterTopologyTests() => _provider = _cluster.Provider(_engine);
 
     [Fact]
     public async Task Check_Valid_NoFailures() => Assert.Empty(await CheckAsync(Inputs()));
@@ -139,7 +137,7 @@ public sealed class ClusterTopologyTests
     [Fact]
     public async Task Read_PodsExistButDontAnswer_IsntGone()
     {
-        _pods.Ips["cache-0-0"] = "10.0.0.1";
+        _cluster.AddPod("cache-0-0");
 
         var read = await ReadAsync();
 

@@ -14,7 +14,7 @@ public sealed class FootprintReportTests
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new() { Served = { "v1/PersistentVolumeClaim" } };
+    private readonly FakeKubernetes _cluster = new();
 
     [Fact]
     public async Task Check_NewDeploymentInUnknownNamespace_ReportsTheTotals()

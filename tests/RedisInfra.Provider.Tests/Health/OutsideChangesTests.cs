@@ -10,7 +10,6 @@ using RedisInfra.Model.Health.Rules;
 using RedisInfra.Model.Placement;
 using RedisInfra.Model.Preflight;
 using RedisInfra.Provider.Health;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -22,11 +21,7 @@ public sealed class OutsideChangesTests
     private static readonly Urn s_preflight = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
     private static readonly Urn s_check = new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
 
-    private readonly FakeObjects _cluster = new()
-    {
-        Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "discovery.k8s.io/v1/EndpointSlice" },
-        Pods = new FakePods(),
-    };
+    private readonly FakeKubernetes _cluster = new();
 
     [Fact]
     public async Task Check_SurplusServer_IsRefusedUntilItsCodeIsGiven()
@@ -35,8 +30,8 @@ public sealed class OutsideChangesTests
         var declaration = new Declaration([new(Kinds.StatefulSet, "cache") { Replicas = 1, Selector = selector }]);
         _cluster.Add(Kinds.StatefulSet, "cache")["spec"] = JsonNode.Parse(
             """{ "replicas": 2, "selector": { "matchLabels": { "app.kubernetes.io/instance": "cache" } } }""");
-        AddServer("cache-0");
-        AddServer("cache-1");
+        _cluster.AddPod("cache-0");
+        _cluster.AddPod("cache-1");
         var inputs = Bags.Declare(new PreflightSpec { Subject = "RedisStandalone \"cache\"" })
             .SetItem(Declaration.InputName, InputValues.Write(declaration));
 
@@ -66,12 +61,7 @@ public sealed class OutsideChangesTests
     [Fact]
     public async Task Create_HealthCheck_FailsWhileAnObjectIsMissing()
     {
-        var environment = new ProviderEnvironment(new HastyTime(), (_, _) => throw new NotSupportedException(), default)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        };
-        var provider = new RedisInfraProvider(
-            new FakeEngine(), environment, (_, _, _) => Task.FromResult(new PreflightFacts()));
+        var provider = _cluster.Provider(new FakeEngine(), new HastyTime());
         var inputs = Bags.Declare(new Declaration([new(Kinds.Service, "cache")]), Bags.Deployment());
         var request = new CreateRequest(s_check, inputs, TimeSpan.Zero, preview: false);
 
@@ -87,17 +77,13 @@ public sealed class OutsideChangesTests
     [InlineData("a b c", 0)]
     public async Task Create_HealthCheck_WarnsIfTheSchedulerHasCrowdedThePods(string nodes, int warnings)
     {
-        _cluster.Served.Add("v1/Node");
         foreach (var node in (string[])["a", "b", "c"])
-        {
-            _cluster.Add(Kinds.Node, node)["status"] =
-                JsonNode.Parse("""{ "conditions": [{ "type": "Ready", "status": "True" }] }""");
-        }
+            _cluster.AddNode(node);
 
         _cluster.Add(Kinds.StatefulSet, "cache")["spec"] = JsonNode.Parse(
             """{ "replicas": 3, "selector": { "matchLabels": { "app.kubernetes.io/instance": "cache" } } }""");
         foreach (var (ordinal, node) in nodes.Split(' ').Index())
-            AddServer($"cache-{ordinal}")["spec"]!["nodeName"] = node;
+            _cluster.AddPod($"cache-{ordinal}")["spec"]!["nodeName"] = node;
         var selector = new Dictionary<string, string> { ["app.kubernetes.io/instance"] = "cache" };
         var ensemble = new DeclaredGroup(GroupKind.Ensemble, "cache", Shards: 1, Copies: 3);
         var declaration = new Declaration([new(Kinds.StatefulSet, "cache") { Replicas = 3, Selector = selector }])
@@ -112,19 +98,6 @@ public sealed class OutsideChangesTests
 
         Assert.All(engine.Lines, line => Assert.Contains("RI4985 cache: If node a fails", line.Message));
         Assert.Equal(warnings, engine.Lines.Count);
-    }
-
-    private JsonObject AddServer(string name)
-    {
-        var pod = _cluster.Add(Kinds.Pod, name);
-        pod["metadata"]!["ownerReferences"] =
-            JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "cache", "controller": true }]""");
-        pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis" }] }""");
-        pod["status"] = JsonNode.Parse("""
-            { "phase": "Running", "conditions": [{ "type": "Ready", "status": "True" }],
-              "containerStatuses": [{ "name": "redis", "state": { "running": {} } }] }
-            """);
-        return pod;
     }
 
     private async Task<List<string>> FindRefusalsAsync(

@@ -19,20 +19,15 @@ public sealed class MonitoringObjectsTests
         ImmutableDictionary<string, PropertyValue>.Empty;
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
 
-    public MonitoringObjectsTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None)
-    {
-        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-    });
+    public MonitoringObjectsTests() => _provider = _cluster.Provider(_engine);
 
     [Fact]
     public async Task Check_KindsThatAreMissing_AreToldAndLeftOut()
     {
-        _cluster.Served.Add(Monitor);
+        _cluster.CustomKinds.Add(Monitor);
 
         var made = await CreateAsync(await CheckAsync(s_none, Inputs()));
 
@@ -40,7 +35,7 @@ public sealed class MonitoringObjectsTests
             "RI4610 monitoring of \"cache\": The cluster has no monitoring.coreos.com/v1/PrometheusRule. ",
             Assert.Single(_engine.Lines).Message);
         Assert.Equal([Monitor], Texts(made["served"]));
-        Assert.Equal(["ServiceMonitor prod/cache"], _cluster.Standing.Keys);
+        Assert.Equal(["ServiceMonitor prod/cache"], _cluster.Objects.Keys);
     }
 
     [Fact]
@@ -52,7 +47,7 @@ public sealed class MonitoringObjectsTests
 
         Assert.StartsWith("RI4008", Assert.Single(response.Failures!).Reason, StringComparison.Ordinal);
         await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(inputs));
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     /// <summary>Nothing differs until the kinds are there; then that alone is a difference.</summary>
@@ -62,22 +57,22 @@ public sealed class MonitoringObjectsTests
         var old = await CheckAsync(s_none, Inputs());
         var outputs = await CreateAsync(old);
         Assert.False((await DiffAsync(old, outputs, await CheckAsync(old, Inputs()))).Changes);
-        _cluster.Served.UnionWith([Monitor, Rule]);
+        _cluster.CustomKinds.UnionWith([Monitor, Rule]);
 
         var desired = await CheckAsync(old, Inputs());
         var diff = await DiffAsync(old, outputs, desired);
         Assert.Equal(["served"], diff.Diffs);
         await UpdateAsync(old, outputs, desired);
 
-        Assert.Equal(2, _cluster.Standing.Count);
+        Assert.Equal(2, _cluster.Objects.Count);
     }
 
     [Fact]
     public async Task Check_NobodyAnswers_KeepsWhatWasKnown()
     {
-        _cluster.Served.UnionWith([Monitor, Rule]);
+        _cluster.CustomKinds.UnionWith([Monitor, Rule]);
         var old = await CheckAsync(s_none, Inputs());
-        _cluster.IsThere = false;
+        _cluster.ConnectFailure = new IOException("nobody answers");
 
         Assert.Equal([Monitor, Rule], Texts((await CheckAsync(old, Inputs()))["served"]));
         Assert.DoesNotContain("served", (await CheckAsync(s_none, Inputs())).Keys);
@@ -87,36 +82,36 @@ public sealed class MonitoringObjectsTests
     [Fact]
     public async Task Update_ObjectThatIsNotDeclaredAnyMore_IsDeleted()
     {
-        _cluster.Served.UnionWith([Monitor, Rule]);
+        _cluster.CustomKinds.UnionWith([Monitor, Rule]);
         var old = await CheckAsync(s_none, Inputs());
         var outputs = await CreateAsync(old);
 
         await UpdateAsync(old, outputs, await CheckAsync(old, Inputs("ServiceMonitor")));
-        Assert.Equal(["ServiceMonitor prod/cache"], _cluster.Standing.Keys);
+        Assert.Equal(["ServiceMonitor prod/cache"], _cluster.Objects.Keys);
     }
 
     [Fact]
     public async Task Create_ObjectOfSomethingElse_IsNotTakenOver()
     {
-        _cluster.Served.UnionWith([Monitor, Rule]);
-        _cluster.Standing["PrometheusRule prod/cache"] = new JsonObject { ["spec"] = "theirs" };
+        _cluster.CustomKinds.UnionWith([Monitor, Rule]);
+        _cluster.Objects["PrometheusRule prod/cache"] = new JsonObject { ["spec"] = "theirs" };
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Inputs()));
         Assert.Contains("RI4613", refused.Message);
-        Assert.Equal("theirs", (string)_cluster.Standing["PrometheusRule prod/cache"]["spec"]!);
+        Assert.Equal("theirs", (string)_cluster.Objects["PrometheusRule prod/cache"]["spec"]!);
 
         // What a killed run of this resource made is taken up.
-        _cluster.Standing.Remove("PrometheusRule prod/cache");
+        _cluster.Objects.Remove("PrometheusRule prod/cache");
         await CreateAsync(Inputs());
     }
 
     [Fact]
     public async Task ReadAndDelete_ByWhatStands()
     {
-        _cluster.Served.UnionWith([Monitor, Rule]);
+        _cluster.CustomKinds.UnionWith([Monitor, Rule]);
         var inputs = await CheckAsync(s_none, Inputs());
         var outputs = await CreateAsync(inputs);
-        _cluster.Standing.Remove("PrometheusRule prod/cache");
+        _cluster.Objects.Remove("PrometheusRule prod/cache");
 
         var read = await _provider.Read(new ReadRequest(s_urn, "prod/cache", outputs, inputs), CancellationToken.None);
         Assert.Single(read.Inputs!.ToImmutableDictionary().Require<MonitoringObjectsSpec>("spec").Objects);
@@ -124,7 +119,7 @@ public sealed class MonitoringObjectsTests
 
         await _provider.Delete(
             new DeleteRequest(s_urn, "prod/cache", outputs, TimeSpan.Zero, inputs), CancellationToken.None);
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
         read = await _provider.Read(new ReadRequest(s_urn, "prod/cache", outputs, inputs), CancellationToken.None);
         Assert.Equal("", read.Id);
     }

@@ -4,7 +4,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Network;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Network;
@@ -16,14 +15,10 @@ public sealed class LoadBalancerAddressesTests
         new("urn:pulumi:dev::redis::redisinfra:index:LoadBalancerAddresses::cache-addresses");
 
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(1);
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Service" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
 
-    public LoadBalancerAddressesTests() => _provider = new RedisInfraProvider(new FakeEngine(), new ProviderEnvironment(
-        new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()), CancellationToken.None)
-    {
-        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-    });
+    public LoadBalancerAddressesTests() => _provider = _cluster.Provider(new FakeEngine(), new HastyTime());
 
     [Theory]
     [InlineData("ip", "10.1.2.3")]
@@ -69,7 +64,7 @@ public sealed class LoadBalancerAddressesTests
         outputs = await UpdateAsync(outputs, "cache-0-0");
         Assert.Equal(["cache-0-0 10.1.2.3", "cache-1-0 10.1.2.4"], Addresses(outputs));
 
-        _cluster.Standing.Remove("Service prod/cache-1-0");
+        _cluster.Objects.Remove("Service prod/cache-1-0");
         Assert.Equal(["cache-0-0 10.1.2.3"], Addresses(await UpdateAsync(outputs, "cache-0-0")));
     }
 
@@ -88,7 +83,7 @@ public sealed class LoadBalancerAddressesTests
         Bags.Declare(new LoadBalancerAddressesSpec(services.ToDictionary(name => name, _ => "uid")));
 
     private void Make(string name, params (string Kind, string Host)[] addresses) =>
-        _cluster.Standing[$"Service prod/{name}"] = new JsonObject
+        _cluster.Objects[$"Service prod/{name}"] = new JsonObject
         {
             ["status"] = new JsonObject
             {

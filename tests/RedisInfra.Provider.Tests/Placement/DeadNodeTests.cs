@@ -15,7 +15,6 @@ using RedisInfra.Model.Twemproxy.Ring;
 using RedisInfra.Provider.Placement;
 using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
-using RedisInfra.Provider.Storage;
 using RedisInfra.Provider.Tests.Storage;
 using RedisInfra.Redis.Diagnostics;
 
@@ -27,26 +26,20 @@ namespace RedisInfra.Provider.Tests.Placement;
 public sealed class DeadNodeTests
 {
     private readonly FakeEngine _engine = new();
-    private readonly FakePods _pods = new();
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "batch/v1/Job" } };
-    private readonly FakeVolumes _volumes = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly ProviderEnvironment _environment;
     private readonly RedisInfraProvider _provider;
 
     public DeadNodeTests()
     {
-        _environment = new ProviderEnvironment(
-            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        };
-        _provider = new(_engine, _environment, openVolumes: (_, _) => Task.FromResult<IPvcClient>(_volumes));
+        _environment = _cluster.Environment();
+        _provider = new(_engine, _environment);
     }
 
     [Fact]
     public async Task Preflight_AbsentPods_KeepsTheSpreadOfSentinels()
     {
-        _pods.Absent = [FakePods.OnDeadNode("cache-1"), FakePods.OnDeadNode("other-1")];
+        LoseNodeOf("cache-1", "other-1");
         var declaration = new Declaration([new(Kinds.StatefulSet, "cache"), new(Kinds.StatefulSet, "cache-sentinel")]);
         var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") })
             .SetItem(Declaration.InputName, InputValues.Write(declaration));
@@ -60,7 +53,6 @@ public sealed class DeadNodeTests
     [Fact]
     public async Task Preflight_UserMayNotListNodes_KeepsTheSpreadOfSentinels()
     {
-        _cluster.Served.Add("v1/Node");
         _cluster.Forbidden = [Kinds.Node];
         var declared = Bags.Declare(new PreflightSpec { Sentinels = new SpreadNeed("Sentinels", 3, "") });
         var old = declared.SetItem("requirableKeys", PropertyValues.Texts([Place.NodeLabel]));
@@ -80,9 +72,9 @@ public sealed class DeadNodeTests
     [InlineData("another ring", "cache-0")]
     public async Task Drain_ChangeNeedsAnAbsentPod_IsRefusedInThePreviewAndInTheUpdate(string change, string pod)
     {
-        _pods.Absent = [FakePods.OnDeadNode(pod)];
+        LoseNodeOf(pod);
         if (change == "more shards without a master")
-            _pods.Absent = [.. Shards(3).Pods.Select(FakePods.OnDeadNode)];
+            LoseNodeOf(Shards(3).Pods);
         var (old, declared) = Inputs(change);
 
         foreach (var isPreview in (bool[])[true, false])
@@ -97,7 +89,7 @@ public sealed class DeadNodeTests
     [Fact]
     public void NeededToResize_NewShard_NeedsNoPodOfAnotherShard()
     {
-        AbsentPod[] absent = [FakePods.OnDeadNode("cache-0-1")];
+        AbsentPod[] absent = [new("cache-0-1", "node-b", Absence.NodeNotReady) { StatefulSet = "cache-0" }];
 
         Assert.Empty(absent.NeededToResize([.. Shards(3).Pods], [.. Shards(4).Pods]));
     }
@@ -116,8 +108,9 @@ public sealed class DeadNodeTests
     public async Task Volumes_PvcOfAnAbsentPodGrows_IsRefused()
     {
         var urn = new Urn("urn:pulumi:dev::redis::redisinfra:index:Volumes::cache");
-        _volumes.Add("1Gi", ["data-cache-0"]);
-        _pods.Absent = [FakePods.OnDeadNode("cache-0") with { Pvcs = ["data-cache-0"] }];
+        LoseNodeOf("cache-0");
+        _cluster.Mount("cache-0", "data-cache-0");
+        _cluster.AddDefaultStorageClass();
         static ImmutableDictionary<string, PropertyValue> Sized(string size) =>
             Bags.Declare(new VolumesSpec("cache", ["cache-0"], [new("data", size, null)]));
 
@@ -126,7 +119,7 @@ public sealed class DeadNodeTests
             () => UpdateAsync(urn, Sized("1Gi"), Sized("2Gi"), isPreview: false));
 
         Assert.StartsWith("RI5141 ", Assert.Single(check.Failures!).Reason);
-        Assert.Empty(_volumes.Done);
+        Assert.DoesNotContain(_cluster.Requests, request => request.Verb is "patch" or "delete");
     }
 
     [Theory]
@@ -137,13 +130,16 @@ public sealed class DeadNodeTests
         var job = _cluster.Add("Job", "cache-backup-1");
         job["metadata"]!["ownerReferences"] = JsonNode.Parse("""[{ "kind": "CronJob", "name": "cache-backup" }]""");
         job["status"] = JsonNode.Parse($$"""{ "conditions": [{ "type": "{{condition}}", "status": "True" }] }""");
-        _pods.Absent = [new("cache-backup-1-x", "node-b", Absence.NodeNotReady) { Job = "cache-backup-1" }];
+        LoseNodeOf("cache-backup-1-x");
+        var metadata = _cluster.Pod("cache-backup-1-x")["metadata"]!;
+        metadata["ownerReferences"]![0]!["kind"] = "Job";
+        metadata["labels"] = new JsonObject { ["a"] = "b" };
         var inputs = BackupInputs();
 
         await UpdateAsync(
             new("urn:pulumi:dev::redis::redisinfra:index:BackupCheck::cache"), inputs, inputs, isPreview: false);
 
-        Assert.Equal(isDeleted, !_cluster.Standing.ContainsKey("Job prod/cache-backup-1"));
+        Assert.Equal(isDeleted, !_cluster.Objects.ContainsKey("Job prod/cache-backup-1"));
     }
 
     [Fact]
@@ -153,7 +149,7 @@ public sealed class DeadNodeTests
         var nodes = new NodeCheck(_environment with { Time = new HastyTime() }, settings, "cache");
         Task WorkAsync(CancellationToken stop)
         {
-            _pods.Absent = [FakePods.OnDeadNode("cache-0")];
+            LoseNodeOf("cache-0");
             return Task.Delay(TimeSpan.FromMinutes(1), stop);
         }
 
@@ -174,6 +170,12 @@ public sealed class DeadNodeTests
             "more voters" => (Create(Ensemble(3)), Create(Ensemble(5))),
             _ => (Create(Pool(RingHash.Murmur)), Create(Pool(RingHash.Fnv1aBits64))),
         };
+
+    private void LoseNodeOf(params IEnumerable<string> pods)
+    {
+        foreach (var pod in pods)
+            _cluster.LoseNodeOf(_cluster.AddPod(pod));
+    }
 
     private static ClusterSpec Shards(int count, int replicas = 1) => TopologyBags.Cluster(count, replicas);
 

@@ -23,8 +23,7 @@ public sealed class MasterSpreadingTests
     private static readonly ObservedCluster s_observed = new([]);
     private static readonly INodes s_servers = Mock.Of<INodes>();
 
-    private readonly FakeObjects _cluster =
-        new() { Served = { "v1/Node", "v1/Pod", "v1/Secret", "v1/PersistentVolume", "v1/PersistentVolumeClaim" } };
+    private readonly FakeKubernetes _cluster = new();
 
     private readonly FakeEngine _engine = new();
 
@@ -37,7 +36,7 @@ public sealed class MasterSpreadingTests
     }
 
     private string? Table =>
-        _cluster.Standing.Values.SingleOrDefault(found => found.Kind() == "Secret").SecretText(PodLayout.Zones);
+        _cluster.Objects.Values.SingleOrDefault(found => found.Kind() == "Secret").SecretText(PodLayout.Zones);
 
     [Fact]
     public async Task Run_WithoutATable_WritesItAndLeavesNoWork()
@@ -74,7 +73,7 @@ public sealed class MasterSpreadingTests
 
         await RunAsync(isOn);
 
-        Assert.Contains(foreign, _cluster.Standing.Values);
+        Assert.Contains(foreign, _cluster.Objects.Values);
         Assert.Equal(warnings, CountLines("RI5101"));
     }
 
@@ -147,11 +146,7 @@ public sealed class MasterSpreadingTests
 
     private MasterSpreading Spreading(bool isOn = true)
     {
-        var environment = new ProviderEnvironment(
-            TimeProvider.System, (_, _) => throw new NotSupportedException(), default)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        };
+        var environment = _cluster.Environment();
         var spec = new ClusterSpec("cache", [new(Member, 0, 0, Member, 6379)]) { SpreadsMasters = isOn };
         var settings = KubernetesSettings.In(Bags.Preflight());
         return new(environment, new EngineLog(_engine), s_urn, new(spec, new ClusterAccess(), settings));

@@ -1,33 +1,31 @@
 using Moq;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Placement;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Placement;
 
-/// <summary>The fakes answer at once, so the first holds are set when Begin returns.</summary>
+/// <summary>The fake cluster answers at once, so the first holds are set when Begin returns.</summary>
 public sealed class RoleHoldsTests
 {
-    private readonly FakePods _pods = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly List<string> _held = [];
     private readonly RoleHolds _holds;
     private Action _renew = () => Assert.Fail("nothing renews the holds");
 
     public RoleHoldsTests()
     {
-        _pods.Secrets["cache-zones"] = new() { [PodLayout.Zones] = "no-zones" };
+        _cluster.Add("Secret", "cache-zones")["data"] =
+            ObjectFacts.SecretData(KeyValuePair.Create(PodLayout.Zones, "no-zones"));
         foreach (var index in Enumerable.Range(0, 5))
-            _pods.Running.Add(new($"cache-{index}", IsRunning: true, HasEnded: false) { IsReady = index > 0 });
-        _pods.Agent = Hold;
+            _cluster.AddPod($"cache-{index}", isReady: index > 0);
+        _cluster.Agent = Hold;
 
         var time = new Mock<TimeProvider>();
         time.Setup(clock => clock.CreateTimer(
                 It.IsAny<TimerCallback>(), It.IsAny<object?>(), It.IsAny<TimeSpan>(), It.IsAny<TimeSpan>()))
             .Returns<TimerCallback, object?, TimeSpan, TimeSpan>(CreateTimer);
-        _holds = new(new(time.Object, (_, _) => Task.FromResult<IKubernetesPods>(_pods), default)
-        {
-            HoldsRoles = true,
-        });
+        _holds = new(_cluster.Environment(time.Object) with { HoldsRoles = true });
     }
 
     [Fact]
@@ -42,6 +40,8 @@ public sealed class RoleHoldsTests
     [Fact]
     public void Begin_AnotherDeploymentWithoutATable_CallsNoAgent()
     {
+        _cluster.AddPod("sessions-0")["metadata"]!["labels"]!["app.kubernetes.io/instance"] = "sessions";
+
         _holds.Begin(Bags.Preflight("sessions"));
 
         Assert.Empty(_held);
@@ -50,9 +50,9 @@ public sealed class RoleHoldsTests
     [Fact]
     public async Task Renewal_TheUpdateCreatesTheTable_HoldsFromThenOn()
     {
-        Assert.True(_pods.Secrets.Remove("cache-zones", out var table));
+        Assert.True(_cluster.Objects.Remove("Secret prod/cache-zones", out var table));
         _holds.Begin(Bags.Preflight());
-        _pods.Secrets["cache-zones"] = table;
+        _cluster.Objects["Secret prod/cache-zones"] = table;
 
         await RenewAsync();
 
@@ -62,7 +62,7 @@ public sealed class RoleHoldsTests
     [Fact]
     public async Task Renewal_NoAgentHasAnswered_TriesAgain()
     {
-        _pods.Agent = null;
+        _cluster.Agent = null;
         _holds.Begin(Bags.Preflight());
 
         await RenewAsync();
@@ -73,7 +73,7 @@ public sealed class RoleHoldsTests
     private async Task RenewAsync()
     {
         var renewed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _pods.Agent = (pod, call) =>
+        _cluster.Agent = (pod, call) =>
         {
             var reply = Hold(pod, call);
             if (_held.Count == 3)

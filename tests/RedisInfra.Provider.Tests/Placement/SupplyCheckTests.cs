@@ -12,7 +12,7 @@ public sealed class SupplyCheckTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
 
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Node" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly FakeEngine _engine = new();
 
     public SupplyCheckTests()
@@ -55,11 +55,7 @@ public sealed class SupplyCheckTests
 
     private Task WarnAsync(PropertyBag oldInputs, PropertyBag newInputs)
     {
-        var environment = new ProviderEnvironment(
-            TimeProvider.System, (_, _) => throw new NotSupportedException(), default)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        };
+        var environment = _cluster.Environment();
         return new SupplyCheck(environment, new EngineLog(_engine)).WarnAsync(s_urn, oldInputs, newInputs, default);
     }
 }

@@ -19,14 +19,9 @@ public sealed class ForeignObjectsTests
     private static readonly ImmutableDictionary<string, PropertyValue> s_declared = Bags.Preflight()
         .WithSpec("selectors", Bags.List(InputValues.Write(Labels(Servers))));
 
-    private readonly FakeObjects _cluster = new()
-    {
-        Served =
-        {
-            "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "apps/v1/Deployment", "networking.k8s.io/v1/NetworkPolicy",
-            "policy/v1/PodDisruptionBudget",
-        },
-    };
+    private readonly FakeKubernetes _cluster = new();
+
+    public ForeignObjectsTests() => _cluster.Add("Namespace", "prod");
 
     [Theory]
     [InlineData("Pod", Servers, "RI4720")]

@@ -9,13 +9,9 @@ public sealed class LeftoversTests
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
     private readonly FakeEngine _engine = new();
 
-    private readonly FakeObjects _cluster = new()
+    private readonly FakeKubernetes _cluster = new()
     {
-        Served =
-        {
-            "v1/Pod", "v1/Service", "v1/ConfigMap", "v1/Secret", "cert-manager.io/v1/Certificate",
-            "monitoring.coreos.com/v1/ServiceMonitor",
-        },
+        CustomKinds = { "cert-manager.io/v1/Certificate", "monitoring.coreos.com/v1/ServiceMonitor" },
     };
 
     public LeftoversTests()
@@ -47,7 +43,7 @@ public sealed class LeftoversTests
                 "PersistentVolumeClaim prod/cache-data", "Pod prod/cache-0", "Secret prod/cache-2-access",
                 "ServiceMonitor prod/test-cache",
             ],
-            _cluster.Standing.Keys.Order(StringComparer.Ordinal));
+            _cluster.Objects.Keys.Order(StringComparer.Ordinal));
         Assert.Empty(_engine.Lines);
     }
 
@@ -57,11 +53,11 @@ public sealed class LeftoversTests
     public async Task Delete_TheDeploymentStillExists_DeletesNothing(string kind, string name)
     {
         _cluster.Add(kind, name);
-        var before = _cluster.Standing.Count;
+        var before = _cluster.Objects.Count;
 
         await DeleteAsync();
 
-        Assert.Equal(before, _cluster.Standing.Count);
+        Assert.Equal(before, _cluster.Objects.Count);
         Assert.Matches(
             $"^RI4702 .* redisinfra.io/deployment=cache,.* they may be in use: {kind} prod/{name} still exists",
             Assert.Single(_engine.Lines).Message);
@@ -76,20 +72,19 @@ public sealed class LeftoversTests
 
         await DeleteAsync();
 
-        Assert.Equal(left, _cluster.Standing.Count);
-        Assert.Matches("^RI4702 .* it is forbidden", Assert.Single(_engine.Lines).Message);
+        Assert.Equal(left, _cluster.Objects.Count);
+        Assert.Matches($"^RI4702 .* {kind.ToLowerInvariant()}s is forbidden", Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
     public async Task Delete_MonitoringInAnotherNamespace_DeletesThereToo()
     {
-        var other = _cluster.Others["watch"] = new() { Served = { "monitoring.coreos.com/v1/ServiceMonitor" } };
-        other.Add("ServiceMonitor", "prod-cache");
+        _cluster.Add("ServiceMonitor", "prod-cache", @namespace: "watch");
         var inputs = Bags.Preflight().WithSpec("monitoringNamespace", new("watch"));
 
         await _cluster.Provider(_engine).Delete(new DeleteRequest(s_urn, "id", inputs, TimeSpan.Zero, inputs), default);
 
-        Assert.Empty(other.Standing);
+        Assert.Empty(_cluster.OfKind("ServiceMonitor", "watch"));
     }
 
     private Task DeleteAsync() => _cluster.Provider(_engine).Delete(

@@ -14,9 +14,13 @@ public sealed class LostStateTests
 {
     private const string Adopted = "adopted";
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Preflight::cache-preflight");
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet" } };
+    private readonly FakeKubernetes _cluster = new();
 
-    public LostStateTests() => Environment.SetEnvironmentVariable("REDISINFRA_ADOPT", $"test/cache, prod/{Adopted}");
+    public LostStateTests()
+    {
+        Environment.SetEnvironmentVariable("REDISINFRA_ADOPT", $"test/cache, prod/{Adopted}");
+        _cluster.Add("Namespace", "prod");
+    }
 
     [Theory]
     [InlineData("ConfigMap", "cache-mark")]
@@ -97,20 +101,15 @@ public sealed class LostStateTests
     [Fact]
     public async Task Create_AdoptedServiceLeadsElsewhere_NeedsConsent()
     {
-        var cluster = new FakeObjects
-        {
-            Served = { "v1/Pod", "v1/Service", "apps/v1/StatefulSet", "discovery.k8s.io/v1/EndpointSlice" },
-            Pods = new FakePods(),
-        };
-        cluster.Add("Secret", $"{Adopted}-generated", Adopted);
-        cluster.Add("Service", Adopted, Adopted)["spec"] =
+        _cluster.Add("Secret", $"{Adopted}-generated", Adopted);
+        _cluster.Add("Service", Adopted, Adopted)["spec"] =
             JsonNode.Parse("""{ "type": "ExternalName", "externalName": "successor.example" }""");
         var declaration = new Declaration([new(Kinds.Service, Adopted)]);
         var inputs = Bags.Preflight(Adopted).SetItem(Declaration.InputName, InputValues.Write(declaration));
         var request = new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: false);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(
-            () => cluster.Provider(new()).Create(request, default));
+            () => _cluster.Provider(new()).Create(request, default));
 
         Assert.StartsWith("RI4923", refused.Message);
     }

@@ -22,10 +22,7 @@ public sealed class NfsCheckTests
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:NfsCheck::cache-nfs-check");
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new()
-    {
-        Served = { "v1/Pod", "v1/Secret", "v1/PersistentVolume", "v1/PersistentVolumeClaim", "v1/Event" },
-    };
+    private readonly FakeKubernetes _cluster = new();
 
     /// <summary>For each test pod, the paths of the PersistentVolumes that existed while it ran.</summary>
     private readonly List<string[]> _mounted = [];
@@ -45,7 +42,7 @@ public sealed class NfsCheckTests
         await UpAsync(Export(members: 108) with { MountOptions = ["nfsvers=4.1"] });
 
         Assert.Equal(2, _mounted.Count);
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     [Fact]
@@ -80,7 +77,7 @@ public sealed class NfsCheckTests
         Assert.Contains("nfs:/export/cache-0: the NFS server has no such export or folder", error.Text);
         Assert.EndsWith("and 54 more\n", error.Text);
         Assert.Contains("nfs:/export/cache-{0..107}", error.Remedy);
-        Assert.All(_cluster.Standing.Values, value => Assert.Equal("Event", value.Kind()));
+        Assert.All(_cluster.Objects.Values, value => Assert.Equal("Event", value.Kind()));
     }
 
     [Fact]
@@ -91,7 +88,7 @@ public sealed class NfsCheckTests
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync(Export(members: 1)));
 
         Assert.Matches("(?s)^RI2611 .*the export is read-only.* with rw", failure.Message);
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     [Fact]
@@ -110,17 +107,17 @@ public sealed class NfsCheckTests
         Dictionary<string, JsonObject> left = [];
         _cluster.WhyNotReady = pod =>
         {
-            left = new(_cluster.Standing);
+            left = new(_cluster.Objects);
             return RunPod(pod);
         };
         await UpAsync(Export(members: 1));
         Assert.Equal(4, left.Count);
         foreach (var (name, value) in left)
-            _cluster.Standing[name] = value;
+            _cluster.Objects[name] = value;
 
         await UpAsync(Export(members: 1));
 
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     [Fact]
@@ -172,7 +169,7 @@ public sealed class NfsCheckTests
     {
         var inputs = Bags.Declare(new NfsCheckSpec("cache", export is null ? [] : [export]), Bags.Deployment())
             .SetItem("template", InputValues.Write(JsonNode.Parse(Template)));
-        var oldInputs = _state.RemoveRange(["folders", "foreignFolders"]);
+        var oldInputs = _state.RemoveRange(["folders", "foreignFolders", "clusterIdentity"]);
         var response = await _cluster.Provider(_engine).Update(
             new UpdateRequest(s_urn, "prod/cache", _state, inputs, TimeSpan.Zero, [], preview, oldInputs), default);
         _state = response.Outputs!.ToImmutableDictionary();
@@ -182,7 +179,7 @@ public sealed class NfsCheckTests
     {
         string[] paths =
         [
-            .. _cluster.Standing.Values.Where(value => value.Kind() == "PersistentVolume")
+            .. _cluster.Objects.Values.Where(value => value.Kind() == "PersistentVolume")
                 .Select(volume => (string)volume["spec"]!["nfs"]!["path"]!),
         ];
         _mounted.Add(paths);

@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Model.Preflight;
-using RedisInfra.Provider.Preflight;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
@@ -15,14 +15,21 @@ public sealed class PreflightCheckTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Preflight::cache-preflight");
     private readonly FakeEngine _engine = new();
-    private readonly List<PreflightSpec> _asked = [];
-    private readonly FakeObjects _objects = new() { Served = { "v1/Namespace" } };
-    private Func<PreflightFacts> _answer = () => new PreflightFacts { Namespace = new("Active", null) };
+    private readonly FakeKubernetes _cluster = new();
+
+    public PreflightCheckTests()
+    {
+        _cluster.Add("Namespace", "prod");
+        _cluster.AddNode("a");
+        _cluster.AddNode("b");
+    }
+
+    private IEnumerable<string> Requests => _cluster.Requests.Select(request => $"{request}");
 
     [Fact]
     public async Task Check_SomethingNotKnownYet_TheRestIsAskedAllTheSame()
     {
-        _answer = () => new PreflightFacts { Context = "ctx", Namespace = new("", null) };
+        _cluster.Objects.Remove("Namespace /prod");
 
         var failures = await CheckAsync(Needs().WithSpec("claims", Bags.List(Bags.Map(
             ("argument", new PropertyValue("StorageClass")), ("storageClass", PropertyValue.Computed)))));
@@ -30,11 +37,9 @@ public sealed class PreflightCheckTests
         var failure = Assert.Single(failures);
         Assert.Equal("", failure.Property);
         Assert.StartsWith("RI4601 RedisCluster \"cache\": Namespace \"prod\"", failure.Reason);
-        var asked = Assert.Single(_asked);
-        var places = Assert.Single(asked.Places);
-        Assert.Equal(("cache", "kubernetes.io/hostname", 2), (asked.Service, places.Key, places.Count));
-        Assert.Equal("create patch", string.Join(' ', Assert.Single(asked.Rules).Verbs));
-        Assert.Empty(asked.Claims);
+        Assert.Equal(
+            ["get Namespace prod", "get Service cache", "list Node", "review create secrets", "review patch secrets"],
+            Requests);
         Assert.Empty(_engine.Lines);
     }
 
@@ -49,7 +54,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_OfAnotherComponent_FindingsNameIt()
     {
-        _answer = () => new PreflightFacts { Namespace = new("", null) };
+        _cluster.Objects.Remove("Namespace /prod");
 
         var failures = await CheckAsync(Needs().WithSpec("subject", new PropertyValue("TwemproxyPool \"shop\"")));
 
@@ -59,12 +64,8 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_NewButTheComponentStands_IsRefusedLikeAnyOther()
     {
-        _answer = () => new PreflightFacts
-        {
-            Namespace = new("Active", null),
-            HasOwnService = true,
-            Nodes = new([], null),
-        };
+        _cluster.Add("Service", "cache");
+        _cluster.Objects.Remove("Node /b");
 
         var failure = Assert.Single(await CheckAsync(Needs()));
 
@@ -74,7 +75,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_ClusterDoesntAnswer_SaysSoAndRefusesOnlyWhatIsWrongAnywhere()
     {
-        _answer = () => throw new UnreachableException(KubernetesErrors.ApiServerUnreachable.At("context"));
+        _cluster.ConnectFailure = new UnreachableException(KubernetesErrors.ApiServerUnreachable.At("context"));
 
         Assert.Empty(await CheckAsync(Needs()));
 
@@ -92,7 +93,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_ClusterOfAnExistingComponentDoesntAnswer_Warns()
     {
-        _answer = () => throw new IOException("no route");
+        _cluster.ConnectFailure = new IOException("no route");
 
         Assert.Empty(await CheckAsync(Needs(), Needs().WithSpec("rules", Bags.List())));
 
@@ -102,37 +103,32 @@ public sealed class PreflightCheckTests
     [Fact]
     public async Task Check_NoRightToListNodes_IsInformationNotARefusal()
     {
-        _answer = () => new PreflightFacts
-        {
-            Namespace = new("Active", null),
-            Nodes = new(null, "nodes is forbidden: User \"u\" cannot list"),
-        };
+        _cluster.Forbidden = ["Node"];
 
         Assert.Empty(await CheckAsync(Needs()));
 
         Assert.Matches(
-            "^RI4606 RedisCluster \"cache\": .* the number of nodes .*: nodes is forbidden: User \"u\" cannot list",
+            "^RI4606 RedisCluster \"cache\": .* the number of nodes .*: nodes is forbidden: User \"test\" cannot list",
             Assert.Single(_engine.Lines).Message);
     }
 
     [Fact]
     public async Task Check_NothingNewSinceTheLastUp_NobodyIsAsked()
     {
-        _answer = () => new PreflightFacts { Namespace = new("", null) };
+        _cluster.Objects.Remove("Namespace /prod");
 
         Assert.Empty(await CheckAsync(Needs(), Needs()));
 
-        Assert.Empty(_asked);
+        Assert.Empty(Requests);
     }
 
     [Fact]
     public async Task Check_AnotherNamespaceThanBefore_EverythingIsAsked()
     {
         var old = Needs().SetItem("kubernetes", Bags.Kubernetes("test"));
+        _cluster.Objects.Remove("Node /b");
 
-        await CheckAsync(Needs(), old);
-
-        Assert.Equal(2, Assert.Single(Assert.Single(_asked).Places).Count);
+        Assert.Contains("keeps 2 members apart", Assert.Single(await CheckAsync(Needs(), old)).Reason);
     }
 
     [Fact]
@@ -142,7 +138,7 @@ public sealed class PreflightCheckTests
 
         Assert.Empty(await CheckAsync(Needs().SetItem("kubernetes", access)));
 
-        Assert.Empty(_asked);
+        Assert.Empty(Requests);
         Assert.Contains("isn't known yet", Assert.Single(_engine.Lines).Message);
     }
 
@@ -168,11 +164,11 @@ public sealed class PreflightCheckTests
             s_urn, created.Id!, Needs(), other, TimeSpan.Zero, [], false, Needs()), default);
 
         Assert.NotEmpty(created.Id!);
-        Assert.Equal(Needs().Keys.Order(), created.Outputs!.Keys.Order());
+        Assert.Equal(Needs().Keys.Append("clusterIdentity").Order(), created.Outputs!.Keys.Order());
         Assert.Equal(["kubernetes", "spec"], diff.Diffs);
         Assert.Empty(diff.Replaces ?? []);
         Assert.Equal(other["spec"], updated.Outputs!["spec"]);
-        Assert.Single(_asked);
+        Assert.Single(Requests, request => request == "list Node");
     }
 
     [Fact]
@@ -182,26 +178,27 @@ public sealed class PreflightCheckTests
 
         await CheckAsync(Needs().WithSpec("rules", Bags.List(InputValues.Write(rule))));
 
-        Assert.True(Assert.Single(_asked).AsksBudgetVersions);
+        Assert.Contains("discover PodDisruptionBudget", Requests);
     }
 
     /// <summary>One that is there stays as it is: somebody else's labels are on it.</summary>
     [Fact]
     public async Task Create_NamespaceToBeMade_MadeWhereThereIsNone()
     {
+        _cluster.Objects.Remove("Namespace /prod");
         var inputs = Needs().WithSpec("createsNamespace", new PropertyValue(true));
         var provider = Provider();
 
         await provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
-        Assert.Empty(_objects.Standing);
+        Assert.Empty(_cluster.OfKind("Namespace"));
         var created = await provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: false), default);
-        var made = Assert.Single(_objects.Standing);
+        var made = Assert.Single(_cluster.OfKind("Namespace"));
         await provider.Update(new UpdateRequest(
             s_urn, created.Id!, inputs, inputs, TimeSpan.Zero, [], false, inputs), default);
         await provider.Delete(new DeleteRequest(s_urn, created.Id!, inputs, TimeSpan.Zero, inputs), default);
 
-        Assert.Equal("Namespace /prod", made.Key);
-        Assert.Same(made.Value, Assert.Single(_objects.Standing).Value);
+        Assert.Equal("prod", made.Name());
+        Assert.Same(made, Assert.Single(_cluster.OfKind("Namespace")));
     }
 
     /// <summary>Data would be left behind, so it is refused; also when nobody can say that there is none.</summary>
@@ -211,7 +208,10 @@ public sealed class PreflightCheckTests
     [InlineData(false, 0)]
     public async Task Check_OtherPlaceOfData_IsRefusedUnlessNothingStands(bool? stands, int refused)
     {
-        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = stands };
+        if (stands is true)
+            _cluster.Add("Service", "cache");
+        if (stands is null)
+            _cluster.Forbidden = ["Service"];
         var desired = Immutable(("Namespace", "prod"), ("Storage", "ephemeral"), ("Workload", "Deployment"));
 
         var failures = await CheckAsync(
@@ -235,9 +235,7 @@ public sealed class PreflightCheckTests
     [InlineData("False", 0)]
     public async Task Check_OtherNameAndNoService_IsRefusedIfAPodHasServed(string isReady, int refused)
     {
-        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = false };
-        _objects.Served.Add("v1/Pod");
-        _objects.Standing["Pod prod/cache-0"] = JsonNode.Parse($$"""
+        _cluster.Objects["Pod prod/cache-0"] = JsonNode.Parse($$"""
             { "kind": "Pod", "metadata": { "name": "cache-0",
                 "labels": { "of": "cache", "app.kubernetes.io/managed-by": "redisinfra" } },
               "status": { "conditions": [{ "type": "Ready", "status": "{{isReady}}" }] } }
@@ -256,9 +254,8 @@ public sealed class PreflightCheckTests
     [InlineData("Secret", "cache-b-folders", true)]
     public async Task Check_OtherExport_IsRefusedOnceAServerMayHaveStartedOnIt(string kind, string name, bool isRefused)
     {
-        _answer = () => new PreflightFacts { Namespace = new("Active", null), HasOwnService = true };
-        _objects.Served.Add("v1/Pod");
-        _objects.Add(kind, name)["spec"] = JsonNode.Parse(
+        _cluster.Add("Service", "cache");
+        _cluster.Add(kind, name)["spec"] = JsonNode.Parse(
             """{ "volumes": [{ "name": "data", "persistentVolumeClaim": { "claimName": "data" } }] }""");
         var uses = InputValues.Write<NfsUse[]>([new("Storage", "cache-b-", ["cache-b-folders"])]);
 
@@ -291,14 +288,5 @@ public sealed class PreflightCheckTests
         return await Provider().PreviewAsync(s_urn, old ?? ImmutableDictionary<string, PropertyValue>.Empty, inputs);
     }
 
-    private RedisInfraProvider Provider() => new(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None)
-    {
-        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_objects),
-    }, (_, needs, _) =>
-    {
-        _asked.Add(needs);
-        return Task.FromResult(_answer());
-    });
+    private RedisInfraProvider Provider() => _cluster.Provider(_engine);
 }

@@ -12,7 +12,7 @@ public sealed class ProtectedDeploymentTests
 {
     private static readonly Urn s_urn =
         new("urn:pulumi:dev::shop::redisinfra:index:HealthCheck::cache-last-check");
-    private readonly FakeObjects _cluster = new();
+    private readonly FakeKubernetes _cluster = new();
 
     [Fact]
     public async Task Delete_LastCheck_IsRefusedWhileTheMarkIsProtected()

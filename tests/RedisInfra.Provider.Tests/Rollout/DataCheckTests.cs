@@ -14,23 +14,16 @@ namespace RedisInfra.Provider.Tests.Rollout;
 public sealed class DataCheckTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:DataCheck::cache-data-check");
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet", "v1/ResourceQuota" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly FakeEngine _engine = new();
-    private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
     private string _info = "aof_enabled:1\naof_last_write_status:ok\ndb0:keys=5";
     private bool _persists = true;
 
     public DataCheckTests()
     {
-        _pods.Agent = (_, _) => FakePods.Reporting($"role:master\n{_info}\n");
-        _provider = new(
-            _engine,
-            new ProviderEnvironment(TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), default)
-            {
-                OpenObjects = (_, _) => _cluster.IsThere
-                    ? Task.FromResult<IKubernetesObjects>(_cluster) : throw new IOException("nobody answers"),
-            });
+        _cluster.Agent = (_, _) => FakeKubernetes.Reporting($"role:master\n{_info}\n");
+        _provider = _cluster.Provider(_engine);
         Runs("old");
         var pod = _cluster.Add("Pod", "cache-0");
         pod["spec"] = JsonNode.Parse("""{ "containers": [{ "name": "redis", "image": "redis:8.8" }] }""");
@@ -43,7 +36,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_RestartWhileANodeIsDead_IsRefusedWithTheNode()
     {
-        _pods.Absent = [FakePods.OnDeadNode("cache-0")];
+        _cluster.LoseNodeOf(_cluster.Pod("cache-0"));
 
         Assert.Matches("^RI5141 .*node-b.*cache-0", Assert.Single(await RefusalsAsync(Inputs())));
     }
@@ -51,7 +44,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_ServerCrashesWhileAnotherNodeIsDead_LetsTheRepairPass()
     {
-        _pods.Absent = [FakePods.OnDeadNode("cache-1")];
+        _cluster.LoseNodeOf(_cluster.AddPod("cache-1"));
         _cluster.RecordCrash("cache-0");
 
         Assert.Empty(await RefusalsAsync(Inputs()));
@@ -81,7 +74,7 @@ public sealed class DataCheckTests
     public async Task Update_ClusterDoesNotAnswer_Fails()
     {
         var interrupted = await CheckAsync(Inputs());
-        _cluster.IsThere = false;
+        _cluster.Requested = _ => throw new IOException("nobody answers");
 
         var again = await CheckAsync(interrupted);
 
@@ -124,7 +117,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_LogPvcOfZookeeperIsBeingDeleted_IsRefused()
     {
-        _cluster.Standing["Pod prod/cache-0"]["spec"]!["containers"]![0]!["name"] = "zookeeper";
+        _cluster.Pod("cache-0")["spec"]!["containers"]![0]!["name"] = "zookeeper";
         _cluster.Mount("cache-0", "log-cache-0", volume: "log");
         _cluster.Break("log-cache-0", VolumeFaultKind.PvcTerminating);
 
@@ -137,7 +130,7 @@ public sealed class DataCheckTests
     {
         _cluster.Mount("cache-0", "cache-data");
         _cluster.Break("cache-data", VolumeFaultKind.PvcMissing);
-        _cluster.Standing["Pod prod/cache-0"]["spec"]!.AsObject().Remove("nodeName");
+        _cluster.Pod("cache-0")["spec"]!.AsObject().Remove("nodeName");
 
         Assert.Empty(await RefusalsAsync(Inputs()));
     }
@@ -160,7 +153,7 @@ public sealed class DataCheckTests
     {
         _cluster.Mount("cache-0", "cache-data");
         var inputs = await CheckAsync(Inputs());
-        _cluster.Tried = () => _cluster.Break("cache-data", VolumeFaultKind.PvcTerminating);
+        DuringTheDryRun(() => _cluster.Break("cache-data", VolumeFaultKind.PvcTerminating));
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
 
@@ -172,7 +165,7 @@ public sealed class DataCheckTests
     {
         _info = "aof_enabled:1\naof_last_write_status:err";
         var inputs = await CheckAsync(Inputs());
-        _cluster.Tried = () => _info += "\ndb0:keys=5";
+        DuringTheDryRun(() => _info += "\ndb0:keys=5");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs));
 
@@ -212,7 +205,7 @@ public sealed class DataCheckTests
     {
         _info = "aof_enabled:1\naof_last_write_status:err\ndb0:keys=5";
         ChangeImage(strategy, isByHand: true);
-        var pod = _cluster.Standing["Pod prod/cache-0"];
+        var pod = _cluster.Pod("cache-0");
         pod["metadata"]!["labels"]!["controller-revision-hash"] = revision;
         pod["spec"]!["containers"]![0]!["image"] = image;
 
@@ -226,7 +219,7 @@ public sealed class DataCheckTests
     [InlineData(false)]
     public async Task Check_PodHasAnotherFolderAndTheTemplateChanges_NeedsConsent(bool isRunning)
     {
-        var pod = _cluster.Standing["Pod prod/cache-0"];
+        var pod = _cluster.Pod("cache-0");
         pod["spec"]!["containers"]![0]!["volumeMounts"] =
             JsonNode.Parse("""[{ "name": "data", "mountPath": "/data", "subPath": "other" }]""");
         if (!isRunning)
@@ -246,7 +239,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_AofIsOnAnAddedEmptyDir_NeedsConsent()
     {
-        var spec = _cluster.Standing["Pod prod/cache-0"]["spec"]!;
+        var spec = _cluster.Pod("cache-0")["spec"]!;
         spec["volumes"] = JsonNode.Parse("""[{ "name": "aof", "emptyDir": {} }]""");
         spec["containers"]![0]!["volumeMounts"] =
             JsonNode.Parse("""[{ "name": "aof", "mountPath": "/data/appendonlydir" }]""");
@@ -257,7 +250,7 @@ public sealed class DataCheckTests
     [Fact]
     public async Task Check_PodsAndVolumesAreGone_SaysThatItStartsEmpty()
     {
-        _cluster.Standing.Clear();
+        _cluster.Objects.Clear();
 
         await CheckAsync(Inputs());
 
@@ -283,7 +276,7 @@ public sealed class DataCheckTests
         var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
         var state = await CheckAsync(Inputs(), code);
         ChangeImage("OnDelete", isByHand);
-        _cluster.Standing["Pod prod/cache-0"]["metadata"]!["labels"]!["controller-revision-hash"] = revision;
+        _cluster.Pod("cache-0")["metadata"]!["labels"]!["controller-revision-hash"] = revision;
 
         var answer = await _provider.Check(
             new CheckRequest(s_urn, state, Inputs().WithSpec("allowDataLoss", new(code)), []), default);
@@ -296,7 +289,7 @@ public sealed class DataCheckTests
     public async Task Check_ConsentedRestartHasNotHappened_WithdrawsTheConsent()
     {
         _persists = false;
-        _cluster.Standing["Pod prod/cache-0"]["metadata"]!["uid"] = "first";
+        _cluster.Pod("cache-0")["metadata"]!["uid"] = "first";
         var code = Assert.Single(await RefusalsAsync(Inputs())).Split(' ').First(word => word.StartsWith("change-"));
         var consented = await CheckAsync(Inputs(), code);
         Runs("new");
@@ -327,11 +320,11 @@ public sealed class DataCheckTests
         var metadata = set["metadata"]!;
         var fields = metadata["managedFields"]![0]!["fieldsV1"]!;
         fields["f:spec"]!["f:template"]!["f:spec"]!["f:containers"]!["""k:{"name":"redis"}"""] = container;
-        metadata["labels"] = _cluster.Standing["StatefulSet prod/cache"]["metadata"]!["labels"]!.DeepClone();
+        metadata["labels"] = _cluster.Objects["StatefulSet prod/cache"]["metadata"]!["labels"]!.DeepClone();
         set["spec"]!["updateStrategy"] = new JsonObject { ["type"] = strategy };
-        _cluster.Standing["StatefulSet prod/cache"] = set;
+        _cluster.Objects["StatefulSet prod/cache"] = set;
 
-        var pod = _cluster.Standing["Pod prod/cache-0"]["metadata"]!;
+        var pod = _cluster.Pod("cache-0")["metadata"]!;
         pod["uid"] = "uid-of-cache-0";
         pod["labels"]!["controller-revision-hash"] = "edited";
         pod["ownerReferences"] = JsonNode.Parse("""[{ "kind": "StatefulSet", "name": "cache" }]""");
@@ -345,6 +338,12 @@ public sealed class DataCheckTests
         var answer = await _provider.Check(new CheckRequest(s_urn, Inputs(), inputs, []), default);
         return answer.Failures!.Select(failure => failure.Reason);
     }
+
+    private void DuringTheDryRun(Action change) => _cluster.Requested = request =>
+    {
+        if (request.Verb == "dry-run")
+            change();
+    };
 
     private void Runs(string digest) => _cluster.Add("StatefulSet", "cache")["metadata"]!["annotations"] =
         new JsonObject { [TemplateAnnotation.Key] = digest };

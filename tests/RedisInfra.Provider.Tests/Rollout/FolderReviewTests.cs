@@ -28,9 +28,7 @@ public sealed class FolderReviewTests
         }
         """;
 
-    private static readonly FolderOwner s_owner = new("", "prod", "cache");
-
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "v1/Secret", "apps/v1/StatefulSet" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly Dictionary<string, string> _installations = [];
     private readonly List<JsonObject> _inspections = [];
 
@@ -65,7 +63,7 @@ public sealed class FolderReviewTests
         Assert.Contains("data-cache-1", pod["spec"]!["volumes"]!.ToJsonString());
         Assert.DoesNotContain("cache-folders", pod.ToJsonString());
         Assert.NotEqual("cache", (string?)pod["metadata"]!["labels"]!["app.kubernetes.io/instance"]);
-        Assert.DoesNotContain(_cluster.Standing.Values, value => value.Kind() == "Pod");
+        Assert.DoesNotContain(_cluster.Objects.Values, value => value.Kind() == "Pod");
     }
 
     [Fact]
@@ -105,7 +103,7 @@ public sealed class FolderReviewTests
         var failure = await Assert.ThrowsAsync<DiagnosticException>(() => UpAsync("cache-0"));
 
         Assert.Contains("RI4813", failure.Message);
-        Assert.DoesNotContain(_cluster.Standing.Values, value => value.Kind() == "Secret");
+        Assert.DoesNotContain(_cluster.Objects.Values, value => value.Kind() == "Secret");
     }
 
     private void Keep(string member, string installation)
@@ -119,7 +117,7 @@ public sealed class FolderReviewTests
         var member = pod.Replace("-inspect", "");
         FolderReport folder = new(member, "/data")
         {
-            Record = new(member, s_owner, member, _installations[member]),
+            Record = new(member, new FolderOwner(_cluster.Identity, "prod", "cache"), member, _installations[member]),
             DataFiles = "dump.rdb 100",
         };
         return AgentReply.Done with { Folders = [folder] };
@@ -139,10 +137,8 @@ public sealed class FolderReviewTests
             FoldersSecret = "cache-folders",
         };
         var inputs = new DeclaredChange(spec, kubernetes, pod);
-        var pods = new FakePods { Agent = Describe };
-        var environment = new ProviderEnvironment(
-            TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(pods), default);
-        var review = new FolderReview(environment, inputs, _cluster, pods);
+        _cluster.Agent = Describe;
+        var review = new FolderReview(_cluster.Environment(), inputs, _cluster.Open());
 
         var observation = await review.ObserveAsync(default);
         var plan = await review.PlanAsync(observation, _ => { }, default);

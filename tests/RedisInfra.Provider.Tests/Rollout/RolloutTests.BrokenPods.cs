@@ -31,10 +31,10 @@ public sealed partial class RolloutTests
     [InlineData("False")]
     public async Task Update_ServerWithoutPersistenceIsUnreachable_KeepsItsPod(string isReady)
     {
-        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
+        _cluster.Objects["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
             new JsonObject { [DurabilityAnnotation.Key] = "none" };
-        _cluster.Standing["Pod prod/cache-0-1"]["status"]!["conditions"]![0]!["status"] = isReady;
-        _pods.Agent = (_, _) => new(AgentOutcome.Unavailable, "BUSY");
+        _cluster.Pod("cache-0-1")["status"]!["conditions"]![0]!["status"] = isReady;
+        _cluster.Agent = (_, _) => new(AgentOutcome.Unavailable, "BUSY");
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
@@ -46,7 +46,7 @@ public sealed partial class RolloutTests
     public async Task Update_PodIsNotReady_OnlyWaitsIfItsStatefulSetHasChanged()
     {
         await UpdateAsync();
-        var set = _cluster.Standing["StatefulSet prod/cache-1"];
+        var set = _cluster.Objects["StatefulSet prod/cache-1"];
         set["status"]!["readyReplicas"] = 1;
         _cluster.WhyNotReady = value => new ReadinessException("no node takes the pod", [], isTimeout: false, value);
         Assert.False((await DiffAsync()).Changes);
@@ -75,7 +75,7 @@ public sealed partial class RolloutTests
     private void Crash(string pod)
     {
         _cluster.RecordCrash(pod);
-        var status = _cluster.Standing[$"Pod prod/{pod}"]["status"]!;
+        var status = _cluster.Objects[$"Pod prod/{pod}"]["status"]!;
         status["conditions"]![0]!["status"] = "False";
         status["containerStatuses"]![0]!["state"] = JsonNode.Parse("""{"waiting":{"reason":"CrashLoopBackOff"}}""");
     }

@@ -7,7 +7,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Preview_NewTemplateWhileANodeIsDead_IsRefused()
     {
-        _pods.Absent = [FakePods.OnDeadNode("cache-1-1")];
+        _cluster.LoseNodeOf(_cluster.Pod("cache-1-1"));
 
         var refusal = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(preview: true));
 
@@ -17,7 +17,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_ServerCrashesWhileAnotherNodeIsDead_ReplacesOnlyItsPod()
     {
-        _pods.Absent = [FakePods.OnDeadNode("cache-1-1")];
+        _cluster.LoseNodeOf(_cluster.Pod("cache-1-1"));
         Crash("cache-1-0");
         Crash("cache-1-1");
 
@@ -32,7 +32,7 @@ public sealed partial class RolloutTests
     {
         PutAppliedDigest("cache-0", "same");
         PutAppliedDigest("cache-1", "2");
-        _pods.Absent = [FakePods.OnDeadNode("cache-1-1")];
+        _cluster.LoseNodeOf(_cluster.Pod("cache-1-1"));
 
         await UpdateAsync(preview: true);
         await UpdateAsync();
@@ -40,7 +40,7 @@ public sealed partial class RolloutTests
         Assert.Empty(_restarted);
         Assert.Equal(2, _engine.Lines.Count(line => line.Message.StartsWith("RI5140 ")));
 
-        _pods.Absent = [];
+        _cluster.RecoverNodeOf(_cluster.Pod("cache-1-1"));
         await UpdateAsync();
         Assert.Equal(4, _restarted.Count);
     }
@@ -48,7 +48,12 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_NodeDiesWhileItsPodStops_StopsWithTheNodeAndWhatIsLeft()
     {
-        _cluster.Deleted = pod => _pods.Absent = [FakePods.OnDeadNode(pod.Name)];
+        var stopping = _cluster.Pod("cache-0-0");
+        _cluster.Deleted = pod =>
+        {
+            _cluster.LoseNodeOf(stopping);
+            _cluster.Objects[pod.DisplayName] = stopping;
+        };
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 

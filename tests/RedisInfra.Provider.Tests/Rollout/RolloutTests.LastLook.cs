@@ -29,7 +29,7 @@ public sealed partial class RolloutTests
     public async Task Update_DeclaredStatefulSetIsMissing_FailsAlsoWithoutAChange()
     {
         await UpdateAsync();
-        _cluster.Standing.Remove("StatefulSet prod/cache-1");
+        _cluster.Objects.Remove("StatefulSet prod/cache-1");
 
         Assert.True((await DiffAsync()).Changes);
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
@@ -41,7 +41,7 @@ public sealed partial class RolloutTests
     public async Task Update_ServerWithoutVolumeOrReplicaHasKeysByNow_NeedsConsent()
     {
         _lastCopies.Add("cache-0-0");
-        _cluster.Standing["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
+        _cluster.Objects["StatefulSet prod/cache-0"]["metadata"]!["annotations"] =
             new JsonObject { [DurabilityAnnotation.Key] = "none" };
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
@@ -54,7 +54,7 @@ public sealed partial class RolloutTests
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(inputs: allowed));
         Assert.Empty(_restarted);
 
-        var uids = _cluster.Standing.Values.Select(found => $"{found["metadata"]!["uid"]}");
+        var uids = _cluster.Objects.Values.Select(found => $"{found["metadata"]!["uid"]}");
         await UpdateAsync(inputs: allowed.SetItem("checkedPods", PropertyValues.Texts(uids)));
 
         Assert.Equal(4, _restarted.Count);
@@ -64,12 +64,12 @@ public sealed partial class RolloutTests
     public async Task Update_PodIsReplacedWhileItIsAsked_KeepsTheNewPod()
     {
         var answers = 0;
-        _pods.Agent = (pod, _) =>
+        _cluster.Agent = (pod, _) =>
         {
             // The first answer is for the order of the restarts, the second for the deletion.
             if (pod == "cache-0-0" && ++answers == 2)
                 PutPod(pod, "new");
-            return FakePods.Reporting($"aof_enabled:1\naof_last_write_status:ok\n{Answer(pod)}");
+            return FakeKubernetes.Reporting($"aof_enabled:1\naof_last_write_status:ok\n{Answer(pod)}");
         };
 
         await UpdateAsync();

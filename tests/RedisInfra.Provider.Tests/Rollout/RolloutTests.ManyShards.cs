@@ -40,7 +40,7 @@ public sealed partial class RolloutTests
         var calls = await RollAsync(Shards(100), preview: true);
 
         Assert.Contains(_engine.Lines, line => line.Message.Contains("more; up to 10 shards at once, in about 11 min"));
-        Assert.Equal((4, 11), (calls.Lists, calls.Depth));
+        Assert.Equal((5, 12), (calls.Lists, calls.Depth));
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed partial class RolloutTests
         var inputs = Shards(100);
 
         var calls = await CallMeter.OfAsync(
-            () => Unhurried().Diff(new(s_urn, "id", inputs, inputs, [], inputs), default));
+            _cluster, () => Unhurried().Diff(new(s_urn, "id", inputs, inputs, [], inputs), default));
 
         Assert.Equal((3, 1), (calls.Depth, calls.MostAtOnce));
     }
@@ -78,7 +78,7 @@ public sealed partial class RolloutTests
         _cluster.Deleted += pod =>
         {
             if (pod.Name == "cache-2-0")
-                _cluster.Standing[$"Pod prod/{_failing}"]["status"]!["conditions"] = new JsonArray();
+                _cluster.Objects[$"Pod prod/{_failing}"]["status"]!["conditions"] = new JsonArray();
         };
 
         await Assert.ThrowsAsync<DiagnosticException>(() => RollAsync(inputs));
@@ -119,12 +119,11 @@ public sealed partial class RolloutTests
         Assert.DoesNotContain(_restarted, pod => pod.StartsWith("cache-2-"));
     }
 
-    private RedisInfraProvider Unhurried() =>
-        new FakeObjects { Pods = _pods, Others = { ["prod"] = _cluster } }.Provider(_engine);
+    private RedisInfraProvider Unhurried() => _cluster.Provider(_engine);
 
     private Task<CallMeter> RollAsync(
         ImmutableDictionary<string, PropertyValue> inputs, bool preview = false, RedisInfraProvider? provider = null) =>
-        CallMeter.OfAsync(() => (provider ?? Unhurried()).Update(
+        CallMeter.OfAsync(_cluster, () => (provider ?? Unhurried()).Update(
             new(s_urn, "id", inputs, inputs, TimeSpan.Zero, [], preview, inputs), default));
 
     /// <summary>Sets up a cluster that checks the rules whenever a pod is deleted.</summary>
@@ -133,14 +132,10 @@ public sealed partial class RolloutTests
         var sets = Enumerable.Range(0, count).Select(shard => $"cache-{shard}").ToList();
         var nodes = string.Join('\n', sets.Select((set, slot) => $"{slot:x40} :1@2 master - 0 0 1 connected {slot}"));
         sets.ForEach(set => PutSet(set, "new"));
-        _pods.Running.Clear();
         foreach (var pod in sets.SelectMany(set => new[] { $"{set}-0", $"{set}-1" }))
-        {
-            _pods.Running.Add(new PodState(pod, true, false) { Container = "redis", AgentSecret = "access" });
             PutPod(pod, "old");
-        }
 
-        _pods.Agent = (pod, call) => call is AgentCall.SwitchOver
+        _cluster.Agent = (pod, call) => call is AgentCall.SwitchOver
             ? BeginSwitchover(pod)
             : AgentReply.Done with { Server = Describe(pod, nodes) };
         _cluster.Deleted += pod =>

@@ -32,10 +32,8 @@ public sealed partial class RolloutTests
         await MoveAsync();
         Assert.Contains(_engine.Lines, line => line.Message.StartsWith("RI5171"));
 
-        // The fake cluster replaces an applied object, but Kubernetes merges the annotation into the pod.
-        var annotations = _cluster.Standing[$"Pod prod/{CrowdedReplica}"]["metadata"]!["annotations"]!.DeepClone();
+        var annotations = _cluster.Objects[$"Pod prod/{CrowdedReplica}"]["metadata"]!["annotations"]!;
         Assert.Equal("node-a", (string?)annotations[MovablePods.FailedMoveAnnotation]);
-        PutPodOn(CrowdedReplica, "node-a")["metadata"]!["annotations"] = annotations;
         await MoveAsync();
         Assert.Equal([CrowdedReplica], _restarted);
     }
@@ -50,13 +48,13 @@ public sealed partial class RolloutTests
     {
         CrowdShard(scheduledTo: "node-b");
         if (obstacle == "cordoned")
-            _cluster.Standing["Node node-b"]["spec"] = new JsonObject { ["unschedulable"] = true };
+            _cluster.Objects["Node /node-b"]["spec"] = new JsonObject { ["unschedulable"] = true };
         if (obstacle == "local volume")
             BindReplicaToItsNode();
         if (obstacle == "unready pod")
-            _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"] = new JsonArray();
+            _cluster.Pod("cache-1-1")["status"]!["conditions"] = new JsonArray();
         if (obstacle == "no link")
-            _pods.Agent = (pod, _) => FakePods.Reporting(Answer(pod));
+            _cluster.Agent = (pod, _) => FakeKubernetes.Reporting(Answer(pod));
         if (obstacle == "no permission")
             _cluster.Forbidden = ["Node"];
 
@@ -67,30 +65,24 @@ public sealed partial class RolloutTests
 
     private void CrowdShard(string scheduledTo)
     {
-        _cluster.Served.UnionWith(["v1/Node", "v1/PersistentVolume", "v1/PersistentVolumeClaim"]);
-        foreach (var node in (string[])["node-a", "node-b"])
-        {
-            _cluster.Standing[$"Node {node}"] = JsonNode.Parse($$$"""
-                {"apiVersion":"v1","kind":"Node","metadata":{"name":"{{{node}}}"},
-                "status":{"conditions":[{"type":"Ready","status":"True"}]} }
-                """)!.AsObject();
-        }
+        _cluster.AddNode("node-a");
+        _cluster.AddNode("node-b");
 
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0"])
             PutPodOn(pod, "node-a");
         PutPodOn("cache-1-1", "node-b");
-        _pods.Agent = (pod, _) => FakePods.Reporting($"{Answer(pod)}master_link_status:up\n");
+        _cluster.Agent = (pod, _) => FakeKubernetes.Reporting($"{Answer(pod)}master_link_status:up\n");
         _cluster.Deleted += pod => PutPodOn(pod.Name, scheduledTo);
     }
 
     private void BindReplicaToItsNode()
     {
-        _cluster.Standing[$"Pod prod/{CrowdedReplica}"]["spec"]!["volumes"] =
+        _cluster.Objects[$"Pod prod/{CrowdedReplica}"]["spec"]!["volumes"] =
             JsonNode.Parse("""[{"name":"data","persistentVolumeClaim":{"claimName":"data"}}]""");
-        _cluster.Standing["PersistentVolumeClaim prod/data"] = JsonNode.Parse("""
+        _cluster.Objects["PersistentVolumeClaim prod/data"] = JsonNode.Parse("""
             {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data"},"spec":{"volumeName":"disk"}}
             """)!.AsObject();
-        _cluster.Standing["PersistentVolume disk"] = JsonNode.Parse("""
+        _cluster.Objects["PersistentVolume /disk"] = JsonNode.Parse("""
             {"apiVersion":"v1","kind":"PersistentVolume","metadata":{"name":"disk"},"spec":{"nodeAffinity":{"required":
             {"nodeSelectorTerms":[{"matchFields":[{"key":"metadata.name","operator":"In","values":["node-a"]}]}]}}}}
             """)!.AsObject();
@@ -99,7 +91,7 @@ public sealed partial class RolloutTests
     private JsonObject PutPodOn(string name, string node)
     {
         PutPod(name, "new");
-        var pod = _cluster.Standing[$"Pod prod/{name}"];
+        var pod = _cluster.Objects[$"Pod prod/{name}"];
         pod["spec"]!["nodeName"] = node;
         return pod;
     }

@@ -8,7 +8,6 @@ using RedisInfra.Kubernetes;
 using RedisInfra.Kubernetes.Readiness;
 using RedisInfra.Model.Rollout;
 using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Rollout;
@@ -17,9 +16,8 @@ public sealed partial class RolloutTests
 {
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Rollout::cache-rollout");
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Pod", "apps/v1/StatefulSet" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly List<string> _restarted = [];
-    private readonly FakePods _pods = new();
     private readonly RedisInfraProvider _provider;
 
     /// <summary>Pods whose master has other data than they.</summary>
@@ -29,12 +27,9 @@ public sealed partial class RolloutTests
 
     public RolloutTests()
     {
-        _pods.Agent = (pod, _) => FakePods.Reporting(Answer(pod));
+        _cluster.Agent = (pod, _) => FakeKubernetes.Reporting(Answer(pod));
         foreach (var pod in (string[])["cache-0-0", "cache-0-1", "cache-1-0", "cache-1-1"])
-        {
-            _pods.Running.Add(new PodState(pod, IsRunning: true, HasEnded: false) { Container = "redis" });
             PutPod(pod, "old");
-        }
 
         PutSet("cache-0", "new");
         PutSet("cache-1", "new");
@@ -43,11 +38,7 @@ public sealed partial class RolloutTests
             _restarted.Add(pod.Name);
             PutPod(pod.Name, "new");
         };
-        _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        }, (_, _, _) => Task.FromResult(new PreflightFacts()));
+        _provider = _cluster.Provider(_engine, new HastyTime());
     }
 
     [Fact]
@@ -62,7 +53,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_ControllerNeverSeesTheChange_FailsAndRestartsNothing()
     {
-        _cluster.Standing["StatefulSet prod/cache-1"]["metadata"]!["generation"] = 2L;
+        _cluster.Objects["StatefulSet prod/cache-1"]["metadata"]!["generation"] = 2L;
 
         var timeout = await Assert.ThrowsAsync<TimeoutException>(() => UpdateAsync());
 
@@ -92,7 +83,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_PodThatFailsMeanwhile_IsNotDeleted()
     {
-        _cluster.Deleted += _ => _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"] = new JsonArray();
+        _cluster.Deleted += _ => _cluster.Pod("cache-1-1")["status"]!["conditions"] = new JsonArray();
         _cluster.WhyNotReady = value => PodDiagnosis.IsReady(value.As<V1Pod>())
             ? null : new ReadinessException("no link", [], isTimeout: true, value);
 
@@ -109,7 +100,7 @@ public sealed partial class RolloutTests
         string isReady, string restarted)
     {
         _lastCopies.Add("cache-1-1");
-        _cluster.Standing["Pod prod/cache-1-1"]["status"]!["conditions"]![0]!["status"] = isReady;
+        _cluster.Pod("cache-1-1")["status"]!["conditions"]![0]!["status"] = isReady;
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
@@ -126,11 +117,11 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_TheOnlyCopyIsDeletedWhileItIsAsked_KeepsTheMaster()
     {
-        _pods.Agent = (pod, _) =>
+        _cluster.Agent = (pod, _) =>
         {
             if (_restarted.Contains(pod))
-                _cluster.Standing[$"Pod prod/{pod}"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
-            return FakePods.Reporting(Answer(pod));
+                _cluster.Objects[$"Pod prod/{pod}"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+            return FakeKubernetes.Reporting(Answer(pod));
         };
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
@@ -152,7 +143,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_PodWithoutTheContainerOfAServer_IsNotDeleted()
     {
-        _cluster.Standing["Pod prod/cache-0-0"]["spec"]!["containers"]![0]!["name"] = "renamed";
+        _cluster.Pod("cache-0-0")["spec"]!["containers"]![0]!["name"] = "renamed";
 
         var stopped = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
@@ -163,7 +154,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Update_PodThatNeverStops_RestartsNoOther_AndSaysSo()
     {
-        _cluster.Standing["Pod prod/cache-0-1"]["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
+        _cluster.Pod("cache-0-1")["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync());
 
@@ -213,7 +204,7 @@ public sealed partial class RolloutTests
     [Fact]
     public async Task Preview_RolesCantBeAsked_Warns()
     {
-        _pods.Agent = (_, _) => throw new IOException("no route");
+        _cluster.Agent = (_, _) => throw new IOException("no route");
 
         await UpdateAsync(preview: true);
 
@@ -254,7 +245,7 @@ public sealed partial class RolloutTests
         .Declare(new RolloutSpec("cache", "app.kubernetes.io/instance=cache", ["cache-0", "cache-1"], 1))
         .Add("workloads", Bags.Map(("cache-0", new("same")), ("cache-1", new(digest))));
 
-    private void PutSet(string name, string revision) => _cluster.Standing[$"StatefulSet prod/{name}"] =
+    private void PutSet(string name, string revision) => _cluster.Objects[$"StatefulSet prod/{name}"] =
         JsonNode.Parse($$$"""
         {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"{{{name}}}","namespace":"prod","generation":1,
         "labels":{"app.kubernetes.io/instance":"cache"},"uid":"{{{name}}}"},"spec":{"replicas":2},
@@ -262,10 +253,10 @@ public sealed partial class RolloutTests
         """)!.AsObject();
 
     private void PutAppliedDigest(string set, string digest) =>
-        _cluster.Standing[$"StatefulSet prod/{set}"]["metadata"]!["annotations"] =
+        _cluster.Objects[$"StatefulSet prod/{set}"]["metadata"]!["annotations"] =
             new JsonObject { [TemplateAnnotation.Key] = digest };
 
-    private void PutPod(string name, string revision) => _cluster.Standing[$"Pod prod/{name}"] = JsonNode.Parse($$$"""
+    private void PutPod(string name, string revision) => _cluster.Objects[$"Pod prod/{name}"] = JsonNode.Parse($$$"""
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"{{{name}}}","namespace":"prod","uid":"{{{Guid.NewGuid()}}}",
         "labels":{"controller-revision-hash":"{{{revision}}}","app.kubernetes.io/instance":"cache"},
         "ownerReferences":[{"kind":"StatefulSet","name":"{{{name[..^2]}}}"}]},

@@ -1,4 +1,4 @@
-using RedisInfra.Provider.Shared;
+using System.Text.Json.Nodes;
 
 namespace RedisInfra.Provider.Tests.Security;
 
@@ -12,7 +12,7 @@ public sealed partial class CredentialsTests
         var provider = Unhurried();
 
         var calls = await CallMeter.OfAsync(
-            () => provider.Diff(new(s_urn, "id", Inputs("1"), Inputs("1"), [], Inputs("1")), default));
+            _cluster, () => provider.Diff(new(s_urn, "id", Inputs("1"), Inputs("1"), [], Inputs("1")), default));
 
         Assert.Equal((1, 32), (calls.Lists, calls.MostAtOnce));
         Assert.InRange(calls.Depth, 1, 12);
@@ -24,10 +24,10 @@ public sealed partial class CredentialsTests
         await CreateAsync("1");
         Run(Enumerable.Range(0, 200).Select(number => $"cache-{number}"));
         var asked = new HashSet<string>();
-        _pods.Agent = (pod, call) => asked.Add(pod) ? throw new IOException("not yet") : Answer(pod, call);
+        _cluster.Agent = (pod, call) => asked.Add(pod) ? throw new IOException("not yet") : Answer(pod, call);
         var provider = Unhurried();
 
-        var calls = await CallMeter.OfAsync(() => provider.Update(
+        var calls = await CallMeter.OfAsync(_cluster, () => provider.Update(
             new(s_urn, "id", Inputs("1"), Inputs("2"), TimeSpan.Zero, [], false, Inputs("1")), default));
 
         Assert.Equal(200 * s_steps.Length, _asked.Count);
@@ -38,8 +38,9 @@ public sealed partial class CredentialsTests
     public async Task Update_PoolIsRemoved_DoesNotWaitForItsPods()
     {
         await CreateAsync("1");
-        Run("cache-0", "removed-0");
-        _pods.Running[1] = _pods.Running[1] with { AccessKeys = ["users", "removed-settings"] };
+        Run("cache-0");
+        AddPod("removed-0")["spec"]!["volumes"]![0]!["secret"]!["items"] =
+            JsonNode.Parse("""[{ "key": "users" }, { "key": "removed-settings" }]""");
 
         await UpdateAsync("1", "2");
 
@@ -62,9 +63,9 @@ public sealed partial class CredentialsTests
     public async Task Update_NothingChangesAndAnAgentIsDown_DoesntDelayTheRollback()
     {
         await CreateAsync("1");
-        _pods.Running.Add(new PodState("cache-0", true, false) { Container = "redis", Secrets = [Secret] });
+        AddPod("cache-0", isReady: false);
         var calls = 0;
-        _pods.Agent = (_, _) => throw new IOException($"call {++calls} is refused");
+        _cluster.Agent = (_, _) => throw new IOException($"call {++calls} is refused");
 
         await UpdateAsync("1", "1");
 
@@ -72,6 +73,5 @@ public sealed partial class CredentialsTests
         Assert.InRange(calls, 1, 15);
     }
 
-    private RedisInfraProvider Unhurried() =>
-        new FakeObjects { Pods = _pods, Others = { ["prod"] = _cluster } }.Provider(_engine);
+    private RedisInfraProvider Unhurried() => _cluster.Provider(_engine);
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Pods;
 using RedisInfra.Provider.Security;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Security;
@@ -15,7 +14,7 @@ public sealed partial class CredentialsTests
         await CreateAsync("1");
         Run("cache-0");
         LoseNodeOf("cache-1");
-        _pods.Agent = (pod, call) => call is AgentCall.CheckUsers ? AgentReply.Done : Answer(pod, call);
+        _cluster.Agent = (pod, call) => call is AgentCall.CheckUsers ? AgentReply.Done : Answer(pod, call);
 
         await UpdateAsync("1", "1", "+get");
 
@@ -52,7 +51,7 @@ public sealed partial class CredentialsTests
         Assert.StartsWith("RI5142 ", error.Message);
         Assert.Equal(s_steps[step], Content());
 
-        _pods.Absent = [];
+        _cluster.RecoverNodeOf(_cluster.Pod("cache-1"));
         await UpdateAsync("1", "2");
         Assert.Equal("#2, 2", Content());
     }
@@ -74,9 +73,5 @@ public sealed partial class CredentialsTests
         Assert.False(empty.NeedsAllPods(old));
     }
 
-    private void LoseNodeOf(string pod)
-    {
-        _pods.Running.Add(new PodState(pod, true, false) { Container = "redis", Secrets = [Secret] });
-        _pods.Absent = [FakePods.OnDeadNode(pod)];
-    }
+    private void LoseNodeOf(string pod) => _cluster.LoseNodeOf(AddPod(pod));
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
@@ -21,8 +22,7 @@ public sealed partial class CredentialsTests
     private static readonly string[] s_steps = ["#1 #2, 1", "#1 #2, 2", "#2, 2"];
     private static readonly Urn s_urn = new("urn:pulumi:dev::redis::redisinfra:index:Credentials::cache-access");
     private readonly FakeEngine _engine = new();
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Secret" } };
-    private readonly FakePods _pods = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
 
     /// <summary>What each pod was asked, with the content of the Secret at that time.</summary>
@@ -30,12 +30,8 @@ public sealed partial class CredentialsTests
 
     public CredentialsTests()
     {
-        _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-            new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None)
-        {
-            OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-        });
-        _pods.Agent = Answer;
+        _provider = _cluster.Provider(_engine, new HastyTime());
+        _cluster.Agent = Answer;
     }
 
     [Fact]
@@ -110,11 +106,11 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Agent = (pod, call) =>
+        _cluster.Agent = (pod, call) =>
         {
             if (pod == "cache-0")
                 return Answer(pod, call);
-            _pods.Running.RemoveAll(one => one.Name == pod);
+            _cluster.Objects.Remove($"Pod prod/{pod}");
             throw new IOException("the connection was lost");
         };
 
@@ -130,7 +126,7 @@ public sealed partial class CredentialsTests
         await CreateAsync("1");
         Run("cache-0");
         var asked = 0;
-        _pods.Agent = (pod, call) => ++asked < 5 ? Unavailable("Could not connect") : Answer(pod, call);
+        _cluster.Agent = (pod, call) => ++asked < 5 ? Unavailable("Could not connect") : Answer(pod, call);
 
         await UpdateAsync("1", "2");
 
@@ -146,7 +142,7 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Agent = (pod, call) =>
+        _cluster.Agent = (pod, call) =>
             pod == "cache-1" && Content() == s_steps[step] ? throw new IOException("no route") : Answer(pod, call);
 
         for (var run = 0; run < 2; run++)
@@ -157,7 +153,7 @@ public sealed partial class CredentialsTests
             Assert.Equal(s_steps[step], Content());
         }
 
-        _pods.Agent = Answer;
+        _cluster.Agent = Answer;
         await UpdateAsync("1", "2");
         Assert.Equal("cache-1: #2, 2", _asked[^1]);
     }
@@ -167,10 +163,10 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Agent = (pod, call) => pod == "cache-0" ? Answer(pod, call) : Unavailable("no answer");
+        _cluster.Agent = (pod, call) => pod == "cache-0" ? Answer(pod, call) : Unavailable("no answer");
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
-        _pods.Agent = Answer;
+        _cluster.Agent = Answer;
         await UpdateAsync("1", "1");
 
         Assert.Matches(
@@ -183,12 +179,12 @@ public sealed partial class CredentialsTests
     /// <summary>It may hang, and still accept the old password afterwards.</summary>
     [Theory]
     [InlineData("redis")]
-    [InlineData("")]
+    [InlineData("renamed")]
     public async Task Update_BrokenPodThatRuns_StopsAChange_ButNotTheRepairAfterItIsSetBack(string container)
     {
         await CreateAsync("1");
-        _pods.Running.Add(new PodState("cache-0", true, false) { Container = container, Secrets = [Secret] });
-        _pods.Agent = (pod, call) => container == "" ? Answer(pod, call) : Unavailable("");
+        AddPod("cache-0", container, isReady: false);
+        _cluster.Agent = (pod, call) => container == "renamed" ? Answer(pod, call) : Unavailable("");
 
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         await UpdateAsync("1", "1");
@@ -204,8 +200,10 @@ public sealed partial class CredentialsTests
     public async Task Update_PodWhoseServerDoesntRun_DoesntStopTheChange(bool isRunning, AgentOutcome outcome)
     {
         await CreateAsync("1");
-        _pods.Running.Add(new PodState("cache-0", isRunning, false) { Container = "redis", Secrets = [Secret] });
-        _pods.Agent = (_, _) => new(outcome);
+        var pod = AddPod("cache-0", isReady: false);
+        if (!isRunning)
+            pod.Remove("status");
+        _cluster.Agent = (_, _) => new(outcome);
 
         await UpdateAsync("1", "2", "+get");
 
@@ -217,7 +215,7 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Agent = (pod, call) => Text("proxy") == "2" ? Refused("no memory") : Answer(pod, call);
+        _cluster.Agent = (pod, call) => Text("proxy") == "2" ? Refused("no memory") : Answer(pod, call);
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2"));
         Assert.Equal(s_steps[1], Content());
@@ -243,7 +241,7 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Agent = (_, _) => throw new IOException("no route");
+        _cluster.Agent = (_, _) => throw new IOException("no route");
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
 
@@ -256,7 +254,8 @@ public sealed partial class CredentialsTests
     {
         await CreateAsync("1");
         Run("cache-0", "cache-1");
-        _pods.Agent = (_, _) => throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
+        _cluster.Agent = (_, _) =>
+            throw new KubeException(System.Net.HttpStatusCode.Forbidden, "Forbidden", "forbidden");
 
         Assert.True(await DiffersAsync("1"));
 
@@ -273,7 +272,7 @@ public sealed partial class CredentialsTests
     public async Task Drift_PodWithoutOurContainer_IsUnchecked()
     {
         await CreateAsync("1");
-        _pods.Running.Add(new PodState("cache-0", true, false) { Secrets = [Secret] });
+        AddPod("cache-0", "renamed");
 
         Assert.True(await DiffersAsync("1"));
 
@@ -286,7 +285,7 @@ public sealed partial class CredentialsTests
         await CreateAsync("1");
         Run("cache-0");
         string? rules = null;
-        _pods.Agent = (_, call) => Refused($"app: ERR {rules = ((AgentCall.CheckUsers)call).Lines}".Trim());
+        _cluster.Agent = (_, call) => Refused($"app: ERR {rules = ((AgentCall.CheckUsers)call).Lines}".Trim());
 
         var error = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync("1", "2", "+nosuch"));
 
@@ -323,19 +322,29 @@ public sealed partial class CredentialsTests
     private IEnumerable<string> Warnings =>
         from line in _engine.Lines where line.Severity == LogSeverity.Warning select line.Message;
 
-    private void Run(params IEnumerable<string> pods) => _pods.Running.AddRange(
-        from pod in pods
-        select new PodState(pod, true, false) { Container = "redis", IsReady = true, Secrets = [Secret] });
+    private void Run(params IEnumerable<string> pods)
+    {
+        foreach (var pod in pods)
+            AddPod(pod);
+    }
+
+    private JsonObject AddPod(string name, string container = "redis", bool isReady = true)
+    {
+        var pod = _cluster.AddPod(name, container, isReady);
+        var volume = new { name = PodLayout.Access, secret = new { secretName = Secret } };
+        pod["spec"]!["volumes"] = new JsonArray(FakeKubernetes.ToJson(volume));
+        return pod;
+    }
 
     /// <summary>Kills an update from password 1 to 2 while a pod gets the content of this step.</summary>
     private async Task KilledAsync(int step)
     {
         await CreateAsync("1");
         Run("cache-0");
-        _pods.Agent = (pod, call) =>
+        _cluster.Agent = (pod, call) =>
             Content() == s_steps[step] ? throw new InvalidOperationException("killed") : Answer(pod, call);
         await Assert.ThrowsAsync<InvalidOperationException>(() => UpdateAsync("1", "2"));
-        _pods.Agent = Answer;
+        _cluster.Agent = Answer;
         _asked.Clear();
     }
 
@@ -360,7 +369,7 @@ public sealed partial class CredentialsTests
     }
 
     private string Text(string file) => Encoding.UTF8.GetString(
-        Convert.FromBase64String((string)_cluster.Standing[$"Secret prod/{Secret}"]["data"]![file]!));
+        Convert.FromBase64String((string)_cluster.Objects[$"Secret prod/{Secret}"]["data"]![file]!));
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(
         string password, string? rules = null, string deployment = "a") => Bags.Of(

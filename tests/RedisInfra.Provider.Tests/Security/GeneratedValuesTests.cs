@@ -13,7 +13,7 @@ namespace RedisInfra.Provider.Tests.Security;
 public sealed class GeneratedValuesTests
 {
     private const string Password = "GeneratedPassword", Certificate = "GeneratedCertificate";
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Secret" } };
+    private readonly FakeKubernetes _cluster = new();
 
     [Theory]
     [InlineData(Password, "result")]
@@ -28,7 +28,7 @@ public sealed class GeneratedValuesTests
         Assert.True(second[output].IsSecret);
 
         await DeleteAsync(type, second);
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
         Assert.NotEqual(first.Text(output), (await CreateAsync(type, Inputs(type))).Text(output));
     }
 
@@ -56,7 +56,7 @@ public sealed class GeneratedValuesTests
         var diff = new DiffRequest(UrnOf(type), "id", state, inputs, [], inputs);
         Assert.False((await provider.Diff(diff, default)).Changes);
 
-        _cluster.Standing.Clear();
+        _cluster.Objects.Clear();
         Assert.True((await provider.Diff(diff, default)).Changes);
         await provider.Update(new(UrnOf(type), "id", state, inputs, TimeSpan.Zero, [], false, inputs), default);
 
@@ -72,7 +72,7 @@ public sealed class GeneratedValuesTests
         await DeleteAsync(Password, all[0]);
 
         Assert.Distinct(all.Select(one => one.Text("result")));
-        Assert.Equal(keys[1..], _cluster.Standing["Secret prod/cache-generated"].SecretTexts().Select(one => one.Key));
+        Assert.Equal(keys[1..], _cluster.Objects["Secret prod/cache-generated"].SecretTexts().Select(one => one.Key));
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class GeneratedValuesTests
         await CreateAsync(Password, Inputs(Password), provider);
         await DeleteAsync(Password, state, provider);
 
-        Assert.Single(_cluster.Standing);
+        Assert.Single(_cluster.Objects);
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class GeneratedValuesTests
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Password, Inputs(Password)));
 
         Assert.StartsWith("RI4613 Secret prod/cache-generated: ", refused.Message);
-        Assert.Same(other, Assert.Single(_cluster.Standing).Value);
+        Assert.Same(other, Assert.Single(_cluster.Objects).Value);
     }
 
     private static Urn UrnOf(string type) => new($"urn:pulumi:dev::shop::redisinfra:index:{type}::cache");

@@ -6,7 +6,6 @@ using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Model.Security;
 using RedisInfra.Provider.Security;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
 
 namespace RedisInfra.Provider.Tests.Security;
@@ -23,37 +22,33 @@ public sealed class IssuedCertificateTests
 
     private static readonly DateTimeOffset s_now = TimeProvider.System.GetUtcNow();
     private static readonly TimeSpan s_month = TimeSpan.FromDays(30);
-    private readonly FakeObjects _cluster = new() { Served = { "v1/Secret", "cert-manager.io/v1/Certificate" } };
+    private readonly FakeKubernetes _cluster = new() { CustomKinds = { "cert-manager.io/v1/Certificate" } };
     private readonly RedisInfraProvider _provider;
 
-    public IssuedCertificateTests() => _provider = new RedisInfraProvider(new FakeEngine(), new ProviderEnvironment(
-        new HastyTime(), (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()), CancellationToken.None)
-    {
-        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_cluster),
-    });
+    public IssuedCertificateTests() => _provider = _cluster.Provider(new FakeEngine(), new HastyTime());
 
     [Fact]
     public async Task Create_SecretComesLater_ReturnsItsAuthority()
     {
         // Both are made first, because making keys can take longer than the resource waits on the fast clock.
         var authority = Issue(Host);
-        var usable = _cluster.Standing[Secret];
+        var usable = _cluster.Objects[Secret];
         Issue("other.prod.svc");
         var creating = CreateAsync();
         Assert.False(creating.IsCompleted);
 
-        _cluster.Standing[Secret] = usable;
+        _cluster.Objects[Secret] = usable;
 
         Assert.True((await creating).Outputs!["caCertificate"].TryGetString(out var output));
         Assert.Equal(authority, output);
-        Assert.Contains(Certificate, _cluster.Standing.Keys);
+        Assert.Contains(Certificate, _cluster.Objects.Keys);
     }
 
     [Fact]
     public async Task Create_NotIssuedInTime_SaysWhatCertManagerReports()
     {
         var creating = CreateAsync();
-        _cluster.Standing[Certificate]["status"] = JsonNode.Parse("""
+        _cluster.Objects[Certificate]["status"] = JsonNode.Parse("""
             { "conditions": [ { "type": "Ready", "status": "False", "message": "Issuer company not found." } ] }
             """);
 
@@ -66,7 +61,7 @@ public sealed class IssuedCertificateTests
     [Fact]
     public async Task Check_NoCertManager_IsRefused()
     {
-        _cluster.Served.Remove("cert-manager.io/v1/Certificate");
+        _cluster.CustomKinds.Remove("cert-manager.io/v1/Certificate");
 
         var answer = await _provider.Check(
             new CheckRequest(s_urn, Bags.Of(), Inputs, []), CancellationToken.None);
@@ -84,7 +79,7 @@ public sealed class IssuedCertificateTests
         await _provider.Delete(
             new DeleteRequest(s_urn, "prod/cache", outputs, TimeSpan.Zero, Inputs), CancellationToken.None);
 
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     private static ImmutableDictionary<string, PropertyValue> Inputs => Bags.Declare(new IssuedCertificateSpec(
@@ -103,7 +98,7 @@ public sealed class IssuedCertificateTests
         var authority = CertificateMaker.CreateCa("Company", s_now, s_month);
         var server = CertificateMaker.CreateServer(authority, [name, $"*.{name}"], s_now, s_month);
         static string Encoded(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
-        _cluster.Standing[Secret] = new JsonObject
+        _cluster.Objects[Secret] = new JsonObject
         {
             ["data"] = new JsonObject
             {

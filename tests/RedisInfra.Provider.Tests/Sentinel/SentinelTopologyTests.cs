@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Sentinel;
 
@@ -14,9 +13,7 @@ public sealed class SentinelTopologyTests
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
-    public SentinelTopologyTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None));
+    public SentinelTopologyTests() => _provider = new FakeKubernetes().Provider(_engine);
 
     [Fact]
     public async Task Check_Good_SaysNothing()

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
 using RedisInfra.Model.Errors;
 using RedisInfra.Provider.Shared;
 using RedisInfra.Redis.Diagnostics;
@@ -33,7 +34,7 @@ public sealed class DriftTests
     [InlineData("zookeeper", "cache-0")]
     public async Task Diff_NobodyAnswers_IsAChangeAndAWarning(string kind, string pod)
     {
-        Assert.True(await DiffersAsync(kind, () => new FakePods()));
+        Assert.True(await DiffersAsync(kind, () => new FakeKubernetes().Open()));
 
         Assert.Contains(_engine.Unchecked, warning => warning.Contains(pod, StringComparison.Ordinal));
     }
@@ -50,7 +51,7 @@ public sealed class DriftTests
     public async Task Preview_CantLook_WarnsOnlyIfTheDeploymentExists(string kind, bool isClusterThere)
     {
         var inputs = TopologyBags.ForKind(kind);
-        var provider = Provider(() => isClusterThere ? new FakePods()
+        var provider = Provider(() => isClusterThere ? new FakeKubernetes().Open()
             : throw new UnreachableException(KubernetesErrors.ApiServerUnreachable.At("context")));
 
         await provider.Create(new CreateRequest(s_urn, inputs, TimeSpan.Zero, preview: true), default);
@@ -86,7 +87,7 @@ public sealed class DriftTests
     {
         var old = TopologyBags.ForKind(kind);
         var diff = await DiffAsync(
-            () => new FakePods(), old, old.SetItem("workloads", Bags.List(new PropertyValue("cache@1"))));
+            () => new FakeKubernetes().Open(), old, old.SetItem("workloads", Bags.List(new PropertyValue("cache@1"))));
 
         Assert.Equal((true, "workloads"), (diff.Changes, Assert.Single(diff.Diffs!)));
         Assert.Empty(diff.Replaces!);
@@ -104,22 +105,22 @@ public sealed class DriftTests
         Assert.True(old["spec"].TryGetMap(out var spec));
         var renamed = old.SetItem("spec", new(spec.SetItem(property, new("other"))));
 
-        var diff = await DiffAsync(() => new FakePods(), old, renamed);
+        var diff = await DiffAsync(() => new FakeKubernetes().Open(), old, renamed);
 
         Assert.Equal(isReplaced, diff.Replaces!.Contains("spec"));
     }
 
-    private async Task<bool> DiffersAsync(string kind, Func<IKubernetesPods> open)
+    private async Task<bool> DiffersAsync(string kind, Func<IKubeClient> open)
     {
         var inputs = TopologyBags.ForKind(kind);
         return (await DiffAsync(open, inputs, inputs)).Changes is true;
     }
 
     private Task<DiffResponse> DiffAsync(
-        Func<IKubernetesPods> open, ImmutableDictionary<string, PropertyValue> old,
+        Func<IKubeClient> open, ImmutableDictionary<string, PropertyValue> old,
         ImmutableDictionary<string, PropertyValue> desired) =>
         Provider(open).Diff(new DiffRequest(s_urn, "prod/cache", old, desired, [], old), CancellationToken.None);
 
-    private RedisInfraProvider Provider(Func<IKubernetesPods> open) => new(_engine, new ProviderEnvironment(
+    private RedisInfraProvider Provider(Func<IKubeClient> open) => new(_engine, new ProviderEnvironment(
         TimeProvider.System, (_, _) => Task.FromResult(open()), CancellationToken.None));
 }

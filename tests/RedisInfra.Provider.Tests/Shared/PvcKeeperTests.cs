@@ -2,7 +2,6 @@ using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
 using RedisInfra.Provider.Preflight;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
 
@@ -11,11 +10,18 @@ namespace RedisInfra.Provider.Tests.Shared;
 public sealed class PvcKeeperTests
 {
     private readonly FakeEngine _engine = new();
-    private readonly FakePods _pods = new("data-cache-0", "data-cache-1");
+    private readonly FakeKubernetes _cluster = new();
+    private readonly List<string> _deleted = [];
     private readonly RedisInfraProvider _provider;
 
-    public PvcKeeperTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(_pods), CancellationToken.None));
+    public PvcKeeperTests()
+    {
+        _cluster.Add("PersistentVolumeClaim", "data-cache-0");
+        _cluster.Add("PersistentVolumeClaim", "data-cache-1");
+        _cluster.Add("PersistentVolumeClaim", "data-other-0", deployment: "other");
+        _cluster.Deleted = pvc => _deleted.Add(pvc.Name);
+        _provider = _cluster.Provider(_engine);
+    }
 
     public static TheoryData<string, string> Kinds => new()
     {
@@ -34,7 +40,7 @@ public sealed class PvcKeeperTests
         Assert.StartsWith(
             $"keeps 2 PVC(s) of {whose} with their data, because they are declared to outlive it: data-cache-0, "
             + "data-cache-1. To list them: kubectl get pvc -n prod -l ", Assert.Single(_engine.Lines).Message);
-        Assert.Empty(_pods.Deleted);
+        Assert.Empty(_deleted);
     }
 
     [Theory]
@@ -44,7 +50,7 @@ public sealed class PvcKeeperTests
         Assert.NotEmpty(whose);
         await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
 
-        Assert.Equal(["data-cache-0", "data-cache-1"], _pods.Deleted);
+        Assert.Equal(["data-cache-0", "data-cache-1"], _deleted);
     }
 
     /// <summary>An engine also deletes a resource that it has replaced, or that alone was to go.</summary>
@@ -53,11 +59,11 @@ public sealed class PvcKeeperTests
     public async Task Delete_TheWorkloadStands_ClaimsStayWhateverIsDeclared(string kind, string whose)
     {
         Assert.NotEmpty(whose);
-        _pods.Workloads.Add("cache");
+        _cluster.Add("StatefulSet", "cache");
 
         await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"));
 
-        Assert.Empty(_pods.Deleted);
+        Assert.Empty(_deleted);
         Assert.All(_engine.Lines, line => Assert.EndsWith("because StatefulSet cache still exists", line.Message));
     }
 
@@ -70,13 +76,13 @@ public sealed class PvcKeeperTests
     {
         await DeleteAsync(kind, Bags.Kubernetes(policy: "delete"), TopologyBags.Topology);
 
-        Assert.Empty(_pods.Deleted);
+        Assert.Empty(_deleted);
     }
 
     [Fact]
     public async Task Delete_Preflight_NamesThePvcsOfPoolsThatWereRemovedEarlier()
     {
-        var cluster = new FakeObjects { Served = { "v1/PersistentVolumeClaim", "v1/Pod" } };
+        var cluster = new FakeKubernetes();
         cluster.Add("PersistentVolumeClaim", "data-cache-a-0");
         cluster.Add("PersistentVolumeClaim", "data-cache-b-0");
         var withPool = Bags.Preflight().WithSpec("sizes", Bags.Map(("cache-b", new PropertyValue(1))));

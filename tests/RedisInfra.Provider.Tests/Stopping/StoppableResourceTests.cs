@@ -8,10 +8,8 @@ namespace RedisInfra.Provider.Tests.Stopping;
 
 public sealed class StoppableResourceTests
 {
-    private readonly RedisInfraProvider _provider = new(
-        new FakeEngine(),
-        new ProviderEnvironment(
-            TimeProvider.System, (_, _) => throw new InvalidOperationException("a server was asked"), default));
+    private readonly RedisInfraProvider _provider =
+        new FakeKubernetes { Requested = request => Assert.Fail($"unexpected request: {request}") }.Provider(new());
 
     public static TheoryData<string> Kinds => ["cluster", "sentinel", "twemproxy", "zookeeper"];
 

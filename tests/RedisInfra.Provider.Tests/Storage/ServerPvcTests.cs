@@ -13,20 +13,20 @@ public sealed class ServerPvcTests
 {
     private const string Claim = "PersistentVolumeClaim prod/cache-data";
     private static readonly Urn s_urn = new("urn:pulumi:dev::shop::redisinfra:index:Volumes::cache-volumes");
-    private readonly FakeObjects _cluster = new() { Served = { "v1/PersistentVolumeClaim" } };
+    private readonly FakeKubernetes _cluster = new();
     private readonly FakeEngine _engine = new();
 
     [Fact]
     public async Task Create_AfterADeletionThatKeptTheClaim_UsesItAsItIs()
     {
         await CreateAsync(Inputs("retain"));
-        var kept = _cluster.Standing[Claim];
+        var kept = _cluster.Objects[Claim];
         Assert.Equal("1Gi", (string?)kept["spec"]!["resources"]!["requests"]!["storage"]);
 
         await DeleteAsync(Inputs("retain"));
         await CreateAsync(Inputs("retain", storageClass: "other"));
 
-        Assert.Same(kept, _cluster.Standing[Claim]);
+        Assert.Same(kept, _cluster.Objects[Claim]);
         Assert.Contains("This may be the only copy of the data", _engine.Lines[0].Message);
         Assert.Contains("exists already, with its data", _engine.Lines[1].Message);
     }
@@ -38,7 +38,7 @@ public sealed class ServerPvcTests
 
         await DeleteAsync(Inputs("delete"));
 
-        Assert.Empty(_cluster.Standing);
+        Assert.Empty(_cluster.Objects);
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class ServerPvcTests
 
         await DeleteAsync(Inputs("delete").WithSpec("pods", Bags.List(new PropertyValue("cache-0"))));
 
-        Assert.Contains(Claim, _cluster.Standing);
+        Assert.Contains(Claim, _cluster.Objects);
     }
 
     /// <summary>With --replace, the engine creates the resource again and then deletes the old one.</summary>
@@ -64,7 +64,7 @@ public sealed class ServerPvcTests
 
         await DeleteAsync(inputs);
 
-        Assert.Contains(Claim, _cluster.Standing);
+        Assert.Contains(Claim, _cluster.Objects);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class ServerPvcTests
 
         await Assert.ThrowsAsync<UnreachableException>(() => DeleteAsync(inputs));
 
-        Assert.Contains(Claim, _cluster.Standing);
+        Assert.Contains(Claim, _cluster.Objects);
     }
 
     [Theory]
@@ -86,7 +86,7 @@ public sealed class ServerPvcTests
     public async Task Create_ClaimOfOthersOrOneThatGoes_IsRefused(string field, string value, string code)
     {
         await CreateAsync(Inputs("retain"));
-        _cluster.Standing[Claim]["metadata"]![field] = JsonNode.Parse(value);
+        _cluster.Objects[Claim]["metadata"]![field] = JsonNode.Parse(value);
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => CreateAsync(Inputs("retain")));
 

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
+using RedisInfra.Kubernetes;
+using RedisInfra.Model.Health.Declared;
 using RedisInfra.Model.Storage;
-using RedisInfra.Provider.Shared;
 using RedisInfra.Provider.Storage;
 using RedisInfra.Redis.Diagnostics;
 
@@ -17,33 +19,40 @@ public sealed class VolumeGrowthTests
         ImmutableDictionary<string, PropertyValue>.Empty;
 
     private readonly FakeEngine _engine = new();
-    private readonly FakeVolumes _cluster = new();
-    private readonly FakeObjects _objects = new();
+    private readonly FakeKubernetes _cluster = new();
     private readonly RedisInfraProvider _provider;
 
-    public VolumeGrowthTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None)
+    /// <summary>The changes of PVCs and StatefulSets, in order.</summary>
+    private readonly List<string> _done = [];
+
+    /// <summary>How often the PVCs are listed until their volumes have the requested size.</summary>
+    private int _looksUntilGrown;
+
+    public VolumeGrowthTests()
     {
-        OpenObjects = (_, _) => Task.FromResult<IKubernetesObjects>(_objects),
-    }, openVolumes: (_, _) => Task.FromResult<IPvcClient>(_cluster));
+        _cluster.AddDefaultStorageClass("lab");
+        _cluster.Add("StorageClass", "fixed");
+        _cluster.Add(Kinds.StatefulSet, "orders-0");
+        _cluster.Requested = OnRequest;
+        _provider = _cluster.Provider(_engine);
+    }
 
     [Fact]
     public async Task Update_LargerSize_GrowsTheClaimsThenLetsTheSetGo()
     {
         Stands("1Gi");
-        _cluster.LooksUntilGrown = 3;
+        _looksUntilGrown = 3;
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.Equal(
             ["data-orders-0-0, data-orders-0-1: grow from 1Gi to 2Gi while their pods run [effect: data]",
                 "StatefulSet prod/orders-0 is replaced while its pods keep running: its PVC template can't change"],
             _engine.Lines.Select(line => line.Message));
-        Assert.Empty(_cluster.Done);
+        Assert.Empty(_done);
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
 
-        Assert.Equal(["data-orders-0-0 2Gi", "data-orders-0-1 2Gi", "let go orders-0"], _cluster.Done);
-        Assert.All(_cluster.Claims.Values, claim => Assert.True(claim.HasAtLeast("2Gi")));
+        Assert.Equal(["data-orders-0-0 2Gi", "data-orders-0-1 2Gi", "let go orders-0"], _done);
+        Assert.All(_cluster.OfKind(Kinds.Pvc), pvc => Assert.Equal("2Gi", CapacityOf(pvc)));
     }
 
     [Fact]
@@ -53,21 +62,21 @@ public sealed class VolumeGrowthTests
 
         await _provider.Update(Request(Inputs("1Gi"), Inputs("2Gi"), preview: true), CancellationToken.None);
 
-        Assert.Empty(_cluster.Done);
+        Assert.Empty(_done);
     }
 
     /// <summary>As a kill leaves it: one claim has grown, one is asked, the set is gone.</summary>
     [Fact]
     public async Task Update_AfterAKill_GoesOn()
     {
-        _cluster.Add("2Gi", "data-orders-0-0");
-        _cluster.Claims["data-orders-0-1"] = new ObservedPvc("data-orders-0-1", "lab", true, "2Gi", "1Gi");
-        _cluster.LooksUntilGrown = 2;
+        _cluster.AddPvc("data-orders-0-0", "2Gi", "lab");
+        AddGrowingPvc("data-orders-0-1");
+        _looksUntilGrown = 2;
 
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
 
-        Assert.Equal(["let go orders-0"], _cluster.Done);
-        Assert.True(_cluster.Claims["data-orders-0-1"].HasAtLeast("2Gi"));
+        Assert.Equal(["let go orders-0"], _done);
+        Assert.Equal("2Gi", CapacityOf(_cluster.Find(Kinds.Pvc, "data-orders-0-1")!));
     }
 
     /// <summary>The template's text changes, so Kubernetes would replace the set with its pods.</summary>
@@ -79,18 +88,17 @@ public sealed class VolumeGrowthTests
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("1Gi", "lab")));
         await UpdateAsync(Inputs("1Gi"), Inputs("1Gi", "lab"));
 
-        Assert.Equal(["let go orders-0"], _cluster.Done);
+        Assert.Equal(["let go orders-0"], _done);
     }
 
     [Fact]
     public async Task Update_ClaimOfNoSet_GrowsAlone()
     {
-        _cluster.Add("1Gi", "cache-data");
-        _objects.Add("PersistentVolumeClaim", "cache-data");
+        _cluster.AddPvc("cache-data", "1Gi", "lab");
 
         await UpdateAsync(Inputs("1Gi", name: "cache-data", pods: []), Inputs("2Gi", name: "cache-data", pods: []));
 
-        Assert.Equal(["cache-data 2Gi"], _cluster.Done);
+        Assert.Equal(["cache-data 2Gi"], _done);
     }
 
     [Fact]
@@ -101,9 +109,9 @@ public sealed class VolumeGrowthTests
         Assert.Matches("^RI4607 volumes of \"orders-0\": .* \"data\" .* 2Gi to 1Gi.* Leave it at 2Gi", refused);
         await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(Inputs("2Gi"), Inputs("1Gi")));
 
-        _cluster.IsThere = false;
+        _cluster.Requested = _ => throw new IOException("nobody answers");
         Assert.StartsWith("RI4607", Assert.Single(await CheckAsync(Inputs("2Gi"), Inputs("1Gi"))));
-        Assert.Empty(_cluster.Done);
+        Assert.Empty(_done);
     }
 
     [Theory]
@@ -114,7 +122,7 @@ public sealed class VolumeGrowthTests
         var old = desired is null ? "fixed" : null;
         var has = old ?? "lab";
         foreach (var pod in s_pods)
-            _cluster.Claims[$"data-{pod}"] = new ObservedPvc($"data-{pod}", has, true, "1Gi", "1Gi");
+            _cluster.AddPvc($"data-{pod}", "1Gi", has);
 
         var refused = Assert.Single(await CheckAsync(Inputs("1Gi", old), Inputs("1Gi", desired)));
 
@@ -129,7 +137,7 @@ public sealed class VolumeGrowthTests
     public async Task Check_ClassThatCantExpand_Refused(string storageClass, string why)
     {
         foreach (var pod in s_pods)
-            _cluster.Claims[$"data-{pod}"] = new ObservedPvc($"data-{pod}", storageClass, true, "1Gi", "1Gi");
+            _cluster.AddPvc($"data-{pod}", "1Gi", storageClass);
 
         var refused = Assert.Single(
             await CheckAsync(Inputs("1Gi", storageClass), Inputs("2Gi", storageClass)));
@@ -138,30 +146,32 @@ public sealed class VolumeGrowthTests
             "RI4607 volumes of \"orders-0\": data-orders-0-0, data-orders-0-1 can't grow to 2Gi. " + why, refused);
         await Assert.ThrowsAsync<DiagnosticException>(
             () => UpdateAsync(Inputs("1Gi", storageClass), Inputs("2Gi", storageClass)));
-        Assert.Empty(_cluster.Done);
+        Assert.Empty(_done);
     }
 
     [Fact]
     public async Task Check_RightsThatAreMissing_RefusedOnlyWhenSomethingIsToGrow()
     {
         Stands("1Gi");
-        _cluster.MissingRights.Add("RI4007 no right");
+        _cluster.Forbidden = [$"patch {Kinds.Pvc}"];
 
-        Assert.Equal("RI4007 no right", Assert.Single(await CheckAsync(Inputs("1Gi"), Inputs("2Gi"))));
+        Assert.Matches(
+            "^RI4007 .* may not patch persistentvolumeclaims",
+            Assert.Single(await CheckAsync(Inputs("1Gi"), Inputs("2Gi"))));
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.StartsWith("RI4614", refused.Message);
-        Assert.Contains("you may not patch claims", refused.Message);
-        Assert.Empty(_cluster.Done);
+        Assert.Contains("cannot patch resource", refused.Message);
+        Assert.Empty(_done);
     }
 
     [Fact]
     public async Task Update_VolumeThatDoesntGrow_RefusedWithWhatTheClaimSays()
     {
         Stands("1Gi");
-        _cluster.LooksUntilGrown = int.MaxValue;
-        _cluster.Claims["data-orders-0-1"] =
-            new ObservedPvc("data-orders-0-1", "lab", true, "2Gi", "1Gi", Conditions: "Resizing the driver is busy");
+        _looksUntilGrown = int.MaxValue;
+        AddGrowingPvc("data-orders-0-1")["status"]!["conditions"] =
+            JsonNode.Parse("""[{ "type": "Resizing", "status": "True", "message": "the driver is busy" }]""");
 
         var refused = await Assert.ThrowsAsync<DiagnosticException>(() => _provider.Update(
             Request(Inputs("1Gi"), Inputs("2Gi"), preview: false, TimeSpan.FromMilliseconds(1)),
@@ -169,19 +179,19 @@ public sealed class VolumeGrowthTests
 
         Assert.StartsWith("RI4650", refused.Message);
         Assert.Contains("data-orders-0-1 has 1Gi (Resizing the driver is busy)", refused.Message);
-        Assert.DoesNotContain("let go orders-0", _cluster.Done);
+        Assert.DoesNotContain("let go orders-0", _done);
     }
 
     /// <summary>A deployment that takes up claims which an earlier one left.</summary>
     [Fact]
     public async Task Create_ClaimsThatWereKept_Grow()
     {
-        _cluster.Add("1Gi", "data-orders-0-0");
+        _cluster.AddPvc("data-orders-0-0", "1Gi", "lab");
 
         Assert.Empty(await CheckAsync(s_none, Inputs("2Gi")));
         await CreateAsync(Inputs("2Gi"));
 
-        Assert.Equal(["data-orders-0-0 2Gi"], _cluster.Done);
+        Assert.Equal(["data-orders-0-0 2Gi"], _done);
     }
 
     /// <summary>A pod that comes back to a claim from before its shard grew.</summary>
@@ -189,31 +199,31 @@ public sealed class VolumeGrowthTests
     public async Task Update_PodOnAKeptSmallerClaim_GrowsItsClaim()
     {
         Stands("2Gi");
-        _cluster.Add("1Gi", "data-orders-0-2");
+        _cluster.AddPvc("data-orders-0-2", "1Gi", "lab");
 
         await UpdateAsync(Inputs("2Gi"), Inputs("2Gi", pods: [.. s_pods, "orders-0-2"]));
 
-        Assert.Equal(["data-orders-0-2 2Gi"], _cluster.Done);
+        Assert.Equal(["data-orders-0-2 2Gi"], _done);
     }
 
     [Fact]
     public async Task Check_ClaimWithoutAVolume_IsToldAndLeft()
     {
         Stands("1Gi");
-        _cluster.Claims["data-orders-0-1"] = new ObservedPvc("data-orders-0-1", "lab", false, "1Gi", "");
+        _cluster.AddPvc("data-orders-0-1", "1Gi", "lab").Remove("status");
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
         Assert.Contains(_engine.Lines, line => line.Message.StartsWith("data-orders-0-1: no volume yet"));
         await UpdateAsync(Inputs("1Gi"), Inputs("2Gi"));
 
-        Assert.Equal(["data-orders-0-0 2Gi", "let go orders-0"], _cluster.Done);
+        Assert.Equal(["data-orders-0-0 2Gi", "let go orders-0"], _done);
     }
 
     /// <summary>As a first run leaves it that was killed before its pods had a place.</summary>
     [Fact]
     public async Task Check_ClaimWithoutAVolumeThatAsksForEnough_IsNoMatter()
     {
-        _cluster.Claims["data-orders-0-0"] = new ObservedPvc("data-orders-0-0", "lab", false, "1Gi", "");
+        _cluster.AddPvc("data-orders-0-0", "1Gi", "lab").Remove("status");
 
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         await CreateAsync(Inputs("1Gi"));
@@ -224,7 +234,7 @@ public sealed class VolumeGrowthTests
     [Fact]
     public async Task Check_NobodyAnswers_IsToldAndRefusesNothing()
     {
-        _cluster.IsThere = false;
+        _cluster.Requested = _ => throw new IOException("nobody answers");
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("2Gi")));
 
@@ -235,21 +245,21 @@ public sealed class VolumeGrowthTests
     [Fact]
     public async Task Act_NoRightToListClaims_MattersOnlyWhenASizeChanges()
     {
-        _cluster.IsForbidden = true;
+        _cluster.Forbidden = [Kinds.Pvc];
 
         Assert.Empty(await CheckAsync(s_none, Inputs("1Gi")));
         await CreateAsync(Inputs("1Gi"));
         await UpdateAsync(Inputs("1Gi"), Inputs("1Gi", pods: ["orders-0-0"]));
         Assert.All(_engine.Lines, line => Assert.StartsWith("RI4606", line.Message));
 
-        await Assert.ThrowsAsync<Kubernetes.KubeException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
-        Assert.Empty(_cluster.Done);
+        await Assert.ThrowsAsync<KubeException>(() => UpdateAsync(Inputs("1Gi"), Inputs("2Gi")));
+        Assert.Empty(_done);
     }
 
     [Fact]
     public async Task Check_NothingNew_AsksNobody()
     {
-        _cluster.IsThere = false;
+        _cluster.Requested = _ => throw new IOException("nobody answers");
 
         Assert.Empty(await CheckAsync(Inputs("1Gi"), Inputs("1Gi")));
 
@@ -276,7 +286,39 @@ public sealed class VolumeGrowthTests
 
     private static readonly string[] s_pods = ["orders-0-0", "orders-0-1"];
 
-    private void Stands(string size) => _cluster.Add(size, [.. s_pods.Select(pod => $"data-{pod}")]);
+    private void Stands(string size)
+    {
+        foreach (var pod in s_pods)
+            _cluster.AddPvc($"data-{pod}", size, "lab");
+    }
+
+    private JsonObject AddGrowingPvc(string name)
+    {
+        var pvc = _cluster.AddPvc(name, "2Gi", "lab");
+        pvc["status"]!["capacity"]!["storage"] = "1Gi";
+        return pvc;
+    }
+
+    private void OnRequest(FakeKubernetes.Request request)
+    {
+        if (request is { Verb: "patch", Body: JsonObject patch })
+            _done.Add($"{request.Name} {RequestedBy(patch)}");
+        if (request.Verb == "delete")
+        {
+            Assert.Equal(new DeleteOptions { PropagationPolicy = "Orphan" }, request.Body);
+            _done.Add($"let go {request.Name}");
+        }
+
+        if (request is { Verb: "list", Kind: Kinds.Pvc } && _looksUntilGrown-- <= 0)
+        {
+            foreach (var bound in _cluster.OfKind(Kinds.Pvc).Where(pvc => pvc.ContainsKey("status")))
+                bound["status"]!["capacity"]!["storage"] = RequestedBy(bound);
+        }
+    }
+
+    private static string RequestedBy(JsonObject pvc) => $"{pvc["spec"]!["resources"]!["requests"]!["storage"]}";
+
+    private static string CapacityOf(JsonObject pvc) => $"{pvc["status"]!["capacity"]!["storage"]}";
 
     private static ImmutableDictionary<string, PropertyValue> Inputs(
         string size, string? storageClass = null, string name = "data", string[]? pods = null) => Bags.Declare(

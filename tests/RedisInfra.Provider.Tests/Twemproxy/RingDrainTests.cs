@@ -15,9 +15,7 @@ public sealed class RingDrainTests
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
-    public RingDrainTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None));
+    public RingDrainTests() => _provider = new FakeKubernetes().Provider(_engine);
 
     [Fact]
     public async Task Check_FirstOrUnchanged_SaysNothing()
@@ -151,7 +149,7 @@ public sealed class RingDrainTests
     {
         var request = new UpdateRequest(
             s_urn, "prod/cache/alpha", state, inputs, TimeSpan.Zero, [], isPreview,
-            state.RemoveRange(["safePods", "lastChangeId"]));
+            state.RemoveRange(["safePods", "lastChangeId", "clusterIdentity"]));
         return (await _provider.Update(request, CancellationToken.None)).Outputs!.ToImmutableDictionary();
     }
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Pulumi;
 using Pulumi.Experimental;
 using Pulumi.Experimental.Provider;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Zookeeper;
 
@@ -14,9 +13,7 @@ public sealed class ZookeeperTests
     private readonly FakeEngine _engine = new();
     private readonly RedisInfraProvider _provider;
 
-    public ZookeeperTests() => _provider = new RedisInfraProvider(_engine, new ProviderEnvironment(
-        TimeProvider.System, (_, _) => Task.FromResult<IKubernetesPods>(new FakePods()),
-        CancellationToken.None));
+    public ZookeeperTests() => _provider = new FakeKubernetes().Provider(_engine);
 
     [Theory]
     [InlineData(1)]

@@ -6,32 +6,28 @@ using RedisInfra.Redis.Waiting;
 
 namespace RedisInfra.Provider.Storage;
 
-/// <summary>PVCs, through the Kubernetes API.</summary>
-internal sealed class PvcClient : IPvcClient
+/// <summary>The requests that growing the PVCs of a namespace needs.</summary>
+internal static class PvcRequests
 {
     private const string PvcKind = "PersistentVolumeClaim";
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan s_deleteTimeout = TimeSpan.FromMinutes(5);
-    private readonly KubeClient _client;
 
-    private PvcClient(KubeClient client) => _client = client;
-
-    public static async Task<IPvcClient> OpenAsync(
-        KubernetesSettings settings, CancellationToken cancellationToken) => new PvcClient(
-        await KubeClient.ShareAsync(settings.Target, cancellationToken));
-
-    public async Task<IReadOnlyList<ObservedPvc>> FindAsync(
-        IReadOnlyCollection<string> names, CancellationToken cancellationToken)
+    /// <summary>The PVCs with these names that exist.</summary>
+    public static async Task<IReadOnlyList<ObservedPvc>> FindPvcsAsync(
+        this IKubeClient client, IReadOnlyCollection<string> names, CancellationToken cancellationToken)
     {
-        var pvcs = await _client.ListAsync<V1PersistentVolumeClaim>(null, null, cancellationToken);
+        var pvcs = await client.ListAsync<V1PersistentVolumeClaim>(null, null, cancellationToken);
         return [.. pvcs.Where(pvc => names.Contains(pvc.Name())).Select(Read)];
     }
 
-    public async Task<IReadOnlyList<StorageClassFact>?> ClassesAsync(CancellationToken cancellationToken)
+    /// <summary>The storage classes; null without the RBAC permission to list them.</summary>
+    public static async Task<IReadOnlyList<StorageClassFact>?> ListStorageClassesAsync(
+        this IKubeClient client, CancellationToken cancellationToken)
     {
         try
         {
-            var classes = await _client.ListAsync<V1StorageClass>("", null, cancellationToken);
+            var classes = await client.ListAsync<V1StorageClass>("", null, cancellationToken);
             return [.. classes.Select(StorageClassFact.From)];
         }
         catch (KubeException exception) when (exception.IsForbidden)
@@ -40,16 +36,19 @@ internal sealed class PvcClient : IPvcClient
         }
     }
 
-    public async Task<IReadOnlyList<string>> MissingPermissionsAsync(bool letsGo, CancellationToken cancellationToken)
+    /// <summary>The missing permissions to grow PVCs and to replace a StatefulSet, each as a sentence.</summary>
+    public static async Task<IReadOnlyList<string>> MissingPermissionsAsync(
+        this IKubeClient client, bool letsGo, CancellationToken cancellationToken)
     {
         List<AccessQuestion> needs = [new("patch", "persistentvolumeclaims")];
         if (letsGo)
             needs.Add(new("delete", "statefulsets", "apps"));
-        var missing = await _client.CheckPermissionsAsync(needs, cancellationToken);
+        var missing = await client.CheckPermissionsAsync(needs, cancellationToken);
         return [.. missing.Select(finding => finding.ToString())];
     }
 
-    public Task GrowAsync(string pvc, string size, CancellationToken cancellationToken) => _client.PatchAsync(
+    public static Task GrowPvcAsync(
+        this IKubeClient client, string pvc, string size, CancellationToken cancellationToken) => client.PatchAsync(
         "v1", PvcKind, null, pvc,
         new JsonObject
         {
@@ -60,18 +59,18 @@ internal sealed class PvcClient : IPvcClient
         },
         null, cancellationToken);
 
-    public async Task DeleteKeepingPodsAsync(string statefulSet, CancellationToken cancellationToken)
+    /// <summary>Deletes a StatefulSet, if it exists, and orphans its pods. Returns when it is gone.</summary>
+    public static async Task DeleteKeepingPodsAsync(
+        this IKubeClient client, string statefulSet, CancellationToken cancellationToken)
     {
         var options = new DeleteOptions { PropagationPolicy = "Orphan" };
-        if (!await _client.DeleteAsync("apps/v1", "StatefulSet", null, statefulSet, options, cancellationToken))
+        if (!await client.DeleteAsync("apps/v1", "StatefulSet", null, statefulSet, options, cancellationToken))
             return;
         var wait = new Wait(
-            $"the StatefulSet {statefulSet} to be deleted without its pods", s_deleteTimeout, s_pause, _client.Time);
-        while (await _client.GetAsync("apps/v1", "StatefulSet", null, statefulSet, cancellationToken) is not null)
+            $"the StatefulSet {statefulSet} to be deleted without its pods", s_deleteTimeout, s_pause, client.Time);
+        while (await client.GetAsync("apps/v1", "StatefulSet", null, statefulSet, cancellationToken) is not null)
             await wait.PauseAsync(cancellationToken);
     }
-
-    public ValueTask DisposeAsync() => _client.DisposeAsync();
 
     private static ObservedPvc Read(V1PersistentVolumeClaim pvc)
     {

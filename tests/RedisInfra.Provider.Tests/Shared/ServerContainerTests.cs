@@ -1,12 +1,11 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
 using RedisInfra.Kubernetes;
-using RedisInfra.Provider.Shared;
 
 namespace RedisInfra.Provider.Tests.Shared;
 
 /// <summary>A service mesh may put its container before ours.</summary>
-public sealed class KubernetesPodsTests
+public sealed class ServerContainerTests
 {
     [Theory]
     [InlineData("linkerd-proxy", "redis")]
@@ -17,21 +16,21 @@ public sealed class KubernetesPodsTests
     [InlineData("istio-proxy", "zookeeper")]
     public void Read_SidecarInFirstPlace_FindsTheServerByName(string sidecar, string server)
     {
-        var pod = KubernetesPods.Read(Pod((sidecar, false), (server, true)));
+        var pod = Pod((sidecar, false), (server, true));
 
-        Assert.Equal((server, true, true), (pod.Container, pod.IsRunning, pod.IsReady));
+        Assert.Equal((server, true, true), (pod.ServerContainer(), pod.IsServerRunning(), pod.IsServerReady()));
     }
 
     [Fact]
     public void Read_OnlyTheSidecarRuns_DoesntRun() =>
-        Assert.False(KubernetesPods.Read(Pod(("istio-proxy", true), ("redis", false))).IsRunning);
+        Assert.False(Pod(("istio-proxy", true), ("redis", false)).IsServerRunning());
 
     [Fact]
     public void Read_NoContainerOfOurs_NamesNone_AndMayRunAServer()
     {
-        var pod = KubernetesPods.Read(Pod(("renamed", true)));
+        var pod = Pod(("renamed", true));
 
-        Assert.Equal(("", true, false), (pod.Container, pod.IsRunning, pod.IsReady));
+        Assert.Equal(("", true, false), (pod.ServerContainer(), pod.IsServerRunning(), pod.IsServerReady()));
     }
 
     private static V1Pod Pod(params (string Name, bool Runs)[] containers) => new JsonObject

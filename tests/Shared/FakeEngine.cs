@@ -1,6 +1,6 @@
 using Pulumi.Experimental;
 
-namespace RedisInfra.Provider.Tests;
+namespace RedisInfra.Tests;
 
 /// <summary>Keeps what it is told.</summary>
 internal sealed class FakeEngine : IEngine

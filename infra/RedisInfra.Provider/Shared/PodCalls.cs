@@ -1,0 +1,87 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using k8s.Models;
+using RedisInfra.Kubernetes;
+using RedisInfra.Kubernetes.Pods;
+using RedisInfra.Model.Placement;
+using RedisInfra.Model.Pods;
+
+namespace RedisInfra.Provider.Shared;
+
+/// <summary>What the provider does with the pods of a client's namespace.</summary>
+internal static class PodCalls
+{
+    /// <summary>The IPs of all pods by name; "" for a pod that has none yet.</summary>
+    public static async Task<IReadOnlyDictionary<string, string>> PodIpsAsync(
+        this IKubeClient client, CancellationToken cancellationToken)
+    {
+        var pods = await client.ListAsync<V1Pod>(null, cancellationToken);
+        return pods.ToDictionary(pod => pod.Name(), pod => pod.Status?.PodIP ?? "", StringComparer.Ordinal);
+    }
+
+    /// <summary>The pods that the selector matches, and that are absent because of their nodes.</summary>
+    public static Task<IReadOnlyList<AbsentPod>> FindAbsentPodsAsync(
+        this IKubeClient client, string selector, CancellationToken cancellationToken) =>
+        client.Outages.FindAsync(client.Context.Namespace, selector, cancellationToken);
+
+    /// <summary>Calls the agent in a pod. While the agent is down, a Redis server describes itself.</summary>
+    /// <exception cref="IOException">The agent doesn't answer.</exception>
+    public static async Task<AgentReply> AskAgentAsync(
+        this IKubeClient client, V1Pod pod, AgentCall call, CancellationToken cancellationToken)
+    {
+        var agent = PodAgent.From(pod);
+        try
+        {
+            return await client.CallAsync(agent, call, cancellationToken);
+        }
+        catch (IOException failure) when (call is AgentCall.Describe && agent.Container == ServerContainers.Redis)
+        {
+            var current = await client.GetAsync<V1Pod>(null, agent.Pod, cancellationToken);
+            if (current is null)
+                throw;
+            // An agent that keeps crashing runs for a moment each time, but doesn't listen.
+            var isDown = PodAgent.IsDown(current) || ServerWithoutAgent.IsRefused(failure);
+            if (!isDown)
+                throw;
+            var files = await PodAgent.FilesAsync(client, current, cancellationToken);
+            var server = new ServerWithoutAgent(
+                agent.Pod, files, (port, deadline) => client.PortForwardAsync(agent.Pod, port, null, deadline));
+            return await server.DescribeAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Makes the kubelet write the current content of Secrets into a pod now, instead of within two minutes.
+    /// </summary>
+    /// <param name="mark">
+    /// A string that is different each time. It is written to an annotation, because any change of the pod makes the
+    /// kubelet refresh its volumes.
+    /// </param>
+    public static async Task RefreshPodAsync(
+        this IKubeClient client, string pod, string mark, CancellationToken cancellationToken)
+    {
+        var patch = MergePatch.Annotations(new JsonObject { ["redisinfra.io/refreshed"] = mark });
+        try
+        {
+            await client.PatchAsync("v1", "Pod", null, pod, patch, null, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.IsNotFound)
+        {
+            // A new pod mounts the current content.
+        }
+    }
+
+    /// <summary>Deletes the pod with this UID, if it exists. Another pod that has its name by now stays.</summary>
+    public static async Task DeletePodAsync(
+        this IKubeClient client, string pod, string uid, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.DeleteAsync("v1", "Pod", null, pod, new() { Uid = uid }, cancellationToken);
+        }
+        catch (KubeException exception) when (exception.Status == HttpStatusCode.Conflict)
+        {
+            // Somebody else has deleted the pod, and its workload has replaced it.
+        }
+    }
+}
